@@ -31,7 +31,8 @@ public record LeaderActions(List<MemberRecord> updates, List<NodeId> removed, @N
 	 * <ul>
 	 * <li>JOINING and WEAKLY_UP members become UP once there are enough members and they
 	 * have acknowledged a state; in a new group, they become UP immediately</li>
-	 * <li>LEAVING members become EXITING</li>
+	 * <li>LEAVING members become EXITING; the voter that decides a tie first hands over
+	 * this role</li>
 	 * <li>EXITING members are removed once they have seen this status or are
 	 * unreachable</li>
 	 * <li>DOWN members are removed</li>
@@ -49,6 +50,7 @@ public record LeaderActions(List<MemberRecord> updates, List<NodeId> removed, @N
 	public static LeaderActions onAgreement(Tables tables, SeenSet seen, Set<NodeId> unreachable,
 			Set<NodeId> acknowledged, NodeId self, ClusterSettings settings, long wallClock) {
 		MemberTable members = tables.members();
+		GroupState group = GroupChanges.next(tables, unreachable, self, wallClock);
 		List<MemberRecord> updates = new ArrayList<>();
 		List<NodeId> removed = new ArrayList<>();
 		boolean enough = hasEnoughMembers(members, settings);
@@ -66,7 +68,11 @@ public record LeaderActions(List<MemberRecord> updates, List<NodeId> removed, @N
 						nextNumber = nextNumber(nextNumber);
 					}
 				}
-				case LEAVING -> updates.add(record.withStatus(MemberStatus.EXITING));
+				case LEAVING -> {
+					if (!reachable || group == members.group() || !group.decidesTie(record.id().address())) {
+						updates.add(record.withStatus(MemberStatus.EXITING));
+					}
+				}
 				case EXITING -> {
 					if (!reachable || (seen.contains(i) && (!record.id().equals(self) || live.size() == 1))) {
 						removed.add(record.id());
@@ -77,7 +83,6 @@ public record LeaderActions(List<MemberRecord> updates, List<NodeId> removed, @N
 				}
 			}
 		}
-		GroupState group = GroupChanges.next(tables, unreachable, self, wallClock);
 		return new LeaderActions(updates, removed, (group != members.group()) ? group : null);
 	}
 

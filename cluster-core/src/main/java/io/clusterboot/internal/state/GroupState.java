@@ -67,6 +67,16 @@ public record GroupState(long version, @Nullable NodeId leader, VoterSet voters,
 	}
 
 	/**
+	 * Returns whether a voter decides a tie, or is being replaced in this role.
+	 * @param voter the address of a member
+	 * @return true if half of the voters are no majority without it
+	 */
+	public boolean decidesTie(NodeAddress voter) {
+		return this.voters.decidesTie(voter) || (this.formerVoters != null && this.formerVoters.decidesTie(voter)
+				&& this.voters.mode() == this.formerVoters.mode());
+	}
+
+	/**
 	 * Returns whether the group has never had a leader.
 	 * @return true from its formation until the election of its first leader
 	 */

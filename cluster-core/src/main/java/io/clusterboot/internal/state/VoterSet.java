@@ -47,19 +47,21 @@ public record VoterSet(QuorumMode mode, List<NodeAddress> addresses) {
 	public boolean isMajority(Predicate<NodeAddress> votes, Predicate<NodeAddress> established, boolean witness) {
 		int all = this.addresses.size();
 		int here = 0;
-		boolean allEstablished = true;
 		for (NodeAddress address : this.addresses) {
 			if (votes.test(address)) {
 				here++;
-				allEstablished &= established.test(address);
 			}
 		}
 		return switch (this.mode) {
 			case NONE -> true;
 			case WITNESS -> here == all ? all > 0 || witness : here > 0 && witness;
-			case SEEDS -> 2 * here > all
-					|| (2 * here == all && (all == 0 || votes.test(this.addresses.get(0))) && allEstablished);
+			case SEEDS -> 2 * here > all || (2 * here == all && (all == 0 || votes.test(this.addresses.get(0)))
+					&& this.addresses.stream().filter(votes).allMatch(established));
 		};
+	}
+
+	boolean decidesTie(NodeAddress voter) {
+		return this.mode == QuorumMode.SEEDS && this.addresses.size() % 2 == 0 && this.addresses.indexOf(voter) == 0;
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.state.Delta;
+import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.internal.state.SeenSet;
@@ -61,6 +62,25 @@ class LeaderActionsTests {
 		LeaderActions actions = LeaderActions.onAgreement(tables(members, 1), complete(members), NONE,
 				Set.of(Some.node(3)), Some.node(1), SETTINGS, 0);
 		assertThat(actions.updates()).extracting(MemberRecord::id).containsExactly(Some.node(1), Some.node(3));
+	}
+
+	@Test
+	void theVoterThatDecidesATieExitsAfterAnotherOneHasTakenOverThisRole() {
+		GroupState group = Some.group(1, 1, 2);
+		LeaderActions actions;
+		do {
+			MemberTable members = Some.table(Some.member(1, MemberStatus.LEAVING), Some.member(2, MemberStatus.UP));
+			Tables tables = Some.tables(members)
+				.merge(new Delta(List.of(), List.of(), 0, List.of(), List.of(), group))
+				.tables();
+			actions = LeaderActions.onAgreement(tables, complete(members), NONE, NONE, Some.node(2), SETTINGS, 0);
+			group = actions.group();
+			assertThat(group).isNotNull();
+		}
+		while (actions.updates().isEmpty());
+		assertThat(actions.updates()).containsExactly(Some.member(1, MemberStatus.EXITING));
+		assertThat(group.voters().addresses()).startsWith(Some.address(2));
+		assertThat(group.formerVoters()).isNull();
 	}
 
 	@Test

@@ -18,8 +18,7 @@ class LighthouseIT {
 	@Test
 	void restartsOfLighthousesDoNotAffectApplications() {
 		// The applications have lower ports than the lighthouses and are ready before
-		// them,
-		// so one of them is the leader and the leader does not change.
+		// them, so one of them is the leader and the leader does not change.
 		List<ClusterProcess> nodes = new ArrayList<>(ClusterProcess.samples("guest", 3));
 		List<ClusterProcess> samples = List.copyOf(nodes);
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("lighthouse-0"),
