@@ -17,7 +17,7 @@ public interface ClusterLocks {
 	 * @param name the name, up to 255 characters
 	 * @param timeout how long to wait; {@link Duration#ZERO} to try only once
 	 * @return the lock, to be closed by the same thread; null if it was not free in time,
-	 * or if this member is not in the primary group
+	 * or if this member is not in the primary group or stops
 	 * @throws InterruptedException if the thread was interrupted
 	 */
 	@Nullable ClusterLock tryAcquire(String name, Duration timeout) throws InterruptedException;

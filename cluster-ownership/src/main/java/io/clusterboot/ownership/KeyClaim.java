@@ -36,14 +36,15 @@ public interface KeyClaim extends AutoCloseable {
 	boolean isHandedOver();
 
 	/**
-	 * Records what the next owner needs to continue. Waits up to half a second until
-	 * another member that claims the key has stored the text. If none does, the text is
-	 * lost if this member crashes.
+	 * Records what the next owner needs to continue. Waits up to 1.5 s until the leader
+	 * confirms that the other members that claim the key have stored the text.
 	 * @param text the text, up to 4000 characters
+	 * @return whether the leader has confirmed it; otherwise the next owner may get an
+	 * older text
 	 * @throws IllegalStateException if this member is not the owner
 	 * @throws InterruptedException if the thread was interrupted
 	 */
-	void saveCheckpoint(String text) throws InterruptedException;
+	boolean saveCheckpoint(String text) throws InterruptedException;
 
 	/**
 	 * Ends the claim. If this member owns the key, this method waits until its work has

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -136,18 +138,14 @@ class ClusterLocksTests {
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
 		try (ClusterLock lock = first.locks().tryAcquire("invoice", LONG)) {
 			assertThat(lock).isNotNull();
-			Thread waiting = new Thread(() -> {
-				try {
-					second.locks().tryAcquire("invoice", Duration.ofMinutes(5));
-				}
-				catch (InterruptedException ex) {
-					// the end of this test
-				}
-			});
+			FutureTask<ClusterLock> attempt = new FutureTask<>(
+					() -> second.locks().tryAcquire("invoice", Duration.ofMinutes(5)));
+			Thread waiting = new Thread(attempt);
 			waiting.start();
 			TestNodes.await("the thread waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
 			CompletableFuture.runAsync(second::close).get(30, TimeUnit.SECONDS);
-			waiting.interrupt();
+			assertThat(attempt).succeedsWithin(LONG).isNull();
+			assertThat(second.locks().tryAcquire("other", Duration.ofMinutes(5))).isNull();
 		}
 		assertThat(isFree(first)).isTrue();
 	}
@@ -162,6 +160,54 @@ class ClusterLocksTests {
 		assertThat(left).as("work runs under the lock").isNotDone();
 		lock.keep();
 		left.get(30, TimeUnit.SECONDS);
+	}
+
+	@Test
+	void theHolderIsInterruptedBeforeAnotherMemberGetsALockWithAnExpiredLease() throws Exception {
+		ClusterNode first = this.nodes.start();
+		ClusterNode second = this.nodes.start();
+		Future<Boolean> held = holdUntilInterrupted(second);
+		second.cluster().leave();
+		try (ClusterLock lock = first.locks().tryAcquire("invoice", LONG)) {
+			assertThat(lock).isNotNull();
+			assertThat(held).isDone();
+			assertThat(held.get()).isFalse();
+		}
+	}
+
+	@Test
+	void theHolderIsInterruptedWhenItsNodeStops() throws Exception {
+		ClusterNode node = this.nodes.start(Duration.ofMillis(100));
+		Future<Boolean> held = holdUntilInterrupted(node);
+		node.close();
+		assertThat(held).succeedsWithin(LONG).isEqualTo(false);
+	}
+
+	/** Returns whether the lock is still held after the interruption. */
+	private static Future<Boolean> holdUntilInterrupted(ClusterNode node) throws InterruptedException {
+		CountDownLatch acquired = new CountDownLatch(1);
+		FutureTask<Boolean> work = new FutureTask<>(() -> {
+			try (ClusterLock lock = node.locks().tryAcquire("invoice", LONG)) {
+				assertThat(lock).isNotNull();
+				acquired.countDown();
+				assertThatExceptionOfType(InterruptedException.class).isThrownBy(new CountDownLatch(1)::await);
+				return lock.isHeld();
+			}
+		});
+		new Thread(work).start();
+		assertThat(acquired.await(30, TimeUnit.SECONDS)).isTrue();
+		return work;
+	}
+
+	@Test
+	void aLockWhoseLeaseIsOverdueIsNotReportedAsLostAtOnce() throws Exception {
+		this.nodes.start();
+		ClusterNode second = this.nodes.start();
+		ClusterLock lock = second.locks().tryAcquire("invoice", LONG);
+		assertThat(lock).isNotNull();
+		second.cluster().leave();
+		TestNodes.await("the lease is overdue", () -> !lock.isHeld());
+		assertThat(((DefaultClusterLocks) second.locks()).release("invoice")).isTrue();
 	}
 
 	@Test

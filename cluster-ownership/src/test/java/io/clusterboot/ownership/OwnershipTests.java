@@ -2,7 +2,9 @@ package io.clusterboot.ownership;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -52,13 +54,60 @@ class OwnershipTests {
 		KeyClaim one = first.ownership().claim("import", owner("first"));
 		assertThat(next()).isEqualTo("first granted");
 		KeyClaim other = second.ownership().claim("import", owner("second"));
-		one.saveCheckpoint("row 17");
+		assertThat(one.saveCheckpoint("row 17")).isTrue();
 		long token = one.token();
 		one.close();
 		assertThat(next()).isEqualTo("first revoked");
 		assertThat(next()).isEqualTo("second granted");
 		assertThat(other.checkpoint()).isEqualTo("row 17");
 		assertThat(other.token()).isGreaterThan(token);
+	}
+
+	@Test
+	void aLeaveCommandEndsTheClaimsOfAMember() throws Exception {
+		ClusterNode first = this.nodes.start();
+		ClusterNode second = this.nodes.start();
+		CompletableFuture<Boolean> ownerWhenRevoked = new CompletableFuture<>();
+		second.ownership().claim("report", new KeyOwner() {
+
+			@Override
+			public void onGranted(KeyClaim claim) {
+				OwnershipTests.this.steps.add("second granted");
+			}
+
+			@Override
+			public void onRevoked(KeyClaim claim) {
+				ownerWhenRevoked.complete(claim.isOwner());
+			}
+
+		});
+		assertThat(next()).isEqualTo("second granted");
+		first.ownership().claim("report", owner("first"));
+		first.cluster().leave(second.cluster().self().address());
+		assertThat(next()).isEqualTo("first granted");
+		assertThat(ownerWhenRevoked).isCompletedWithValue(true);
+	}
+
+	@Test
+	void anOwnerStopsWithANodeThatDoesNotLeave() throws Exception {
+		ClusterNode node = this.nodes.start(Duration.ZERO);
+		KeyClaim claim = node.ownership().claim("report", owner("first"));
+		assertThat(next()).isEqualTo("first granted");
+		node.close();
+		assertThat(claim.isOwner()).isFalse();
+		assertThat(next()).isEqualTo("first revoked");
+		assertThat(CompletableFuture.runAsync(claim::close)).succeedsWithin(Duration.ofSeconds(30));
+	}
+
+	@Test
+	void membersWithoutClaimsHaveNoThreadForThem() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		this.nodes.start();
+		this.nodes.start();
+		assertThat(Thread.getAllStackTraces().keySet()).filteredOn((thread) -> !before.contains(thread))
+			.extracting(Thread::getName)
+			.isNotEmpty()
+			.doesNotContain("cluster-ownership");
 	}
 
 	@Test

@@ -25,6 +25,12 @@ interface ClaimListener {
 	/** See {@link SessionOutput.Lost}. */
 	void onLost();
 
+	/**
+	 * This node stops. The claim gets no key from now on, and work that still runs must
+	 * be interrupted.
+	 */
+	void onStopped();
+
 	/** See {@link SessionOutput.BackedUp}. */
 	default void onBackedUp(long checkpoint) {
 	}

@@ -17,7 +17,6 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.node.LeaderTerm;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +31,10 @@ public final class Coordinator {
 	/** Pause between two requests to processes that have not registered yet. */
 	private static final long REGISTRATION_RETRY_MS = 300;
 
-	/** Pause before a key is offered again, if no process could take it. */
+	/** Pause between two checks of keys that wait for an owner or a backup. */
 	private static final long RETRY_MS = 50;
 
-	/** How long a checkpoint may wait for its backup. */
+	/** How long a checkpoint waits at least for a process that is silent. */
 	private static final long BACKUP_TIMEOUT_MS = 500;
 
 	/** How long a leader may lead after the end of a voter. */
@@ -57,8 +56,6 @@ public final class Coordinator {
 
 	/** The age of the last report from which on a process gets no further key. */
 	private static final long RECENT_MS = 2 * Lease.RENEWAL;
-
-	private final long process;
 
 	private final BiConsumer<NodeId, Message> output;
 
@@ -100,6 +97,13 @@ public final class Coordinator {
 	private long ledAgainAt = NEVER;
 
 	/**
+	 * The end of the last term of this node; {@link Long#MAX_VALUE} if it has seen
+	 * another leader since. After a pause, the state shows only late that the term has
+	 * ended.
+	 */
+	private long ledUntil = Long.MAX_VALUE;
+
+	/**
 	 * Until when processes that are no longer members may own keys. This node may not
 	 * have known them.
 	 */
@@ -114,7 +118,7 @@ public final class Coordinator {
 	/** The keys without an owner whose claims have to wait. */
 	private final Set<Key> postponed = new LinkedHashSet<>();
 
-	/** The keys whose last checkpoint only this process knows. */
+	/** The keys whose last checkpoint is not backed up yet. */
 	private final Set<Key> unsaved = new LinkedHashSet<>();
 
 	/** The sessions to answer at the end of the current input. */
@@ -126,11 +130,9 @@ public final class Coordinator {
 
 	/**
 	 * Creates the coordinator of a node.
-	 * @param process the id of this process
 	 * @param output sends messages to sessions
 	 */
-	public Coordinator(long process, BiConsumer<NodeId, Message> output) {
-		this.process = process;
+	public Coordinator(BiConsumer<NodeId, Message> output) {
 		this.output = output;
 	}
 
@@ -139,14 +141,25 @@ public final class Coordinator {
 		this.members = state.members().stream().map(Member::id).collect(Collectors.toCollection(LinkedHashSet::new));
 		observeLeader(state, now);
 		GroupSettings settings = state.group().settings();
-		this.voters = (settings == null || settings.quorum() == QuorumMode.NONE) ? List.of()
-				: state.group().voters().stream().map(Voter::address).filter((voter) -> !voter.isLoopback()).toList();
-		this.exclusiveVoters = (settings == null) ? 0 : (settings.quorum() == QuorumMode.WITNESS)
-				? settings.seedNodes().size() : settings.seedNodes().size() / 2 + 1;
+		this.voters = state.group()
+			.voters()
+			.stream()
+			.map(Voter::address)
+			.filter((voter) -> !voter.isLoopback())
+			.toList();
+		this.exclusiveVoters = (settings != null) ? exclusiveVoters(settings) : 0;
 		this.watch.onState(state, now);
 		if (!this.sessions.isEmpty()) {
 			this.checkAt = Math.min(this.checkAt, now);
 		}
+	}
+
+	private static int exclusiveVoters(GroupSettings settings) {
+		return switch (settings.quorum()) {
+			case SEEDS -> settings.seedNodes().size() / 2 + 1;
+			case WITNESS -> settings.seedNodes().size();
+			case NONE -> Integer.MAX_VALUE;
+		};
 	}
 
 	private void observeLeader(ClusterState state, long now) {
@@ -156,7 +169,11 @@ public final class Coordinator {
 			this.leaderlessSince = joins ? NEVER : Math.min(this.leaderlessSince, now);
 		}
 		else {
-			if (!joins && now - SUCCESSION_MS >= this.leaderlessSince) {
+			boolean follows = !this.self.equals(state.leader());
+			if (follows) {
+				this.ledUntil = Long.MAX_VALUE;
+			}
+			if (!(joins && follows) && now - SUCCESSION_MS >= this.leaderlessSince) {
 				this.ledAgainAt = now;
 			}
 			this.leaderlessSince = Long.MAX_VALUE;
@@ -184,6 +201,12 @@ public final class Coordinator {
 			this.highest = Math.max(this.highest + 1, term.number());
 			this.firstNumber = this.highest;
 			this.unheard.addAll(this.watch.all());
+			if (term.since() - SUCCESSION_MS >= this.ledUntil) {
+				this.ledAgainAt = term.since();
+			}
+		}
+		if (term != null) {
+			this.ledUntil = term.until();
 		}
 	}
 
@@ -233,6 +256,7 @@ public final class Coordinator {
 		}
 		changed.forEach((key) -> assign(key, now));
 		assignPostponed(now);
+		confirmBackups(now);
 		if (report.complete()) {
 			session.claims.values().forEach((claim) -> session.news.add(claim.key));
 		}
@@ -245,7 +269,7 @@ public final class Coordinator {
 
 	/** Adds a process, which proves that an older one at its address has ended. */
 	private RemoteSession addSession(Message.Report report, NodeId member, long now) {
-		RemoteSession session = new RemoteSession(report.process(), now - report.runningFor(), member);
+		RemoteSession session = new RemoteSession(now - report.runningFor(), member);
 		for (RemoteSession other : this.sessions.values()) {
 			if (other.member.address().equals(member.address()) && other.startedAt < session.startedAt) {
 				other.replaced = true;
@@ -293,29 +317,44 @@ public final class Coordinator {
 
 	private void onCheckpoint(Claim claim, Checkpoint checkpoint, long now) {
 		Key key = claim.key;
+		if (checkpoint.isAfter(claim.checkpoint)) {
+			claim.checkpoint = checkpoint;
+		}
 		if (checkpoint.isAfter(key.checkpoint)) {
 			key.checkpoint = checkpoint;
-			key.backedUp = claim.session.process != this.process || !hasBackup(key, now);
+			key.backedUp = false;
 			key.recordedAt = now;
-			if (!key.backedUp) {
-				this.unsaved.add(key);
+			this.unsaved.add(key);
+			key.waiting.forEach(this::announceTo);
+		}
+	}
+
+	/** Notifies the owners whose checkpoints are backed up now. */
+	private void confirmBackups(long now) {
+		if (this.unsaved.isEmpty()) {
+			return;
+		}
+		for (Key key : List.copyOf(this.unsaved)) {
+			if (isBackedUp(key, now)) {
+				key.backedUp = true;
+				this.unsaved.remove(key);
+				if (key.owner != null) {
+					announceTo(key.owner);
+				}
 			}
-			announce(key);
-		}
-		else if (!key.backedUp && claim != key.owner && checkpoint.equals(key.checkpoint)) {
-			onBackup(key);
 		}
 	}
 
-	private void onBackup(Key key) {
-		key.backedUp = true;
-		this.unsaved.remove(key);
-		announce(key);
-	}
-
-	/** Whether another process claims the key, and can keep its checkpoint. */
-	private boolean hasBackup(Key key, long now) {
-		return key.waiting.stream().anyMatch((claim) -> isAlive(claim.session, now));
+	/**
+	 * Whether the next owner of a key will know its checkpoint: all processes that can
+	 * become the owner have stored it. If one is silent, this leader may be the one that
+	 * is cut off, so the voters must have renewed its term in the meantime.
+	 */
+	private boolean isBackedUp(Key key, long now) {
+		boolean renewed = this.term != null && this.term.until() - VOTE_MS > key.recordedAt;
+		return (renewed && now >= key.recordedAt + BACKUP_TIMEOUT_MS) || key.waiting.stream()
+			.noneMatch((claim) -> key.checkpoint.isAfter(claim.checkpoint)
+					&& this.watch.isAvailable(claim.session.member.address()));
 	}
 
 	private boolean isAlive(RemoteSession session, long now) {
@@ -378,7 +417,10 @@ public final class Coordinator {
 		key.recalled = false;
 		key.target = null;
 		next.session.grants.add(next);
-		announce(key);
+		announceTo(next);
+		if (next.kind == ClaimKind.SINGLETON) {
+			key.waiting.forEach(this::announceTo);
+		}
 	}
 
 	private @Nullable Claim next(Key key, long now) {
@@ -445,26 +487,21 @@ public final class Coordinator {
 				expire(session, changed);
 			}
 		}
+		this.sessions.values()
+			.removeIf((session) -> now >= session.reportedAt + LEASE_END_MS && !this.members.contains(session.member));
 		changed.forEach((key) -> assign(key, now));
 		assignPostponed(now);
-		for (Key key : List.copyOf(this.unsaved)) {
-			if (now >= key.recordedAt + BACKUP_TIMEOUT_MS) {
-				onBackup(key);
-			}
-		}
+		confirmBackups(now);
 		answer(now);
 		this.checkAt = nextCheck(now);
 	}
 
 	private long nextCheck(long now) {
-		long next = this.postponed.isEmpty() ? Long.MAX_VALUE : now + RETRY_MS;
+		long next = (this.postponed.isEmpty() && this.unsaved.isEmpty()) ? Long.MAX_VALUE : now + RETRY_MS;
 		for (RemoteSession session : this.sessions.values()) {
 			if (!session.claims.isEmpty()) {
 				next = Math.min(next, expiry(session));
 			}
-		}
-		for (Key key : this.unsaved) {
-			next = Math.min(next, key.recordedAt + BACKUP_TIMEOUT_MS);
 		}
 		return next;
 	}
@@ -550,20 +587,10 @@ public final class Coordinator {
 		return this.checkAt;
 	}
 
-	/** Notifies the owner of a key, and all processes that wait for a singleton. */
-	private void announce(Key key) {
-		Claim owner = key.owner;
-		if (owner == null) {
-			return;
-		}
-		this.toAnswer.add(owner.session);
-		if (owner.kind == ClaimKind.SINGLETON) {
-			owner.session.news.add(key);
-			for (Claim claim : key.waiting) {
-				claim.session.news.add(key);
-				this.toAnswer.add(claim.session);
-			}
-		}
+	/** Adds the state of a key to the next answer to a process that claims it. */
+	private void announceTo(Claim claim) {
+		claim.session.news.add(claim.key);
+		this.toAnswer.add(claim.session);
 	}
 
 	private void answer(long now) {
@@ -575,8 +602,6 @@ public final class Coordinator {
 
 	/** A process that has reported in this term. */
 	private static final class RemoteSession {
-
-		private final long process;
 
 		private final long startedAt;
 
@@ -605,8 +630,7 @@ public final class Coordinator {
 		/** The keys whose state the process should know. */
 		private final Set<Key> news = new LinkedHashSet<>();
 
-		private RemoteSession(long process, long startedAt, NodeId member) {
-			this.process = process;
+		private RemoteSession(long startedAt, NodeId member) {
 			this.startedAt = startedAt;
 			this.member = member;
 		}
@@ -625,11 +649,17 @@ public final class Coordinator {
 						claim.key.released))
 				.toList();
 			this.grants.clear();
-			List<Long> recalled = this.claims.values()
-				.stream()
-				.filter((claim) -> claim.key.recalled && claim.key.owner == claim)
-				.map((claim) -> claim.number)
-				.toList();
+			List<Long> recalled = new ArrayList<>();
+			List<Long> waiting = new ArrayList<>();
+			for (Claim claim : this.claims.values()) {
+				Claim owner = claim.key.owner;
+				if (owner == claim && claim.key.recalled) {
+					recalled.add(claim.number);
+				}
+				else if (owner != claim && owner != null) {
+					waiting.add(claim.number);
+				}
+			}
 			List<Message.KeyState> keys = new ArrayList<>();
 			for (Key key : this.news) {
 				if (key.owner != null && key.owner.kind == ClaimKind.SINGLETON) {
@@ -638,7 +668,7 @@ public final class Coordinator {
 			}
 			this.news.clear();
 			return new Message.Answer(this.registration, this.number, this.sentAt, highest, granted,
-					List.copyOf(this.revoked), recalled, keys);
+					List.copyOf(this.revoked), recalled, waiting, keys);
 		}
 
 	}
@@ -655,6 +685,9 @@ public final class Coordinator {
 		private final Key key;
 
 		private final long since;
+
+		/** The last checkpoint that the process has stored. */
+		private Checkpoint checkpoint = Checkpoint.NONE;
 
 		private Claim(RemoteSession session, long number, ClaimKind kind, Key key, long since) {
 			this.session = session;

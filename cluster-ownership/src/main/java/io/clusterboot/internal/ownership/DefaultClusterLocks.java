@@ -101,9 +101,8 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (hold == null || hold.thread != Thread.currentThread()) {
 			throw new IllegalMonitorStateException("This thread does not hold lock '" + name + "'");
 		}
-		boolean held = hold.claim.isHeld();
 		release(hold);
-		return held;
+		return !hold.claim.isLost();
 	}
 
 	private void release(Hold hold) {

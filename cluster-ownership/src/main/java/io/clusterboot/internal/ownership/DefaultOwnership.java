@@ -51,6 +51,8 @@ public final class DefaultOwnership implements Ownership {
 		this.messenger = messenger;
 		this.runtime = runtime;
 		this.events = events;
+		// after a leave command, the application continues without its cluster
+		runtime.whenLeaving(() -> stop().thenRun(runtime::finish));
 	}
 
 	@Override

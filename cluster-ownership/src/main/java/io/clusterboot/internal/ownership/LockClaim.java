@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import org.slf4j.event.Level;
 
 /** A lock that this process waits for or holds. */
 public final class LockClaim implements ClaimListener {
@@ -12,6 +14,8 @@ public final class LockClaim implements ClaimListener {
 
 	/** How long an attempt without a timeout waits for the leader. */
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
+
+	private static final RateLimitedLog LOG = new RateLimitedLog(Loggers.OWNERSHIP);
 
 	private final String name;
 
@@ -47,9 +51,15 @@ public final class LockClaim implements ClaimListener {
 		boolean once = timeout.isZero() || timeout.isNegative();
 		Duration longest = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
 		long deadline = System.nanoTime() + (once ? ANSWER_TIMEOUT : longest).toNanos();
-		while (this.token == 0 && !(once && this.waiting)) {
+		while (this.token == 0 && !this.lost && !(once && this.waiting)) {
 			long left = deadline - System.nanoTime();
 			if (left <= 0) {
+				if (once) {
+					LOG.log(Level.WARN, "no-answer",
+							"Lock '" + this.name + "' was not acquired, because no leader answered within "
+									+ ANSWER_TIMEOUT.toSeconds()
+									+ " s. A job that needs the lock may be skipped on all members");
+				}
 				return false;
 			}
 			LockSupport.parkNanos(this, left);
@@ -57,7 +67,7 @@ public final class LockClaim implements ClaimListener {
 				throw new InterruptedException();
 			}
 		}
-		return this.token != 0;
+		return this.token != 0 && !this.lost;
 	}
 
 	@Override
@@ -85,6 +95,16 @@ public final class LockClaim implements ClaimListener {
 		}
 	}
 
+	@Override
+	public synchronized void onStopped() {
+		boolean held = this.token != 0 && !this.lost && !this.released;
+		this.lost = true;
+		if (held && this.working && this.thread != Thread.currentThread()) {
+			this.thread.interrupt();
+		}
+		this.runtime.wakeUp(this.thread);
+	}
+
 	public String name() {
 		return this.name;
 	}
@@ -96,7 +116,7 @@ public final class LockClaim implements ClaimListener {
 
 	/** Returns whether this process certainly holds the lock at this moment. */
 	public boolean isHeld() {
-		return !this.lost && this.runtime.isValid();
+		return this.runtime.isValid() && !this.lost;
 	}
 
 	/**
@@ -115,7 +135,8 @@ public final class LockClaim implements ClaimListener {
 		return this.working;
 	}
 
-	boolean isLost() {
+	/** Returns whether another process may have acquired the lock in the meantime. */
+	public boolean isLost() {
 		return this.lost;
 	}
 

@@ -60,15 +60,17 @@ public sealed interface Message {
 	 * @param grants the claims that now own their keys
 	 * @param revoked claims of the session that no longer own their keys
 	 * @param recalled the claims whose keys the session must release
+	 * @param waiting the claims whose keys have another owner
 	 * @param keys the state of keys that the session claims
 	 */
 	record Answer(long registration, long number, long sentAt, long highest, List<Grant> grants, List<Long> revoked,
-			List<Long> recalled, List<KeyState> keys) implements Message {
+			List<Long> recalled, List<Long> waiting, List<KeyState> keys) implements Message {
 
 		public Answer {
 			grants = List.copyOf(grants);
 			revoked = List.copyOf(revoked);
 			recalled = List.copyOf(recalled);
+			waiting = List.copyOf(waiting);
 			keys = List.copyOf(keys);
 		}
 
@@ -119,7 +121,7 @@ public sealed interface Message {
 	 * @param token its fencing token
 	 * @param age since when it has owned the key, in ms
 	 * @param checkpoint the last checkpoint
-	 * @param backedUp whether the checkpoint outlives a crash of the owner
+	 * @param backedUp whether the next owner will know the checkpoint
 	 * @param kind whether it is a singleton or a lock
 	 */
 	record KeyState(String key, NodeAddress owner, long token, long age, Checkpoint checkpoint, boolean backedUp,

@@ -64,7 +64,8 @@ final class MessageConverter {
 			.setSentAt(answer.sentAt())
 			.setHighest(answer.highest())
 			.addAllRevoked(answer.revoked())
-			.addAllRecalled(answer.recalled());
+			.addAllRecalled(answer.recalled())
+			.addAllWaiting(answer.waiting());
 		for (Message.Grant grant : answer.grants()) {
 			wire.addGrants(OwnershipGrant.newBuilder()
 				.setNumber(grant.number())
@@ -120,7 +121,7 @@ final class MessageConverter {
 					.map((grant) -> new Message.Grant(grant.getNumber(), grant.getToken(),
 							fromWire(grant.getCheckpoint()), grant.getReleased()))
 					.toList(),
-				wire.getRevokedList(), wire.getRecalledList(),
+				wire.getRevokedList(), wire.getRecalledList(), wire.getWaitingList(),
 				wire.getKeysList().stream().map(MessageConverter::fromWire).toList());
 	}
 

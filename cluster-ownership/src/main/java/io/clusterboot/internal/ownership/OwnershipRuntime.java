@@ -13,7 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
+import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.LeaderTerm;
@@ -57,6 +59,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 	private final Map<Long, ClaimListener> listeners = new ConcurrentHashMap<>();
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> leaving = new CompletableFuture<>();
 
 	private volatile boolean finishing;
 
@@ -109,7 +113,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		long process = ThreadLocalRandom.current().nextLong();
 		this.session = new Session(process, cluster::startedAt, this::onSessionOutput);
-		this.coordinator = new Coordinator(process,
+		this.coordinator = new Coordinator(
 				(to, message) -> this.afterCoordinator.add(() -> send(to, MessageConverter.toWire(message))));
 		this.timer = new ScheduledThreadPoolExecutor(1, (task) -> {
 			Thread thread = new Thread(task, "cluster-ownership");
@@ -124,15 +128,24 @@ public final class OwnershipRuntime implements AutoCloseable {
 				.of(HANDLER, this::onMessage, OwnershipReport.class, OwnershipRegistration.class, OwnershipAnswer.class,
 						OwnershipQuery.class, OwnershipMove.class)
 				.runningOnEventLoop());
-		this.subscription = cluster.subscribe((event) -> onState(cluster.state()));
+		this.subscription = cluster.subscribe(this::onEvent);
 	}
 
-	private void onState(ClusterState state) {
+	private void onEvent(ClusterEvent event) {
+		ClusterState state = this.cluster.state();
 		inSession((now) -> {
 			this.session.onState(state, now);
 			return null;
 		});
 		inCoordinator((now) -> null);
+		if (event instanceof MemberLeavingEvent leave && leave.member().id().equals(event.state().self())) {
+			this.leaving.complete(null);
+		}
+	}
+
+	/** Runs an action when this node starts to leave its cluster. */
+	void whenLeaving(Runnable action) {
+		this.leaving.thenRun(action);
 	}
 
 	/**
@@ -142,7 +155,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	long claim(ClaimKind kind, String key, ClaimListener listener) {
 		return inSession((now) -> {
 			if (this.finished) {
-				listener.onWaiting();
+				listener.onStopped();
 				return 0L;
 			}
 			long claim = this.session.claim(kind, key, now);
@@ -175,7 +188,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	void finishUnlessWorking() {
 		if (this.finishing && inSession(this::canFinish)) {
-			// a node that is in no cluster need not notify anybody
+			// a node that is in no cluster has no members to notify
 			this.cluster.putMetadata(ProcessWatch.RELEASED)
 				.whenComplete((done, failure) -> this.released.complete(null));
 		}
@@ -186,7 +199,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 			return false;
 		}
 		this.finished = true;
-		this.session.withdraw(now);
+		List<Long> owned = this.session.owned();
+		this.listeners.forEach((claim, listener) -> {
+			if (!owned.contains(claim)) {
+				this.session.release(claim, null, now);
+				listener.onStopped();
+			}
+		});
 		return true;
 	}
 
@@ -384,12 +403,19 @@ public final class OwnershipRuntime implements AutoCloseable {
 		});
 	}
 
-	/** Stops without releasing any key. */
+	/** Interrupts work that still runs under a key, as its lease is no longer renewed. */
 	@Override
 	public void close() {
 		this.subscription.close();
 		this.handler.run();
-		this.timer.shutdownNow();
+		synchronized (this.timerLock) {
+			this.timer.shutdownNow();
+		}
+		inSession((now) -> {
+			this.finished = true;
+			this.listeners.values().forEach(ClaimListener::onStopped);
+			return null;
+		});
 	}
 
 }

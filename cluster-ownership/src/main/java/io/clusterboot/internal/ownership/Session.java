@@ -89,7 +89,6 @@ public final class Session {
 		expire(now);
 		Claim claim = new Claim(++this.claimNumbers, kind, key, now);
 		this.claims.put(claim.number, claim);
-		claim.reportedIn = this.reports + 1;
 		report(false, List.of(claim), List.of(), now);
 		return claim.number;
 	}
@@ -126,15 +125,6 @@ public final class Session {
 	/** Returns the claims that own their keys. */
 	List<Long> owned() {
 		return this.claims.values().stream().filter(Claim::isOwner).map((claim) -> claim.number).toList();
-	}
-
-	/** Ends all claims that do not own their keys. */
-	void withdraw(long now) {
-		for (Claim claim : List.copyOf(this.claims.values())) {
-			if (!claim.isOwner()) {
-				release(claim.number, null, now);
-			}
-		}
 	}
 
 	/** Handles a new state of the cluster. */
@@ -186,12 +176,7 @@ public final class Session {
 		answer.grants().forEach((grant) -> onGrant(grant, now));
 		answer.recalled().forEach(this::onRecall);
 		answer.keys().forEach((key) -> onKeyState(key, now));
-		for (Claim claim : this.claims.values()) {
-			if (!claim.isOwner() && !claim.waits && answer.number() >= claim.reportedIn) {
-				claim.waits = true;
-				this.output.accept(new SessionOutput.Waiting(claim.number));
-			}
-		}
+		answer.waiting().forEach(this::onWaiting);
 		if (this.claims.isEmpty() && answer.number() >= this.lastChange) {
 			this.reportAt = Long.MAX_VALUE;
 		}
@@ -208,6 +193,14 @@ public final class Session {
 			claim.checkpoint = grant.checkpoint();
 			this.output
 				.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(), grant.released()));
+		}
+	}
+
+	private void onWaiting(long number) {
+		Claim claim = this.claims.get(number);
+		if (claim != null && !claim.isOwner() && !claim.waits) {
+			claim.waits = true;
+			this.output.accept(new SessionOutput.Waiting(number));
 		}
 	}
 
@@ -236,7 +229,7 @@ public final class Session {
 		}
 	}
 
-	/** Confirms a checkpoint that only the owner and the coordinator know. */
+	/** Stores the checkpoint of another owner, which waits for the confirmation. */
 	private void onCheckpoint(Claim claim, Message.KeyState state, long now) {
 		if (state.checkpoint().isAfter(claim.checkpoint)) {
 			claim.checkpoint = state.checkpoint();
@@ -334,10 +327,7 @@ public final class Session {
 		/** The token of the last known owner while this process waits. */
 		private long knownOwner;
 
-		/** The first report that contained this claim. */
-		private long reportedIn;
-
-		/** Whether the coordinator has received this claim and not granted it at once. */
+		/** Whether the coordinator has answered that the key has another owner. */
 		private boolean waits;
 
 		private boolean recalled;

@@ -39,7 +39,7 @@ public sealed interface SessionOutput {
 	record Lost(long claim) implements SessionOutput {
 	}
 
-	/** The checkpoint of a claim now outlives a crash of this process. */
+	/** The next owner will know the checkpoint of a claim. */
 	record BackedUp(long claim, long checkpoint) implements SessionOutput {
 	}
 

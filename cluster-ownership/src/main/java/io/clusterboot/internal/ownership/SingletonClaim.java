@@ -83,13 +83,16 @@ final class SingletonClaim implements KeyClaim {
 	}
 
 	private void begin(Grant granted) {
-		if (isClosing()) {
+		if (isClosing() || granted.lost) {
 			return;
 		}
 		this.grant = granted;
 		Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
 				granted.handedOver ? "" : ". The former owner crashed or is unreachable");
 		publish(new OwnershipGrantedEvent(this.key, granted.token));
+		if (granted.lost) {
+			return;
+		}
 		try {
 			call(() -> this.owner.onGranted(this));
 			granted.started = true;
@@ -131,7 +134,7 @@ final class SingletonClaim implements KeyClaim {
 
 	private void publish(Object event) {
 		try {
-			this.events.accept(event);
+			call(() -> this.events.accept(event));
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application: a listener must not stop the singleton.
@@ -183,7 +186,8 @@ final class SingletonClaim implements KeyClaim {
 
 	@Override
 	public boolean isOwner() {
-		return this.grant != null && this.runtime.isValid();
+		Grant present = this.grant;
+		return present != null && this.runtime.isValid() && !present.lost;
 	}
 
 	@Override
@@ -205,7 +209,7 @@ final class SingletonClaim implements KeyClaim {
 	}
 
 	@Override
-	public void saveCheckpoint(String text) throws InterruptedException {
+	public boolean saveCheckpoint(String text) throws InterruptedException {
 		if (text.length() > MAX_CHECKPOINT_LENGTH) {
 			throw new IllegalArgumentException("A checkpoint has up to " + MAX_CHECKPOINT_LENGTH + " characters");
 		}
@@ -215,7 +219,7 @@ final class SingletonClaim implements KeyClaim {
 			throw new IllegalStateException("This member does not own '" + this.key + "'");
 		}
 		present.checkpoint = text;
-		present.awaitBackup(saved);
+		return present.awaitBackup(saved);
 	}
 
 	/** Ends the claim after the current task. Completes when the work has ended. */
@@ -273,8 +277,21 @@ final class SingletonClaim implements KeyClaim {
 					"'{}' must stop on this member, because its lease has expired. "
 							+ "The leader of the cluster did not answer in time, or this process was paused",
 					SingletonClaim.this.key);
-			interrupt();
+			lose();
 			SingletonClaim.this.tasks.execute(() -> end(this, 0));
+		}
+
+		@Override
+		public void onStopped() {
+			lose();
+			stop();
+		}
+
+		private void lose() {
+			if (this.granted != null) {
+				this.granted.lost = true;
+				interrupt();
+			}
 		}
 
 		@Override
@@ -290,16 +307,17 @@ final class SingletonClaim implements KeyClaim {
 	/** The time during which this member owns the key. */
 	private static final class Grant {
 
-		/**
-		 * Short, as a job each second must not miss its second while there is no leader.
-		 */
-		private static final long BACKUP_TIMEOUT_MS = 500;
+		/** Longer than the leader waits for a member that is silent. */
+		private static final long BACKUP_TIMEOUT_MS = 1500;
 
 		private final long token;
 
 		private final boolean handedOver;
 
 		private volatile String checkpoint;
+
+		/** A key remains lost even if the lease of this process is renewed. */
+		private volatile boolean lost;
 
 		/** Whether the owner has started. Used by the tasks only. */
 		private boolean started;
@@ -317,15 +335,16 @@ final class SingletonClaim implements KeyClaim {
 			notifyAll();
 		}
 
-		private synchronized void awaitBackup(long checkpoint) throws InterruptedException {
+		private synchronized boolean awaitBackup(long checkpoint) throws InterruptedException {
 			long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKUP_TIMEOUT_MS);
 			while (this.backedUp < checkpoint) {
 				long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
 				if (left <= 0) {
-					return;
+					return false;
 				}
 				wait(left);
 			}
+			return true;
 		}
 
 	}

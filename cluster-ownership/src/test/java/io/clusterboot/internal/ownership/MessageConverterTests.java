@@ -34,7 +34,7 @@ class MessageConverterTests {
 			List.of(new Message.Release(4, CHECKPOINT)));
 
 	private static final Message.Answer ANSWER = new Message.Answer(2, 3, 4, 5,
-			List.of(new Message.Grant(2, 10, CHECKPOINT, true)), List.of(5L), List.of(1L),
+			List.of(new Message.Grant(2, 10, CHECKPOINT, true)), List.of(5L), List.of(1L), List.of(6L),
 			List.of(new Message.KeyState("invoices", new NodeAddress("node", 1001), 9, 7, CHECKPOINT, true,
 					ClaimKind.SINGLETON)));
 

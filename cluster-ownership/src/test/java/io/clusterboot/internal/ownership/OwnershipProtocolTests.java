@@ -189,8 +189,8 @@ class OwnershipProtocolTests {
 		long now = this.processes.now;
 		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true);
 		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20), now);
-		process.session.onAnswer(Processes.node(2),
-				new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant), List.of(), List.of(), List.of()), now);
+		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
+				List.of(), List.of(), List.of(), List.of()), now);
 		assertThat(process.token(second)).isPositive();
 		this.processes.pass(Lease.VALIDITY);
 		assertThat(process.hasLost(second)).isTrue();
@@ -291,6 +291,15 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aLeaderWaitsIfItsLastTermEndedDuringAPause() {
+		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
+		this.processes.vote();
+		this.processes.now += 20_000;
+		this.processes.lead(0);
+		assertNewLeaderWaits();
+	}
+
+	@Test
 	void aFirstLeaderDoesNotWaitIfNoOtherGroupCouldElectOne() {
 		this.processes.quorum(QuorumMode.SEEDS, voter(1, State.VOTES_HERE), voter(2, State.VOTES_HERE),
 				voter(9, State.SILENT));
@@ -306,6 +315,7 @@ class OwnershipProtocolTests {
 	@Test
 	void aLeaderDoesNotWaitIfItSucceedsAnotherOne() {
 		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
+		this.processes.pass(8000);
 		this.processes.lead(0);
 		this.processes.pass(3000);
 		this.processes.lead(1);
@@ -442,6 +452,52 @@ class OwnershipProtocolTests {
 				assertThat(granted.checkpoint().text()).isEqualTo("row 17");
 				assertThat(granted.released()).isFalse();
 			});
+	}
+
+	@Test
+	void aLeaderThatIsCutOffWithTheOwnerConfirmsNoCheckpoint() {
+		SessionOutput backedUp = recordWhileAnotherProcessIsSilent();
+		this.processes.pass(10_000);
+		assertThat(this.processes.get(2).outputs).doesNotContain(backedUp);
+	}
+
+	@Test
+	void aSilentProcessDelaysACheckpointUntilTheVotersHaveRenewedTheTerm() {
+		SessionOutput backedUp = recordWhileAnotherProcessIsSilent();
+		this.processes.pass(800);
+		this.processes.vote();
+		this.processes.pass(50);
+		assertThat(this.processes.get(2).outputs).contains(backedUp);
+	}
+
+	private SessionOutput recordWhileAnotherProcessIsSilent() {
+		long owner = this.processes.get(2).claim(SINGLETON, "job");
+		this.processes.get(1).claim(SINGLETON, "job");
+		this.processes.get(3).claim(SINGLETON, "job");
+		this.processes.vote();
+		this.processes.silent.add(3);
+		return new SessionOutput.BackedUp(owner,
+				this.processes.get(2).session.record(owner, "02:00", this.processes.now));
+	}
+
+	@Test
+	void aNewLeaderDoesNotReportAFreeLockAsTaken() {
+		this.processes.cutOff(1);
+		this.processes.lead(3);
+		long first = this.processes.get(2).claim(LOCK, "invoice");
+		this.processes.pass(10);
+		long second = this.processes.get(3).claim(LOCK, "invoice");
+		this.processes.pass(10_000);
+		assertThat(this.processes.get(2).token(first)).isPositive();
+		assertThat(this.processes.get(2).outputs).doesNotContain(new SessionOutput.Waiting(first));
+		assertThat(this.processes.get(3).outputs).containsExactly(new SessionOutput.Waiting(second));
+	}
+
+	@Test
+	void withoutAQuorumANodeThatFormsAGroupWaitsForTheOwnersOfAFormerLeader() {
+		this.processes.quorum(QuorumMode.NONE, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
+		this.processes.all.put(1, this.processes.new Process(1, this.processes.now - 5000));
+		assertNewLeaderWaits();
 	}
 
 	@Test

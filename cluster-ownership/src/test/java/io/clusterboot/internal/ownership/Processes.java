@@ -64,6 +64,8 @@ final class Processes {
 
 	private long terms;
 
+	private long leadsSince;
+
 	long now = 1_000_000;
 
 	Processes(int count) {
@@ -89,11 +91,17 @@ final class Processes {
 	void lead(int number) {
 		this.leader = number;
 		this.terms++;
+		this.leadsSince = this.now;
 		this.all.values().forEach((process) -> process.coordinator.onTerm(null));
 		if (number != 0) {
 			get(number).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE));
 		}
 		publish();
+	}
+
+	/** Lets the voters vote for the leader now. They do not renew these votes. */
+	void vote() {
+		get(this.leader).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + 2500));
 	}
 
 	void quorum(QuorumMode mode, Voter... voters) {
@@ -247,7 +255,7 @@ final class Processes {
 					this.outputs.add(output);
 				}
 			});
-			this.coordinator = new Coordinator(number, (to, message) -> {
+			this.coordinator = new Coordinator((to, message) -> {
 				this.sent++;
 				send(number, to, message);
 			});

@@ -56,7 +56,8 @@ public final class SimulatedCluster {
 	 * @return {@code n00000:7946} and so on
 	 */
 	public static NodeAddress address(int index) {
-		return new NodeAddress(String.format("n%05d", index), 7946);
+		// addresses are compared all the time, which is faster with identical strings
+		return new NodeAddress(String.format("n%05d", index).intern(), 7946);
 	}
 
 	/**
@@ -65,7 +66,7 @@ public final class SimulatedCluster {
 	 * @return the index, starting at 0
 	 */
 	public static int indexOf(NodeAddress address) {
-		return Integer.parseInt(address.host().substring(1));
+		return Integer.parseInt(address.host(), 1, address.host().length(), 10);
 	}
 
 	/**

@@ -67,7 +67,7 @@ final class SimulatedProcess {
 		this.number = node.process();
 		long startedAt = node.monotonicTime();
 		this.session = new Session(id, () -> startedAt, this::perform);
-		this.coordinator = new Coordinator(id, this::send);
+		this.coordinator = new Coordinator(this::send);
 		// half of the processes are told to leave by others, and notice it too late
 		node.setBeforeLeaving(random.nextBoolean() ? Runnable::run : (leave) -> input(() -> beginToLeave(leave)));
 		OwnershipSimulation.SINGLETONS.forEach((key) -> claim(ClaimKind.SINGLETON, key));

@@ -8,6 +8,7 @@ import java.util.concurrent.locks.Lock;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
@@ -39,24 +40,29 @@ final class ClusterLockRegistry implements LockRegistry<Lock> {
 		@Override
 		public void lock() {
 			boolean interrupted = false;
-			boolean locked = false;
-			while (!locked) {
-				try {
-					locked = tryLock(LONG);
-				}
-				catch (InterruptedException ex) {
-					interrupted = true;
+			try {
+				while (true) {
+					try {
+						lockInterruptibly();
+						return;
+					}
+					catch (InterruptedException ex) {
+						interrupted = true;
+					}
 				}
 			}
-			if (interrupted) {
-				Thread.currentThread().interrupt();
+			finally {
+				if (interrupted) {
+					Thread.currentThread().interrupt();
+				}
 			}
 		}
 
 		@Override
 		public void lockInterruptibly() throws InterruptedException {
-			while (!tryLock(LONG)) {
-				// not within a year
+			if (!tryLock(LONG)) {
+				throw new CannotAcquireLockException(
+						"Lock '" + this.name + "' was not acquired, because this member leaves the cluster");
 			}
 		}
 

@@ -56,8 +56,15 @@ final class RoleLeadership implements ApplicationListener<ContextRefreshedEvent>
 
 		@Override
 		public void onGranted(KeyClaim claim) {
-			RoleLeadership.this.publisher
-				.publishEvent(new OnGrantedEvent(RoleLeadership.this, context(claim), this.role));
+			try {
+				RoleLeadership.this.publisher
+					.publishEvent(new OnGrantedEvent(RoleLeadership.this, context(claim), this.role));
+			}
+			catch (RuntimeException | Error ex) {
+				// some endpoints may have started, and another member takes over
+				onRevoked(claim);
+				throw ex;
+			}
 		}
 
 		@Override

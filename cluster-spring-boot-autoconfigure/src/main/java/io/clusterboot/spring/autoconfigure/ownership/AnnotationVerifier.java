@@ -40,10 +40,11 @@ final class AnnotationVerifier {
 			throw new BeanCreationException(beanName, "@OnOneMember has no effect on " + type.getName()
 					+ ", which has no @Scheduled method. Add one, or implement SmartLifecycle");
 		}
-		methods.forEach((method) -> verify(method, type.getName() + "." + method.getName() + "()", beanName));
+		methods.forEach((method) -> verify(type, method, beanName));
 	}
 
-	private static void verify(Method method, String name, String beanName) {
+	private static void verify(Class<?> type, Method method, String beanName) {
+		String name = type.getName() + "." + method.getName() + "()";
 		if (AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
 			verifyFactoryMethod(method, name, beanName);
 		}
@@ -52,6 +53,7 @@ final class AnnotationVerifier {
 					+ ", which is not @Scheduled. In other code, use the bean Ownership or ClusterLocks");
 		}
 		else if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(type, Async.class)
 				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType()) != null) {
 			throw new BeanCreationException(beanName, "@OnOneMember cannot tell when the work of " + name
 					+ " has ended, so another member could start too early. Return void when it has ended, without @Async");

@@ -6,14 +6,17 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.AfterCrash;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.support.PeriodicTrigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
@@ -61,7 +64,7 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 	/** Whether the next time is the first one since this member became the owner. */
 	private boolean resumes;
 
-	/** Whether the last run is still due, because there was no valid lease. */
+	/** Whether the last run is still due, because the leader did not answer. */
 	private boolean postponed;
 
 	/** The time for which the next run is scheduled. */
@@ -88,17 +91,15 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 	}
 
 	/** Called when this member has become the owner. */
-	void start(KeyClaim claim) {
-		synchronized (this) {
-			if (this.cancelled) {
-				return;
-			}
-			this.claim = claim;
-			this.context = new SimpleTriggerContext(this.scheduler.getClock());
-			this.interrupted = false;
-			this.resumes = true;
-			this.postponed = false;
+	synchronized void start(KeyClaim claim) {
+		if (this.cancelled) {
+			return;
 		}
+		this.claim = claim;
+		this.context = new SimpleTriggerContext(this.scheduler.getClock());
+		this.interrupted = false;
+		this.resumes = true;
+		this.postponed = false;
 		scheduleNext();
 	}
 
@@ -130,22 +131,17 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 	 * ended, so that runs could overlap.
 	 */
 	private void scheduleNext() {
-		Instant next;
-		synchronized (this) {
-			next = (this.claim != null) ? next(this.claim) : null;
-		}
+		Instant next = (this.claim != null) ? next(this.claim) : null;
 		if (next == null) {
 			return;
 		}
-		ScheduledFuture<?> future = this.scheduler.schedule(this,
-				(context) -> (context.lastScheduledExecution() == null) ? next : null);
-		boolean stopped;
-		synchronized (this) {
-			stopped = this.claim == null;
-			this.future = stopped ? null : future;
+		try {
+			this.future = this.scheduler.schedule(this,
+					(context) -> (context.lastScheduledExecution() == null) ? next : null);
 		}
-		if (stopped && future != null) {
-			future.cancel(false);
+		catch (TaskRejectedException ex) {
+			// An application that stops shuts its scheduler down before its singletons.
+			Loggers.OWNERSHIP.debug("'{}' is not scheduled again", this.singleton.name(), ex);
 		}
 	}
 
@@ -233,33 +229,37 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 		}
 	}
 
-	private void end(Instant started) {
-		synchronized (this) {
-			this.context.update(this.nominal, started, now());
-		}
-		try {
-			scheduleNext();
-		}
-		finally {
-			synchronized (this) {
-				this.running = null;
-				notifyAll();
-			}
-		}
+	private synchronized void end(Instant started) {
+		this.context.update(this.nominal, started, now());
+		this.running = null;
+		notifyAll();
+		scheduleNext();
 	}
 
-	/** Records a run before it starts. Returns false if this member lost its lease. */
+	/**
+	 * Records a run before it starts. Returns false if it must not start, because the
+	 * next owner might not know of it.
+	 */
 	private boolean recordStart(KeyClaim claim) {
 		Instant now = now();
-		Instant time = (this.trigger instanceof CronTrigger) ? this.nominal : now;
-		this.singleton.setLastRun(this.id, time.toEpochMilli() + (this.repeats ? UNFINISHED : ""));
-		if (time == this.nominal || this.repeats || !now.isBefore(this.recordedAt.plus(CHECKPOINT_INTERVAL))) {
-			this.recordedAt = now;
-			if (!save(claim)) {
-				return false;
-			}
+		String before = this.singleton.lastRun(this.id);
+		this.singleton.setLastRun(this.id, timeOfRun() + (this.repeats ? UNFINISHED : ""));
+		boolean saves = this.trigger instanceof CronTrigger || this.repeats
+				|| !now.isBefore(this.recordedAt.plus(CHECKPOINT_INTERVAL));
+		if ((saves && !save(claim)) || !claim.isOwner()) {
+			this.singleton.setLastRun(this.id, before);
+			return false;
 		}
-		return claim.isOwner();
+		if (saves) {
+			this.recordedAt = now;
+		}
+		return true;
+	}
+
+	/** The time from which the trigger derives the next run, in ms since the epoch. */
+	private long timeOfRun() {
+		boolean fixedDelay = this.trigger instanceof PeriodicTrigger periodic && !periodic.isFixedRate();
+		return (fixedDelay ? now() : this.nominal).toEpochMilli();
 	}
 
 	private void recordEnd(KeyClaim claim) {
@@ -268,12 +268,7 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 				return;
 			}
 		}
-		if (!(this.trigger instanceof CronTrigger)) {
-			this.singleton.setLastRun(this.id, String.valueOf(now().toEpochMilli()));
-		}
-		else if (this.repeats) {
-			this.singleton.setLastRun(this.id, String.valueOf(this.nominal.toEpochMilli()));
-		}
+		this.singleton.setLastRun(this.id, String.valueOf(timeOfRun()));
 		if (this.repeats) {
 			save(claim);
 		}
@@ -281,8 +276,7 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 
 	private boolean save(KeyClaim claim) {
 		try {
-			claim.saveCheckpoint(this.singleton.checkpoint());
-			return true;
+			return this.singleton.saveCheckpoint(claim);
 		}
 		catch (IllegalStateException ex) {
 			// The lease has expired in the meantime, and another member takes over.

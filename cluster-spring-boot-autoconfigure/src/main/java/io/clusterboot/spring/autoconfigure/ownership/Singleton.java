@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.KeyClaim;
@@ -34,6 +36,9 @@ final class Singleton implements KeyOwner {
 
 	/** When each schedule last ran, on any member. This is the checkpoint. */
 	private final Map<String, String> lastRuns = new TreeMap<>();
+
+	/** Prevents an older checkpoint from replacing a newer one. */
+	private final Lock saving = new ReentrantLock();
 
 	private @Nullable KeyClaim granted;
 
@@ -99,20 +104,33 @@ final class Singleton implements KeyOwner {
 				beans.get(i).start();
 			}
 			catch (RuntimeException | Error ex) {
-				stopAll(beans.subList(0, i));
+				stopAll(beans.subList(0, i), false);
 				throw ex;
 			}
 		}
 	}
 
-	private static void stopAll(List<Lifecycle> beans) throws InterruptedException {
+	/**
+	 * Stops beans in reverse order, and waits for all of them. If that is urgent, or
+	 * after an interruption, one does not wait for another.
+	 */
+	private static void stopAll(List<Lifecycle> beans, boolean urgent) throws InterruptedException {
+		List<CountDownLatch> ends = new ArrayList<>();
+		boolean inTurn = !urgent;
 		for (int i = beans.size() - 1; i >= 0; i--) {
+			CountDownLatch end = stop(beans.get(i));
+			ends.add(end);
 			try {
-				stop(beans.get(i));
+				if (inTurn) {
+					end.await();
+				}
 			}
-			catch (RuntimeException ex) {
-				Loggers.OWNERSHIP.warn("{} failed to stop", beans.get(i), ex);
+			catch (InterruptedException ex) {
+				inTurn = false;
 			}
+		}
+		for (CountDownLatch end : ends) {
+			end.await();
 		}
 	}
 
@@ -125,18 +143,26 @@ final class Singleton implements KeyOwner {
 			stopping = List.copyOf(this.schedules);
 			started = List.copyOf(this.beans);
 		}
-		stopping.forEach((schedule) -> schedule.stop(!claim.isOwner()));
+		boolean urgent = !claim.isOwner() || !stopAfterRunningWork(stopping);
+		if (urgent) {
+			stopping.forEach((schedule) -> schedule.stop(true));
+		}
+		stopAll(started, urgent);
+		awaitEnd(stopping);
+		if (claim.isOwner() && !stopping.isEmpty()) {
+			saveCheckpoint(claim);
+		}
+	}
+
+	/** Returns false if the lease or the time for the shutdown ends before the work. */
+	private static boolean stopAfterRunningWork(List<OwnedSchedule> schedules) {
+		schedules.forEach((schedule) -> schedule.stop(false));
 		try {
-			awaitEnd(stopping);
+			awaitEnd(schedules);
+			return true;
 		}
 		catch (InterruptedException ex) {
-			// the lease has expired in the meantime, or the application stops
-			stopping.forEach((schedule) -> schedule.stop(true));
-			awaitEnd(stopping);
-		}
-		stopAll(started);
-		if (claim.isOwner() && !stopping.isEmpty()) {
-			claim.saveCheckpoint(checkpoint());
+			return false;
 		}
 	}
 
@@ -146,18 +172,22 @@ final class Singleton implements KeyOwner {
 		}
 	}
 
-	private static void stop(Lifecycle bean) throws InterruptedException {
-		if (!bean.isRunning()) {
-			return;
+	private static CountDownLatch stop(Lifecycle bean) {
+		CountDownLatch end = new CountDownLatch(1);
+		try {
+			if (bean.isRunning()) {
+				if (bean instanceof SmartLifecycle smart) {
+					smart.stop(end::countDown);
+					return end;
+				}
+				bean.stop();
+			}
 		}
-		if (bean instanceof SmartLifecycle smart) {
-			CountDownLatch stopped = new CountDownLatch(1);
-			smart.stop(stopped::countDown);
-			stopped.await();
+		catch (RuntimeException ex) {
+			Loggers.OWNERSHIP.warn("{} failed to stop", bean, ex);
 		}
-		else {
-			bean.stop();
-		}
+		end.countDown();
+		return end;
 	}
 
 	/** Returns when a schedule last ran, on any member; null if this is unknown. */
@@ -165,13 +195,23 @@ final class Singleton implements KeyOwner {
 		return this.lastRuns.get(schedule);
 	}
 
-	/** Records when a schedule last ran. */
-	synchronized void setLastRun(String schedule, String time) {
-		this.lastRuns.put(schedule, time);
+	/** Records when a schedule last ran; null if this is unknown. */
+	synchronized void setLastRun(String schedule, @Nullable String time) {
+		this.lastRuns.compute(schedule, (key, before) -> time);
 	}
 
-	/** Returns what the next owner must know. */
-	synchronized String checkpoint() {
+	/** Saves the last runs for the next owner; see {@link KeyClaim#saveCheckpoint}. */
+	boolean saveCheckpoint(KeyClaim claim) throws InterruptedException {
+		this.saving.lockInterruptibly();
+		try {
+			return claim.saveCheckpoint(checkpoint());
+		}
+		finally {
+			this.saving.unlock();
+		}
+	}
+
+	private synchronized String checkpoint() {
 		List<String> entries = new ArrayList<>();
 		this.lastRuns.forEach((schedule, time) -> entries.add(schedule + "=" + time));
 		return String.join(SEPARATOR, entries);

@@ -74,7 +74,7 @@ final class ClusterLockProvider implements ExtensibleLockProvider {
 		@Override
 		protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
 			boolean expired = !Instant.now().isBefore(this.lockConfiguration.getLockAtMostUntil());
-			if (this.timeout.cancel(false) && !expired) {
+			if (this.timeout.cancel(false) && !expired && !this.claim.isLost()) {
 				return Optional.of(new ClusterSimpleLock(configuration, this.claim));
 			}
 			// the thread that ends expired locks may not have done so yet

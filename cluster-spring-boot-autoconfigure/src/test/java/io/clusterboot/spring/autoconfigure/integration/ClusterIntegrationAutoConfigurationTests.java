@@ -15,11 +15,14 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.annotation.InboundChannelAdapter;
 import org.springframework.integration.annotation.Poller;
 import org.springframework.integration.annotation.Role;
 import org.springframework.integration.annotation.ServiceActivator;
 import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.integration.support.SmartLifecycleRoleController;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
@@ -60,6 +63,30 @@ class ClusterIntegrationAutoConfigurationTests {
 					same.unlock();
 				});
 		});
+	}
+
+	@Test
+	void lockFailsAfterTheMemberHasLeft() {
+		this.contextRunner.run((context) -> {
+			Lock lock = context.getBean(LockRegistry.class).obtain("file-1");
+			context.close();
+			assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(lock::lock);
+		});
+	}
+
+	@Test
+	void aRoleIsRevokedIfItFailsToStart() {
+		CompletableFuture<OnRevokedEvent> revoked = new CompletableFuture<>();
+		this.contextRunner.withUserConfiguration(Polling.class)
+			.withInitializer((context) -> context.addApplicationListener((event) -> {
+				if (event instanceof OnGrantedEvent) {
+					throw new IllegalStateException("expected in this test");
+				}
+				if (event instanceof OnRevokedEvent revocation) {
+					revoked.complete(revocation);
+				}
+			}))
+			.run((context) -> assertThat(revoked.get(30, TimeUnit.SECONDS).getRole()).isEqualTo("importer"));
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.ownership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -12,6 +13,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.clusterboot.Cluster;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.KeyOwner;
+import io.clusterboot.ownership.Ownership;
 import io.clusterboot.ownership.OwnershipGrantedEvent;
 import io.clusterboot.ownership.OwnershipRevokedEvent;
 import io.clusterboot.spring.OnOneMember;
@@ -35,6 +39,7 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -47,6 +52,9 @@ import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
 
 /**
  * Tests for {@link OnOneMember} and {@link ClusterLocks} in two applications.
@@ -128,6 +136,22 @@ class OnOneMemberTests {
 	}
 
 	@Test
+	void aListenerCanEndAClaim() {
+		this.contextRunner.run((context) -> {
+			CompletableFuture<KeyClaim> claim = new CompletableFuture<>();
+			context.addApplicationListener((event) -> {
+				if (event instanceof PayloadApplicationEvent<?> wrapper
+						&& wrapper.getPayload() instanceof OwnershipGrantedEvent) {
+					claim.join().close();
+				}
+			});
+			KeyOwner owner = mock();
+			claim.complete(context.getBean(Ownership.class).claim("report", owner));
+			then(owner).should(timeout(30_000)).onRevoked(claim.join());
+		});
+	}
+
+	@Test
 	void anApplicationUsesALock() {
 		this.contextRunner.run((first) -> {
 			await().until(() -> first.getBean(Cluster.class).isLeader());
@@ -197,7 +221,7 @@ class OnOneMemberTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { NotScheduled.class, WithoutWork.class, Reactive.class, Asynchronous.class,
-			OnFactoryMethod.class })
+			AsynchronousClass.class, OnFactoryMethod.class })
 	void anAnnotationThatCannotWorkIsAnError(Class<?> bean) {
 		this.contextRunner.withUserConfiguration(bean)
 			.run((context) -> assertThat(context).getFailure()
@@ -328,6 +352,16 @@ class OnOneMemberTests {
 		@Scheduled(fixedDelay = 1000)
 		Mono<Void> run() {
 			return Mono.empty();
+		}
+
+	}
+
+	@Async
+	static class AsynchronousClass {
+
+		@OnOneMember
+		@Scheduled(fixedDelay = 1000)
+		void run() {
 		}
 
 	}

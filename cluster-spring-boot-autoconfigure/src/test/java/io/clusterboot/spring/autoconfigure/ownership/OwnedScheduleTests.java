@@ -12,6 +12,7 @@ import io.clusterboot.spring.AfterCrash;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.CronTrigger;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -48,7 +50,8 @@ class OwnedScheduleTests {
 	private Instant next;
 
 	@BeforeEach
-	void prepare() {
+	void prepare() throws InterruptedException {
+		given(this.claim.saveCheckpoint(any())).willReturn(true);
 		given(this.scheduler.getClock()).willAnswer((call) -> Clock.fixed(this.now, ZoneOffset.UTC));
 		given(this.scheduler.schedule(any(), any(Trigger.class))).willAnswer((call) -> {
 			Trigger once = call.getArgument(1);
@@ -129,6 +132,47 @@ class OwnedScheduleTests {
 		schedule.run();
 		assertThat(this.runs).hasSize(1);
 		assertThat(this.next).as("one run makes up for both").isEqualTo("2026-12-20T12:03:00Z");
+	}
+
+	@Test
+	void startsARunOnlyWhenTheNextOwnerWillKnowOfIt() throws Exception {
+		OwnedSchedule schedule = start(EACH_MINUTE, () -> this.runs.add(this.now));
+		given(this.claim.saveCheckpoint(any())).willReturn(false, true);
+		this.now = Instant.parse("2026-12-20T12:01:00Z");
+		schedule.run();
+		assertThat(this.runs).isEmpty();
+		schedule.run();
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
+	void leavesAPostponedRunToTheNextOwner() throws Exception {
+		OwnedSchedule schedule = start(EACH_MINUTE, () -> this.runs.add(this.now));
+		given(this.claim.saveCheckpoint(any())).willReturn(false);
+		this.now = Instant.parse("2026-12-20T12:01:00Z");
+		schedule.run();
+		schedule.stop(false);
+		schedule.start(this.claim);
+		assertThat(this.next).isEqualTo("2026-12-20T12:01:00Z");
+	}
+
+	@Test
+	void keepsAFixedRateAfterAHandOver() {
+		PeriodicTrigger rate = new PeriodicTrigger(Duration.ofMinutes(1));
+		rate.setFixedRate(true);
+		OwnedSchedule schedule = start(rate, () -> this.now = this.now.plusSeconds(20));
+		schedule.run();
+		schedule.stop(false);
+		schedule.start(this.claim);
+		assertThat(this.next).isEqualTo("2026-12-20T12:01:30Z");
+	}
+
+	@Test
+	void endsARunNormallyAfterTheSchedulerWasShutDown() {
+		OwnedSchedule schedule = start(EACH_MINUTE, () -> this.runs.add(this.now));
+		willThrow(new TaskRejectedException("shut down")).given(this.scheduler).schedule(any(), any(Trigger.class));
+		schedule.run();
+		assertThat(this.runs).hasSize(1);
 	}
 
 	/** Returns the first run after the former owner has recorded its last one. */

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.shedlock;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 import io.clusterboot.Cluster;
@@ -10,7 +11,9 @@ import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +72,20 @@ class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegration
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	@Test
+	void aLostLockIsNotExtended() {
+		Duration minute = Duration.ofMinutes(1);
+		SimpleLock lock;
+		try (ConfigurableApplicationContext stopped = SpringApplication.run(Application.class, "--clusterboot.port=0",
+				"--clusterboot.shutdown-timeout=0", "--spring.main.web-application-type=none")) {
+			await().until(() -> stopped.getBean(Cluster.class).isLeader());
+			lock = stopped.getBean(LockProvider.class)
+				.lock(new LockConfiguration(Instant.now(), "report", minute, Duration.ZERO))
+				.orElseThrow();
+		}
+		assertThat(lock.extend(minute, Duration.ZERO)).isEmpty();
 	}
 
 	@Test
