@@ -46,23 +46,12 @@ public final class Coordinator {
 	 */
 	private static final long FORGOTTEN_MS = Lease.waitFor(VOTE_MS + Lease.VALIDITY + Lease.GRACE_PERIOD);
 
-	/** How long members may own keys after the end of their leader. */
-	private static final long LEASE_END_MS = Lease.waitFor(Lease.VALIDITY + Lease.GRACE_PERIOD);
-
-	/** After this time without a leader, another group may have had one. */
-	private static final long SUCCESSION_MS = 3500;
-
-	private static final long NEVER = Long.MIN_VALUE / 2;
-
 	/** The age of the last report from which on a process gets no further key. */
 	private static final long RECENT_MS = 2 * Lease.RENEWAL;
 
 	private final BiConsumer<NodeId, Message> output;
 
 	private final ProcessWatch watch = new ProcessWatch();
-
-	/** This node while it is a member. */
-	private @Nullable NodeId self;
 
 	private Set<NodeId> members = Set.of();
 
@@ -87,14 +76,8 @@ public final class Coordinator {
 
 	private final Map<KeyId, Key> keys = new HashMap<>();
 
-	/**
-	 * Since when this node has been in a group without a leader; {@link Long#MAX_VALUE}
-	 * if it has one.
-	 */
-	private long leaderlessSince = NEVER;
-
-	/** When this node last found a leader after a longer time without one. */
-	private long ledAgainAt = NEVER;
+	/** Until when members of another group may own keys, if that group had a leader. */
+	private long otherGroupUntil = Long.MIN_VALUE;
 
 	/**
 	 * The end of the last term of this node; {@link Long#MAX_VALUE} if it has seen
@@ -139,7 +122,9 @@ public final class Coordinator {
 	/** Handles a new state of the cluster. */
 	public void onState(ClusterState state, long now) {
 		this.members = state.members().stream().map(Member::id).collect(Collectors.toCollection(LinkedHashSet::new));
-		observeLeader(state, now);
+		if (state.leader() != null && !state.self().equals(state.leader())) {
+			this.ledUntil = Long.MAX_VALUE;
+		}
 		GroupSettings settings = state.group().settings();
 		this.voters = state.group()
 			.voters()
@@ -160,24 +145,6 @@ public final class Coordinator {
 			case WITNESS -> settings.seedNodes().size();
 			case NONE -> Integer.MAX_VALUE;
 		};
-	}
-
-	private void observeLeader(ClusterState state, long now) {
-		boolean joins = this.self == null;
-		this.self = state.selfMember().map(Member::id).orElse(null);
-		if (state.leader() == null || this.self == null) {
-			this.leaderlessSince = joins ? NEVER : Math.min(this.leaderlessSince, now);
-		}
-		else {
-			boolean follows = !this.self.equals(state.leader());
-			if (follows) {
-				this.ledUntil = Long.MAX_VALUE;
-			}
-			if (!(joins && follows) && now - SUCCESSION_MS >= this.leaderlessSince) {
-				this.ledAgainAt = now;
-			}
-			this.leaderlessSince = Long.MAX_VALUE;
-		}
 	}
 
 	/**
@@ -201,8 +168,8 @@ public final class Coordinator {
 			this.highest = Math.max(this.highest + 1, term.number());
 			this.firstNumber = this.highest;
 			this.unheard.addAll(this.watch.all());
-			if (term.since() - SUCCESSION_MS >= this.ledUntil) {
-				this.ledAgainAt = term.since();
+			if (term.since() - ProcessWatch.SUCCESSION_MS >= this.ledUntil) {
+				this.otherGroupUntil = Math.max(this.otherGroupUntil, term.since() + Lease.END);
 			}
 		}
 		if (term != null) {
@@ -243,6 +210,7 @@ public final class Coordinator {
 		session.reportedAt = now;
 		session.remembersSince = now - report.remembersFor();
 		this.formerOwnersUntil = Math.max(this.formerOwnersUntil, now + report.formerOwnersFor());
+		this.otherGroupUntil = Math.max(this.otherGroupUntil, now + report.otherGroupFor());
 		Set<Key> changed = new LinkedHashSet<>();
 		for (Message.Claim claim : report.claims()) {
 			onClaim(session, claim, known == null, changed, now);
@@ -409,7 +377,7 @@ public final class Coordinator {
 			this.postponed.add(key);
 			return;
 		}
-		this.postponed.remove(key);
+		boolean wasPostponed = this.postponed.remove(key);
 		key.waiting.remove(next);
 		key.owner = next;
 		key.since = now;
@@ -418,7 +386,7 @@ public final class Coordinator {
 		key.target = null;
 		next.session.grants.add(next);
 		announceTo(next);
-		if (next.kind == ClaimKind.SINGLETON) {
+		if (wasPostponed || next.kind == ClaimKind.SINGLETON) {
 			key.waiting.forEach(this::announceTo);
 		}
 	}
@@ -447,7 +415,7 @@ public final class Coordinator {
 		LeaderTerm term = this.term;
 		if (term != null && !this.everyOwnerKnown) {
 			this.unheard.removeIf((address) -> now >= this.watch.mayOwnUntil(address, term.since()));
-			this.everyOwnerKnown = now >= term.since() + LEASE_END_MS
+			this.everyOwnerKnown = now >= term.since() + Lease.END
 					|| (this.unheard.isEmpty() && isEveryMemberKnown(now));
 		}
 		return this.everyOwnerKnown;
@@ -467,7 +435,7 @@ public final class Coordinator {
 			.map((session) -> session.remembersSince)
 			.toList();
 		long complete = memories.stream().filter((since) -> now >= since + FORGOTTEN_MS).count();
-		boolean succeeds = this.leaderlessSince == Long.MAX_VALUE && now >= this.ledAgainAt + LEASE_END_MS;
+		boolean succeeds = now >= Math.max(this.otherGroupUntil, this.watch.otherGroupUntil(now));
 		return this.voters.isEmpty() || complete >= this.exclusiveVoters
 				|| (succeeds && complete >= Math.min(this.voters.size() / 2 + 1, memories.size()));
 	}
@@ -488,7 +456,7 @@ public final class Coordinator {
 			}
 		}
 		this.sessions.values()
-			.removeIf((session) -> now >= session.reportedAt + LEASE_END_MS && !this.members.contains(session.member));
+			.removeIf((session) -> now >= session.reportedAt + Lease.END && !this.members.contains(session.member));
 		changed.forEach((key) -> assign(key, now));
 		assignPostponed(now);
 		confirmBackups(now);

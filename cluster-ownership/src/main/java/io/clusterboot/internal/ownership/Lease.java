@@ -20,6 +20,9 @@ final class Lease {
 	/** How long work may run after the end of the lease. */
 	static final long GRACE_PERIOD = INTERRUPTION_DELAY + STOP_TIMEOUT;
 
+	/** How long work may run after the last renewal, by the clock of another process. */
+	static final long END = waitFor(VALIDITY + GRACE_PERIOD);
+
 	private Lease() {
 	}
 

@@ -56,7 +56,7 @@ public final class LockClaim implements ClaimListener {
 			if (left <= 0) {
 				if (once) {
 					LOG.log(Level.WARN, "no-answer",
-							"Lock '" + this.name + "' was not acquired, because no leader answered within "
+							"Lock '" + this.name + "' was not acquired, because no leader granted it within "
 									+ ANSWER_TIMEOUT.toSeconds()
 									+ " s. A job that needs the lock may be skipped on all members");
 				}

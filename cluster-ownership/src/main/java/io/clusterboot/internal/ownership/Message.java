@@ -24,13 +24,15 @@ public sealed interface Message {
 	 * ms; it forgets them when it joins again
 	 * @param formerOwnersFor for how long processes that are no longer members may own
 	 * keys, as far as this process knows, in ms
+	 * @param otherGroupFor for how long members of another group may own keys, as far as
+	 * this process knows, in ms
 	 * @param complete whether these are all claims; otherwise those that are new or
 	 * changed
 	 * @param claims the claims
 	 * @param released the claims that have ended, unless the report is complete
 	 */
 	record Report(long process, long registration, long number, long sentAt, long highest, long runningFor,
-			long remembersFor, long formerOwnersFor, boolean complete, List<Claim> claims,
+			long remembersFor, long formerOwnersFor, long otherGroupFor, boolean complete, List<Claim> claims,
 			List<Release> released) implements Message {
 
 		public Report {

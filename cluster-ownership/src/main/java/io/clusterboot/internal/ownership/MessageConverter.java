@@ -38,6 +38,7 @@ final class MessageConverter {
 			.setRunningFor(report.runningFor())
 			.setRemembersFor(report.remembersFor())
 			.setFormerOwnersFor(report.formerOwnersFor())
+			.setOtherGroupFor(report.otherGroupFor())
 			.setComplete(report.complete());
 		for (Message.Claim claim : report.claims()) {
 			wire.addClaims(OwnershipClaim.newBuilder()
@@ -102,7 +103,7 @@ final class MessageConverter {
 	static Message.Report fromWire(OwnershipReport wire) {
 		return new Message.Report(wire.getProcess(), wire.getRegistration(), wire.getNumber(), wire.getSentAt(),
 				wire.getHighest(), wire.getRunningFor(), wire.getRemembersFor(), wire.getFormerOwnersFor(),
-				wire.getComplete(),
+				wire.getOtherGroupFor(), wire.getComplete(),
 				wire.getClaimsList()
 					.stream()
 					.map((claim) -> new Message.Claim(claim.getNumber(), kind(claim.getLock()), claim.getKey(),

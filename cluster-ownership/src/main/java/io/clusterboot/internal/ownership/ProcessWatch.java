@@ -14,8 +14,9 @@ import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 
 /**
- * Tracks which processes may still own keys: the members, and former members until their
- * leases have ended. Times are monotonic ms.
+ * Tracks which processes may still own keys: the members, former members until their
+ * leases have ended, and members of another group that may have had a leader. Times are
+ * monotonic ms.
  */
 public final class ProcessWatch {
 
@@ -25,10 +26,27 @@ public final class ProcessWatch {
 	 */
 	public static final Map<String, String> RELEASED = Map.of("clusterboot.ownership", "released");
 
+	/** After this time without a leader, another group may have had one. */
+	static final long SUCCESSION_MS = 3500;
+
+	private static final long NEVER = Long.MIN_VALUE / 2;
+
 	private final Map<NodeAddress, Process> processes = new HashMap<>();
+
+	private boolean joined;
+
+	/**
+	 * Since when this node has been in a group without a leader; {@link Long#MAX_VALUE}
+	 * if it has one.
+	 */
+	private long leaderlessSince = NEVER;
+
+	/** When this node last found a leader after a longer time without one. */
+	private long ledAgainAt = NEVER;
 
 	/** Handles a new state of the cluster. */
 	void onState(ClusterState state, long now) {
+		observeLeader(state, now);
 		Map<NodeId, Evidence> unreachable = new HashMap<>();
 		for (Unreachability report : state.unreachable()) {
 			unreachable.put(report.member(), report.evidence());
@@ -53,6 +71,35 @@ public final class ProcessWatch {
 			.removeIf((process) -> process.goneAt != Long.MAX_VALUE && now >= process.mayOwnUntil(process.goneAt));
 	}
 
+	/** A leader that is leaving does not count, because it has released its votes. */
+	private void observeLeader(ClusterState state, long now) {
+		boolean joins = !this.joined;
+		this.joined = state.selfMember().isPresent();
+		boolean led = this.joined && state.members()
+			.stream()
+			.anyMatch((member) -> member.status() == MemberStatus.UP && member.id().equals(state.leader()));
+		if (!led) {
+			this.leaderlessSince = joins ? NEVER : Math.min(this.leaderlessSince, now);
+			return;
+		}
+		if (lacksLeader(now) && (!joins || state.self().equals(state.leader()))) {
+			this.ledAgainAt = now;
+		}
+		this.leaderlessSince = Long.MAX_VALUE;
+	}
+
+	private boolean lacksLeader(long now) {
+		return now - SUCCESSION_MS >= this.leaderlessSince;
+	}
+
+	/**
+	 * Returns until when members of another group may own keys, if that group had a
+	 * leader while this one had none.
+	 */
+	long otherGroupUntil(long now) {
+		return (lacksLeader(now) ? now : this.ledAgainAt) + Lease.END;
+	}
+
 	/** The processes that may own keys under a former leader. */
 	Set<NodeAddress> all() {
 		return Set.copyOf(this.processes.keySet());
@@ -65,7 +112,7 @@ public final class ProcessWatch {
 			.filter((process) -> process.goneAt != Long.MAX_VALUE)
 			.mapToLong((process) -> process.mayOwnUntil(process.goneAt))
 			.max()
-			.orElse(Long.MIN_VALUE / 2);
+			.orElse(NEVER);
 	}
 
 	/**
@@ -111,8 +158,7 @@ public final class ProcessWatch {
 			if (this.endedAt != Long.MAX_VALUE) {
 				return this.endedAt + Lease.waitFor(Lease.VALIDITY);
 			}
-			return (lastGrant != Long.MAX_VALUE) ? lastGrant + Lease.waitFor(Lease.VALIDITY + Lease.GRACE_PERIOD)
-					: Long.MAX_VALUE;
+			return (lastGrant != Long.MAX_VALUE) ? lastGrant + Lease.END : Long.MAX_VALUE;
 		}
 
 	}

@@ -305,7 +305,7 @@ public final class Session {
 		this.output.accept(new SessionOutput.Send(to,
 				new Message.Report(this.process, number, ++this.reports, now, this.highest, now - startedAt,
 						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						complete, content, released)));
+						Math.max(now, this.watch.otherGroupUntil(now)) - now, complete, content, released)));
 	}
 
 	/** A key that this process owns or waits for. */

@@ -28,7 +28,7 @@ class MessageConverterTests {
 
 	private static final Checkpoint CHECKPOINT = new Checkpoint(9, 2, "last run");
 
-	private static final Message.Report REPORT = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, true,
+	private static final Message.Report REPORT = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, 9, true,
 			List.of(new Message.Claim(1, ClaimKind.SINGLETON, "invoices", 9, 7, CHECKPOINT, 0),
 					new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 3)),
 			List.of(new Message.Release(4, CHECKPOINT)));

@@ -291,6 +291,26 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aLeaderWaitsIfTheFormerOneWasLeavingForSomeTime() {
+		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
+		this.processes.lead(3);
+		this.processes.pass(8000);
+		this.processes.startToLeave(3);
+		this.processes.pass(4000);
+		assertNewLeaderWaits();
+	}
+
+	@Test
+	void aLeaderWaitsIfItsGroupHadNoLeaderShortlyBeforeItJoined() {
+		this.processes.quorum(QuorumMode.WITNESS, voter(2, State.VOTES_HERE), voter(9, State.SILENT));
+		this.processes.lead(0);
+		this.processes.pass(12_000);
+		this.processes.lead(3);
+		this.processes.revive(1, this.processes.new Process(1, this.processes.now));
+		assertNewLeaderWaits();
+	}
+
+	@Test
 	void aLeaderWaitsIfItsLastTermEndedDuringAPause() {
 		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
 		this.processes.vote();
@@ -481,13 +501,15 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aNewLeaderDoesNotReportAFreeLockAsTaken() {
+	void aNewLeaderReportsALockAsTakenWhenItGrantsIt() {
 		this.processes.cutOff(1);
 		this.processes.lead(3);
 		long first = this.processes.get(2).claim(LOCK, "invoice");
 		this.processes.pass(10);
 		long second = this.processes.get(3).claim(LOCK, "invoice");
-		this.processes.pass(10_000);
+		for (int i = 0; i < 1000 && this.processes.get(2).token(first) == 0; i++) {
+			this.processes.pass(10);
+		}
 		assertThat(this.processes.get(2).token(first)).isPositive();
 		assertThat(this.processes.get(2).outputs).doesNotContain(new SessionOutput.Waiting(first));
 		assertThat(this.processes.get(3).outputs).containsExactly(new SessionOutput.Waiting(second));

@@ -46,7 +46,8 @@ final class Processes {
 
 	private final Set<Integer> released = new HashSet<>();
 
-	private final Set<Integer> joining = new HashSet<>();
+	/** The members that are not UP. */
+	private final Map<Integer, MemberStatus> statuses = new TreeMap<>();
 
 	/** Processes that do not know yet that they are no longer members. */
 	private final Set<Integer> removed = new HashSet<>();
@@ -140,12 +141,17 @@ final class Processes {
 
 	/** Makes a process a member that is not UP yet. */
 	void join(int number) {
-		this.joining.add(number);
+		this.statuses.put(number, MemberStatus.JOINING);
 		publish();
 	}
 
 	void admit(int number) {
-		this.joining.remove(number);
+		this.statuses.remove(number);
+		publish();
+	}
+
+	void startToLeave(int number) {
+		this.statuses.put(number, MemberStatus.LEAVING);
 		publish();
 	}
 
@@ -177,7 +183,7 @@ final class Processes {
 		numbers.stream().sorted().forEach((number) -> {
 			Map<String, String> metadata = this.released.contains(number) ? ProcessWatch.RELEASED : Map.of();
 			members.add(Member.builder(node(number))
-				.status(this.joining.contains(number) ? MemberStatus.JOINING : MemberStatus.UP)
+				.status(this.statuses.getOrDefault(number, MemberStatus.UP))
 				.reachable(!this.unreachable.containsKey(number))
 				.metadata(metadata)
 				.build());

@@ -221,6 +221,8 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 		awaitUp(running().toArray(TestMember[]::new));
 		await("Not all running members vote", () -> System.nanoTime() - this.restartedAt > VOTING_DELAY.toNanos()
 				&& voters().containsAll(running().stream().map(TestMember::address).toList()));
+		// the members must also agree on a change of the voters
+		awaitUp(running().toArray(TestMember[]::new));
 	}
 
 	private List<NodeAddress> voters() {
@@ -235,7 +237,11 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	 */
 	public void awaitUp(TestMember... members) {
 		List<TestMember> expected = Arrays.stream(members).sorted(Comparator.comparing(TestMember::address)).toList();
-		await(expected + " are not one cluster", () -> expected.stream().allMatch((member) -> sees(member, expected)));
+		await(expected + " are not one cluster",
+				() -> expected.stream().allMatch((member) -> sees(member, expected)) && expected.stream()
+					.map((member) -> TestClusterAssert.view(member.cluster().state()))
+					.distinct()
+					.count() <= 1);
 	}
 
 	private void await(String problem, BooleanSupplier condition) {

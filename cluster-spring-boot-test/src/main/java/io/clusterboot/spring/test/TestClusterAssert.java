@@ -60,7 +60,7 @@ public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, T
 		return this;
 	}
 
-	private static List<Object> view(ClusterState state) {
+	static List<Object> view(ClusterState state) {
 		NodeId leader = state.leader();
 		return List.of(String.valueOf(state.clusterId()), String.valueOf(leader), state.members());
 	}

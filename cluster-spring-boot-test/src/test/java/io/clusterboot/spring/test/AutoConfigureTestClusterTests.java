@@ -1,8 +1,11 @@
 package io.clusterboot.spring.test;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.Ownership;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -13,6 +16,8 @@ import org.springframework.boot.web.server.servlet.context.ServletWebServerAppli
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link AutoConfigureTestCluster} and {@link TestCluster}.
@@ -80,6 +85,16 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	void theCheckpointOfAMemberThatIsCutOffIsNotConfirmed() throws Exception {
+		TestMember member = this.cluster.self();
+		try (KeyClaim claim = member.getBean(Ownership.class).claim("report", mock())) {
+			await().atMost(Duration.ofSeconds(30)).until(() -> claim.isOwner() && claim.saveCheckpoint("row 1"));
+			this.cluster.partition(member);
+			assertThat(claim.saveCheckpoint("row 2")).isFalse();
+		}
+	}
+
+	@Test
 	void aPausedLeaderDoesNotNoticeThatAnotherOneLeads() {
 		TestMember paused = this.cluster.leader();
 		ClusterState before = paused.cluster().state();
@@ -88,6 +103,7 @@ class AutoConfigureTestClusterTests {
 		assertThat(this.cluster).hasMembersUp(2).isAgreed();
 		assertThat(this.cluster.leader()).isNotSameAs(paused);
 		assertThat(paused.cluster().state()).isSameAs(before);
+		assertThat(paused.cluster().isLeader()).as("no member confirms its state").isFalse();
 		this.cluster.resume(paused);
 		this.cluster.awaitUp();
 		assertThat(paused.cluster().isLeader()).isFalse();

@@ -110,6 +110,11 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 			this.claim = null;
 			future = this.future;
 			this.future = null;
+			if (interrupt && this.postponed) {
+				this.postponed = false;
+				Loggers.OWNERSHIP.warn("'{}' did not start the run that was due at {}, because no leader answered. "
+						+ "Check whether the next owner makes up for it", this.singleton.name(), this.nominal);
+			}
 			if (interrupt && this.running != null) {
 				this.interrupted = true;
 				this.running.interrupt();
@@ -248,6 +253,8 @@ final class OwnedSchedule implements ScheduledFuture<@Nullable Object>, Scheduli
 				|| !now.isBefore(this.recordedAt.plus(CHECKPOINT_INTERVAL));
 		if ((saves && !save(claim)) || !claim.isOwner()) {
 			this.singleton.setLastRun(this.id, before);
+			// the checkpoint may have arrived, and the next owner would skip the run
+			save(claim);
 			return false;
 		}
 		if (saves) {

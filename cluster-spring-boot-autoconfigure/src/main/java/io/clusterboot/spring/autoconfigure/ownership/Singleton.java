@@ -83,7 +83,7 @@ final class Singleton implements KeyOwner {
 	}
 
 	@Override
-	public void onGranted(KeyClaim claim) throws InterruptedException {
+	public void onGranted(KeyClaim claim) {
 		List<Lifecycle> starting;
 		synchronized (this) {
 			starting = List.copyOf(this.beans);
@@ -98,7 +98,7 @@ final class Singleton implements KeyOwner {
 	}
 
 	/** If one cannot start, the others must not continue without it. */
-	private static void startAll(List<Lifecycle> beans) throws InterruptedException {
+	private static void startAll(List<Lifecycle> beans) {
 		for (int i = 0; i < beans.size(); i++) {
 			try {
 				beans.get(i).start();
@@ -114,24 +114,15 @@ final class Singleton implements KeyOwner {
 	 * Stops beans in reverse order, and waits for all of them. If that is urgent, or
 	 * after an interruption, one does not wait for another.
 	 */
-	private static void stopAll(List<Lifecycle> beans, boolean urgent) throws InterruptedException {
+	private static void stopAll(List<Lifecycle> beans, boolean urgent) {
 		List<CountDownLatch> ends = new ArrayList<>();
 		boolean inTurn = !urgent;
 		for (int i = beans.size() - 1; i >= 0; i--) {
 			CountDownLatch end = stop(beans.get(i));
 			ends.add(end);
-			try {
-				if (inTurn) {
-					end.await();
-				}
-			}
-			catch (InterruptedException ex) {
-				inTurn = false;
-			}
+			inTurn = inTurn && awaitUnlessInterrupted(end::await);
 		}
-		for (CountDownLatch end : ends) {
-			end.await();
-		}
+		ends.forEach((end) -> await(end::await));
 	}
 
 	@Override
@@ -143,22 +134,23 @@ final class Singleton implements KeyOwner {
 			stopping = List.copyOf(this.schedules);
 			started = List.copyOf(this.beans);
 		}
-		boolean urgent = !claim.isOwner() || !stopAfterRunningWork(stopping);
+		stopping.forEach((schedule) -> schedule.stop(false));
+		boolean urgent = !claim.isOwner()
+				|| !stopping.stream().allMatch((schedule) -> awaitUnlessInterrupted(schedule::awaitEnd));
 		if (urgent) {
 			stopping.forEach((schedule) -> schedule.stop(true));
 		}
 		stopAll(started, urgent);
-		awaitEnd(stopping);
+		stopping.forEach((schedule) -> await(schedule::awaitEnd));
 		if (claim.isOwner() && !stopping.isEmpty()) {
 			saveCheckpoint(claim);
 		}
 	}
 
 	/** Returns false if the lease or the time for the shutdown ends before the work. */
-	private static boolean stopAfterRunningWork(List<OwnedSchedule> schedules) {
-		schedules.forEach((schedule) -> schedule.stop(false));
+	private static boolean awaitUnlessInterrupted(Work work) {
 		try {
-			awaitEnd(schedules);
+			work.awaitEnd();
 			return true;
 		}
 		catch (InterruptedException ex) {
@@ -166,9 +158,9 @@ final class Singleton implements KeyOwner {
 		}
 	}
 
-	private static void awaitEnd(List<OwnedSchedule> schedules) throws InterruptedException {
-		for (OwnedSchedule schedule : schedules) {
-			schedule.awaitEnd();
+	private static void await(Work work) {
+		while (!awaitUnlessInterrupted(work)) {
+			// The key must not be released while its work still runs.
 		}
 	}
 
@@ -226,6 +218,12 @@ final class Singleton implements KeyOwner {
 			}
 		}
 		return lastRuns;
+	}
+
+	private interface Work {
+
+		void awaitEnd() throws InterruptedException;
+
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ownership.ClusterLock;
@@ -49,6 +50,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -75,18 +77,19 @@ class OnOneMemberTests {
 	@Test
 	void aScheduledMethodRunsOnOneMemberWithoutAGapWhileMembersLeave() {
 		SECONDS.clear();
-		this.contextRunner.withUserConfiguration(Jobs.class).withPropertyValues("member=first").run((first) -> {
-			await().until(() -> !SECONDS.isEmpty());
-			this.contextRunner.withUserConfiguration(Jobs.class)
-				.withPropertyValues("member=second", seed(first))
-				.run((second) -> {
-					awaitMembers(second, 2);
-					// a second passes, so that the new member takes part
-					int runs = SECONDS.size();
-					await().until(() -> SECONDS.size() >= runs + 2);
-					first.close();
-					await().atMost(Duration.ofSeconds(30)).until(() -> ranOn("second") >= 2);
-				});
+		int[] ports = IntStream.generate(TestSocketUtils::findAvailableTcpPort).distinct().limit(2).sorted().toArray();
+		ApplicationContextRunner replica = this.contextRunner.withUserConfiguration(Jobs.class)
+			.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1]);
+		replica.withPropertyValues("member=first", "clusterboot.port=" + ports[0]).run((first) -> {
+			await().atMost(Duration.ofSeconds(30)).until(() -> !SECONDS.isEmpty());
+			replica.withPropertyValues("member=second", "clusterboot.port=" + ports[1]).run((second) -> {
+				awaitMembers(second, 2);
+				// some seconds pass, so that the new member takes part and votes
+				int runs = SECONDS.size();
+				await().until(() -> SECONDS.size() >= runs + 4);
+				first.close();
+				await().atMost(Duration.ofSeconds(30)).until(() -> ranOn("second") >= 2);
+			});
 		});
 		List<Long> seconds = List.copyOf(SECONDS.keySet());
 		assertThat(SECONDS.values()).allSatisfy((members) -> assertThat(members).hasSize(1));

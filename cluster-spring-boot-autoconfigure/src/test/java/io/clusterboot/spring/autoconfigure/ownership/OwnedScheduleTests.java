@@ -11,6 +11,7 @@ import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.AfterCrash;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
 
 import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.TaskScheduler;
@@ -25,6 +26,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -151,8 +153,10 @@ class OwnedScheduleTests {
 		given(this.claim.saveCheckpoint(any())).willReturn(false);
 		this.now = Instant.parse("2026-12-20T12:01:00Z");
 		schedule.run();
-		schedule.stop(false);
-		schedule.start(this.claim);
+		ArgumentCaptor<String> saved = ArgumentCaptor.captor();
+		then(this.claim).should(atLeastOnce()).saveCheckpoint(saved.capture());
+		given(this.claim.checkpoint()).willReturn(saved.getValue());
+		start(EACH_MINUTE, () -> this.runs.add(this.now));
 		assertThat(this.next).isEqualTo("2026-12-20T12:01:00Z");
 	}
 
@@ -189,12 +193,7 @@ class OwnedScheduleTests {
 		Singleton singleton = new Singleton("job", "");
 		OwnedSchedule schedule = new OwnedSchedule(singleton, "job", task, trigger, this.scheduler, this.afterCrash);
 		singleton.add(schedule);
-		try {
-			singleton.onGranted(this.claim);
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+		singleton.onGranted(this.claim);
 		return schedule;
 	}
 

@@ -63,7 +63,7 @@ class SingletonTests {
 	}
 
 	@Test
-	void anInterruptionStopsTheRemainingBeans() throws Exception {
+	void anInterruptionStopsTheRemainingBeansAndStillWaitsForAll() throws Exception {
 		CompletableFuture<Runnable> first = addBean();
 		CompletableFuture<Runnable> second = addBean();
 		this.singleton.onGranted(this.claim);
@@ -73,6 +73,7 @@ class SingletonTests {
 		assertThat(first).isNotDone();
 		thread.interrupt();
 		assertThat(first).succeedsWithin(LONG);
+		thread.interrupt();
 		first.join().run();
 		assertThat(this.revocation).isNotDone();
 		second.join().run();
