@@ -21,8 +21,10 @@ public final class Session {
 	/** After this time without an answer, the session reports to the present leader. */
 	private static final long ANSWER_TIMEOUT_MS = 1000;
 
-	/** Pause between reports while there is no valid lease. */
+	/** Pause between reports while no coordinator answers. */
 	private static final long RETRY_MS = 200;
+
+	private static final long NEVER = Long.MIN_VALUE / 2;
 
 	private final long process;
 
@@ -57,9 +59,9 @@ public final class Session {
 	/** The last report that announced a change. */
 	private long lastChange;
 
-	private long answeredAt = Long.MIN_VALUE / 2;
+	private long answeredAt = NEVER;
 
-	private long validUntil = Long.MIN_VALUE / 2;
+	private long validUntil = NEVER;
 
 	private long reportAt = Long.MAX_VALUE;
 
@@ -137,8 +139,11 @@ public final class Session {
 		this.watch.onState(state, now);
 		NodeId before = this.leader;
 		this.leader = state.leader();
-		if (this.leader != null && !this.leader.equals(before) && !this.leader.equals(this.coordinator) && !isIdle()) {
-			reportTo(this.leader, true, this.claims.values(), List.of(), now);
+		if (this.leader != null && !this.leader.equals(before) && !this.leader.equals(this.coordinator)) {
+			this.answeredAt = NEVER;
+			if (!isIdle()) {
+				report(true, this.claims.values(), List.of(), now);
+			}
 		}
 	}
 
@@ -292,7 +297,7 @@ public final class Session {
 		if (to != null) {
 			reportTo(to, complete, claims, released, now);
 		}
-		long pause = isValid(now) ? Lease.RENEWAL : RETRY_MS;
+		long pause = (answers && isValid(now)) ? Lease.RENEWAL : RETRY_MS;
 		this.reportAt = complete ? now + pause : Math.min(this.reportAt, now + pause);
 	}
 

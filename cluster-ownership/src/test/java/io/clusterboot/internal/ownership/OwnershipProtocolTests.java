@@ -87,6 +87,18 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void anOwnerTurnsToANewLeaderEvenIfItsFirstReportIsLost() {
+		long claim = this.processes.get(2).claim(SINGLETON, "job");
+		this.processes.hold();
+		this.processes.lead(3);
+		this.processes.held.clear();
+		this.processes.deliver();
+		long checkpoint = this.processes.get(2).session.record(claim, "02:00", this.processes.now);
+		this.processes.exchange();
+		assertThat(this.processes.get(2).outputs).contains(new SessionOutput.BackedUp(claim, checkpoint));
+	}
+
+	@Test
 	void aNewLeaderWaitsForAProcessThatMayOwnTheKey() {
 		this.processes.get(2).claim(SINGLETON, "job");
 		this.processes.cutOff(2);
