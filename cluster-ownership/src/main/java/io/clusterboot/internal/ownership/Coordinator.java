@@ -61,6 +61,9 @@ public final class Coordinator {
 	 */
 	private List<NodeAddress> voters = List.of();
 
+	/** Whether all voters and seed nodes are on this machine, which cannot be split. */
+	private boolean local;
+
 	/** Without the votes of so many voters, no other group can have a leader. */
 	private int exclusiveVoters;
 
@@ -132,6 +135,8 @@ public final class Coordinator {
 			.map(Voter::address)
 			.filter((voter) -> !voter.isLoopback())
 			.toList();
+		this.local = this.voters.isEmpty()
+				&& (settings == null || settings.seedNodes().stream().allMatch(NodeAddress::isLoopback));
 		this.exclusiveVoters = (settings != null) ? exclusiveVoters(settings) : 0;
 		this.watch.onState(state, now);
 		if (!this.sessions.isEmpty()) {
@@ -436,7 +441,7 @@ public final class Coordinator {
 			.toList();
 		long complete = memories.stream().filter((since) -> now >= since + FORGOTTEN_MS).count();
 		boolean succeeds = now >= Math.max(this.otherGroupUntil, this.watch.otherGroupUntil(now));
-		return this.voters.isEmpty() || complete >= this.exclusiveVoters
+		return this.local || complete >= this.exclusiveVoters
 				|| (succeeds && complete >= Math.min(this.voters.size() / 2 + 1, memories.size()));
 	}
 

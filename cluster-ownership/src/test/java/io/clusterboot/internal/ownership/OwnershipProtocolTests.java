@@ -323,6 +323,15 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aLeaderWaitsIfOnlyTheWitnessStillVotes() {
+		this.processes.quorum(QuorumMode.WITNESS, voter(9, State.SILENT));
+		this.processes.quorum(QuorumMode.WITNESS);
+		this.processes.lead(0);
+		this.processes.pass(4000);
+		assertNewLeaderWaits();
+	}
+
+	@Test
 	void aLeaderWaitsIfItsLastTermEndedDuringAPause() {
 		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
 		this.processes.vote();
