@@ -434,15 +434,18 @@ public final class Coordinator {
 		if (now < this.formerOwnersUntil) {
 			return false;
 		}
-		List<Long> memories = this.sessions.values()
+		List<RemoteSession> reported = this.sessions.values()
 			.stream()
 			.filter((session) -> !session.replaced && this.voters.contains(session.member.address()))
-			.map((session) -> session.remembersSince)
 			.toList();
-		long complete = memories.stream().filter((since) -> now >= since + FORGOTTEN_MS).count();
+		List<RemoteSession> remembering = reported.stream()
+			.filter((session) -> now >= session.remembersSince + FORGOTTEN_MS)
+			.toList();
+		// an unreachable voter may report from another group when a split ends
+		long here = remembering.stream().filter((session) -> this.watch.isAvailable(session.member.address())).count();
 		boolean succeeds = now >= Math.max(this.otherGroupUntil, this.watch.otherGroupUntil(now));
-		return this.local || complete >= this.exclusiveVoters
-				|| (succeeds && complete >= Math.min(this.voters.size() / 2 + 1, memories.size()));
+		return this.local || here >= this.exclusiveVoters
+				|| (succeeds && remembering.size() >= Math.min(this.voters.size() / 2 + 1, reported.size()));
 	}
 
 	/** Does what is due. */

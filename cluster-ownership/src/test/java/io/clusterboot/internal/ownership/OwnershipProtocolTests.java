@@ -332,6 +332,16 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aLeaderWaitsEvenIfAVoterReportsFromTheOtherSideOfASplit() {
+		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(3, State.SILENT));
+		this.processes.cutOff(3);
+		this.processes.lead(0);
+		this.processes.pass(12_000);
+		this.processes.silent.remove(3);
+		assertNewLeaderWaits();
+	}
+
+	@Test
 	void aLeaderWaitsIfItsLastTermEndedDuringAPause() {
 		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
 		this.processes.vote();
