@@ -228,8 +228,7 @@ public final class Coordinator {
 			this.unheard.remove(from.address());
 		}
 		changed.forEach((key) -> assign(key, now));
-		assignPostponed(now);
-		confirmBackups(now);
+		resume(now);
 		if (report.complete()) {
 			session.claims.values().forEach((claim) -> session.news.add(claim.key));
 		}
@@ -304,9 +303,6 @@ public final class Coordinator {
 
 	/** Notifies the owners whose checkpoints are backed up now. */
 	private void confirmBackups(long now) {
-		if (this.unsaved.isEmpty()) {
-			return;
-		}
 		for (Key key : List.copyOf(this.unsaved)) {
 			if (isBackedUp(key, now)) {
 				key.backedUp = true;
@@ -325,7 +321,11 @@ public final class Coordinator {
 	 */
 	private boolean isBackedUp(Key key, long now) {
 		boolean renewed = this.term != null && this.term.until() - VOTE_MS > key.recordedAt;
-		return (renewed && now >= key.recordedAt + BACKUP_TIMEOUT_MS) || key.waiting.stream()
+		if (renewed && now >= key.recordedAt + BACKUP_TIMEOUT_MS) {
+			return true;
+		}
+		boolean claimsKnown = isEveryOwnerKnown(now) || this.unheard.stream().noneMatch(this.watch::isAvailable);
+		return claimsKnown && key.waiting.stream()
 			.noneMatch((claim) -> key.checkpoint.isAfter(claim.checkpoint)
 					&& this.watch.isAvailable(claim.session.member.address()));
 	}
@@ -466,8 +466,7 @@ public final class Coordinator {
 		this.sessions.values()
 			.removeIf((session) -> now >= session.reportedAt + Lease.END && !this.members.contains(session.member));
 		changed.forEach((key) -> assign(key, now));
-		assignPostponed(now);
-		confirmBackups(now);
+		resume(now);
 		answer(now);
 		this.checkAt = nextCheck(now);
 	}
@@ -482,11 +481,13 @@ public final class Coordinator {
 		return next;
 	}
 
-	private void assignPostponed(long now) {
-		if (this.postponed.isEmpty()) {
+	/** Continues with the keys that wait, and requests the reports that they wait for. */
+	private void resume(long now) {
+		if (this.postponed.isEmpty() && this.unsaved.isEmpty()) {
 			return;
 		}
 		List.copyOf(this.postponed).forEach((key) -> assign(key, now));
+		confirmBackups(now);
 		if (!this.unheard.isEmpty() && now >= this.requestAt) {
 			this.requestAt = now + REGISTRATION_RETRY_MS;
 			for (NodeId member : this.members) {

@@ -2,11 +2,12 @@ package io.clusterboot.internal.ownership;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
-import io.clusterboot.NodeAddress;
 import io.clusterboot.Member;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
@@ -519,6 +520,36 @@ class OwnershipProtocolTests {
 		this.processes.vote();
 		this.processes.pass(50);
 		assertThat(this.processes.get(2).outputs).contains(backedUp);
+	}
+
+	@Test
+	void aNewLeaderConfirmsNoCheckpointBeforeAllProcessesHaveReported() {
+		long owner = this.processes.get(2).claim(SINGLETON, "job");
+		this.processes.get(3).claim(SINGLETON, "job");
+		this.processes.silent.add(3);
+		this.processes.lead(2);
+		this.processes.vote();
+		SessionOutput backedUp = new SessionOutput.BackedUp(owner,
+				this.processes.get(2).session.record(owner, "02:00", this.processes.now));
+		this.processes.pass(1000);
+		assertThat(this.processes.get(2).outputs).doesNotContain(backedUp);
+		this.processes.silent.remove(3);
+		this.processes.pass(400);
+		assertThat(this.processes.get(2).outputs).contains(backedUp);
+	}
+
+	@Test
+	void aHundredThousandLocksLeaveNothingBehindWhenTheyAreReleased() {
+		Processes.Process process = this.processes.get(2);
+		for (int i = 0; i < 100_000; i++) {
+			process.release(process.claim(LOCK, "invoice-" + i));
+		}
+		this.processes.pass(Lease.END);
+		assertThat(process.outputs).filteredOn(SessionOutput.Granted.class::isInstance).hasSize(100_000);
+		assertThat(process.session).extracting("claims").isEqualTo(Map.of());
+		assertThat(process.session.deadline()).isEqualTo(Long.MAX_VALUE);
+		assertThat(this.processes.get(1).coordinator).extracting("keys").isEqualTo(Map.of());
+		assertThat(this.processes.get(1).coordinator.deadline()).isEqualTo(Long.MAX_VALUE);
 	}
 
 	private SessionOutput recordWhileAnotherProcessIsSilent() {
