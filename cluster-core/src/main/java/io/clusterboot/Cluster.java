@@ -1,5 +1,6 @@
 package io.clusterboot;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -101,6 +102,14 @@ public interface Cluster {
 	 * @return the subscription; close it to receive no more events
 	 */
 	Subscription subscribe(Consumer<? super ClusterEvent> listener);
+
+	/**
+	 * Returns the last decisions and changes, including those before this node joined.
+	 * @return up to 1000 entries, the oldest first
+	 */
+	default List<HistoryEntry> history() {
+		return List.of();
+	}
 
 	/** An active subscription. */
 	@FunctionalInterface

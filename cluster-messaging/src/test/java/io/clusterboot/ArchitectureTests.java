@@ -25,7 +25,7 @@ class ArchitectureTests {
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("messaging", List.of(), "internal.messaging",
 			List.of("internal.transport", "messaging"), "routing", List.of("messaging"), "internal.load", List.of(),
-			"grpc", List.of("internal.transport"));
+			"internal.history", List.of("internal.runtime", "messaging"), "grpc", List.of("internal.transport"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

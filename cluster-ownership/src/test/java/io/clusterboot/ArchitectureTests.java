@@ -25,8 +25,8 @@ class ArchitectureTests {
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("ownership", List.of(), "internal.ownership",
 			List.of("internal.node", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
-			"standalone", List.of("internal.transport.grpc", "internal.runtime", "internal.load", "internal.messaging",
-					"internal.ownership", "internal.transport", "messaging", "ownership"));
+			"standalone", List.of("internal.transport.grpc", "internal.runtime", "internal.load", "internal.history",
+					"internal.messaging", "internal.ownership", "internal.transport", "messaging", "ownership"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

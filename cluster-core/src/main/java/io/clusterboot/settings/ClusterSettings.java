@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
+import io.clusterboot.ContactPointProvider;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Limits;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,8 @@ public final class ClusterSettings {
 
 	private final List<NodeAddress> seedNodes;
 
+	private final List<ContactPointProvider> contactPoints;
+
 	private final Duration formationTimeout;
 
 	private final @Nullable Duration joinTimeout;
@@ -79,6 +83,10 @@ public final class ClusterSettings {
 		SettingChecks.between("clusterboot.shutdown-timeout", from.shutdownTimeout, Duration.ZERO, Duration.ofHours(1));
 		SettingChecks.between("clusterboot.seed-nodes", from.seedNodes.size(), 0, Limits.SEED_NODES);
 		from.seedNodes.forEach((seed) -> SettingChecks.reachableAddress("clusterboot.seed-nodes", seed));
+		if (!from.contactPoints.isEmpty() && from.seedNodes.isEmpty() && from.quorum.mode() == QuorumMode.SEEDS) {
+			throw new InvalidSettingException("clusterboot.contact-points",
+					"contact points do not vote, so the cluster needs seed nodes or a witness to elect its leader");
+		}
 		SettingChecks.between("clusterboot.formation-timeout", from.formationTimeout, Duration.ofMillis(100),
 				Duration.ofMinutes(10));
 		if (from.joinTimeout != null) {
@@ -97,6 +105,7 @@ public final class ClusterSettings {
 		this.weaklyUpAfter = from.weaklyUpAfter;
 		this.shutdownTimeout = from.shutdownTimeout;
 		this.seedNodes = List.copyOf(from.seedNodes);
+		this.contactPoints = List.copyOf(from.contactPoints);
 		this.formationTimeout = from.formationTimeout;
 		this.joinTimeout = from.joinTimeout;
 		this.onRemoved = from.onRemoved;
@@ -175,12 +184,18 @@ public final class ClusterSettings {
 		return this.seedNodes;
 	}
 
+	/** Returns the sources of further nodes through which this node joins. */
+	public List<ContactPointProvider> contactPoints() {
+		return this.contactPoints;
+	}
+
 	/**
-	 * Returns the settings that this node wants for all members. Without seed nodes, it
-	 * is the only voter.
+	 * Returns the settings that this node wants for all members. Without seed nodes and
+	 * contact points, it is the only voter.
 	 */
 	public GroupSettings groupSettings() {
-		List<NodeAddress> voters = this.seedNodes.isEmpty() ? List.of(address()) : this.seedNodes;
+		List<NodeAddress> voters = (this.seedNodes.isEmpty() && this.contactPoints.isEmpty()) ? List.of(address())
+				: this.seedNodes;
 		return new GroupSettings(this.failureDetector.observers(), this.quorum.mode(), voters);
 	}
 
@@ -242,17 +257,17 @@ public final class ClusterSettings {
 				+ ", bindPort=" + this.bindPort + ", roles=" + this.roles + ", appVersion=" + this.appVersion
 				+ ", metadata=" + this.metadata + ", minMembers=" + this.minMembers + ", minMembersByRole="
 				+ this.minMembersByRole + ", weaklyUpAfter=" + this.weaklyUpAfter + ", shutdownTimeout="
-				+ this.shutdownTimeout + ", seedNodes=" + this.seedNodes + ", formationTimeout=" + this.formationTimeout
-				+ ", joinTimeout=" + this.joinTimeout + ", onRemoved=" + this.onRemoved + ", onForeignCluster="
-				+ this.onForeignCluster + ", failureDetector=" + this.failureDetector + ", quorum=" + this.quorum
-				+ ", downing=" + this.downing + "]";
+				+ this.shutdownTimeout + ", seedNodes=" + this.seedNodes + ", contactPoints=" + this.contactPoints
+				+ ", formationTimeout=" + this.formationTimeout + ", joinTimeout=" + this.joinTimeout + ", onRemoved="
+				+ this.onRemoved + ", onForeignCluster=" + this.onForeignCluster + ", failureDetector="
+				+ this.failureDetector + ", quorum=" + this.quorum + ", downing=" + this.downing + "]";
 	}
 
 	private List<@Nullable Object> values() {
 		return Arrays.asList(this.name, this.address, this.bindHost, this.bindPort, this.roles, this.appVersion,
 				this.metadata, this.minMembers, this.minMembersByRole, this.weaklyUpAfter, this.shutdownTimeout,
-				this.seedNodes, this.formationTimeout, this.joinTimeout, this.onRemoved, this.onForeignCluster,
-				this.failureDetector, this.quorum, this.downing);
+				this.seedNodes, this.contactPoints, this.formationTimeout, this.joinTimeout, this.onRemoved,
+				this.onForeignCluster, this.failureDetector, this.quorum, this.downing);
 	}
 
 	/**
@@ -284,6 +299,8 @@ public final class ClusterSettings {
 
 		private List<NodeAddress> seedNodes = List.of();
 
+		private List<ContactPointProvider> contactPoints = List.of();
+
 		private Duration formationTimeout = Duration.ofSeconds(5);
 
 		private @Nullable Duration joinTimeout;
@@ -314,6 +331,7 @@ public final class ClusterSettings {
 			this.weaklyUpAfter = from.weaklyUpAfter;
 			this.shutdownTimeout = from.shutdownTimeout;
 			this.seedNodes = from.seedNodes;
+			this.contactPoints = from.contactPoints;
 			this.formationTimeout = from.formationTimeout;
 			this.joinTimeout = from.joinTimeout;
 			this.onRemoved = from.onRemoved;
@@ -399,6 +417,12 @@ public final class ClusterSettings {
 		 */
 		public Builder seedNodes(List<NodeAddress> seedNodes) {
 			this.seedNodes = seedNodes;
+			return this;
+		}
+
+		/** Without seed nodes, contact points need {@link QuorumMode#WITNESS}. */
+		public Builder contactPoints(List<ContactPointProvider> contactPoints) {
+			this.contactPoints = contactPoints;
 			return this;
 		}
 

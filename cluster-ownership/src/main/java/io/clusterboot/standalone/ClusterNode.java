@@ -19,6 +19,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.history.HistorySharing;
 import io.clusterboot.internal.load.LoadReporter;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
@@ -54,6 +55,8 @@ public final class ClusterNode implements AutoCloseable {
 
 	private final LoadReporter loadReporter;
 
+	private final HistorySharing history;
+
 	private final OwnershipRuntime ownershipRuntime;
 
 	private final DefaultOwnership ownership;
@@ -82,6 +85,7 @@ public final class ClusterNode implements AutoCloseable {
 		this.messenger = new DefaultMessenger(this.cluster, transport.conversations(), from.messaging,
 				new Codecs(from.codecs), this.executor);
 		this.loadReporter = new LoadReporter(this.cluster, this.messenger::queueDelayMicros);
+		this.history = new HistorySharing(this.cluster, this.messenger);
 		this.ownershipRuntime = new OwnershipRuntime(this.cluster, this.messenger);
 		this.ownership = new DefaultOwnership(this.cluster, this.messenger, this.ownershipRuntime, (event) -> {
 		});
@@ -158,6 +162,7 @@ public final class ClusterNode implements AutoCloseable {
 	private void stop() {
 		this.ownershipRuntime.close();
 		this.loadReporter.close();
+		this.history.close();
 		this.messenger.close();
 		this.cluster.close();
 		this.executor.shutdownNow();

@@ -83,7 +83,7 @@ final class GroupChanges {
 				voters.add(seed);
 			}
 		}
-		if (voters.isEmpty()) {
+		if (voters.isEmpty() && !group.settings().seedNodes().isEmpty()) {
 			voters.addAll(group.voters().addresses());
 		}
 		boolean tieIsPossible = mode == QuorumMode.SEEDS && voters.size() % 2 == 0 && !voters.isEmpty();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.ExponentialBackoff;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * If there is no group, the seed node with the lowest address forms one. It does so as
  * soon as all other seed nodes have answered that they are starting too, or when one of
  * them has waited for the formation timeout. Forming a group too early is harmless: a
- * group does not act without a majority of the votes, and groups that meet merge. Times
- * are monotonic ms.
+ * group does not act without a majority of the votes, and groups that meet merge. Without
+ * seed nodes, any node that has found contact points may form a group after the formation
+ * timeout. Times are monotonic ms.
  */
 public final class Bootstrap {
 
@@ -59,8 +61,17 @@ public final class Bootstrap {
 
 	private final SortedSet<NodeAddress> seeds;
 
-	/** The members that the previous incarnation knew, queried in this order. */
-	private final List<NodeAddress> contacts;
+	/** Whether the cluster has only contact points, and no seed nodes. */
+	private final boolean seedless;
+
+	/** The members that the previous incarnation knew. */
+	private final List<NodeAddress> formerMembers;
+
+	/** The former members and the contact points, queried in this order. */
+	private List<NodeAddress> contacts;
+
+	/** Why the last lookup has found no contact points; empty if it has. */
+	private List<String> lookupProblems;
 
 	private int nextContact;
 
@@ -107,7 +118,11 @@ public final class Bootstrap {
 		this.settings = settings;
 		this.seeds = new TreeSet<>(settings.seedNodes());
 		this.seed = this.seeds.remove(self) || settings.seedNodes().isEmpty();
-		this.contacts = contacts.stream().filter((contact) -> !contact.equals(self)).toList();
+		this.seedless = settings.groupSettings().seedNodes().isEmpty();
+		this.formerMembers = contacts.stream().filter((contact) -> !contact.equals(self)).toList();
+		this.contacts = this.formerMembers;
+		this.lookupProblems = settings.contactPoints().isEmpty() ? List.of()
+				: List.of("the lookup of contact points has not finished");
 		this.random = random;
 	}
 
@@ -187,7 +202,8 @@ public final class Bootstrap {
 			this.refused |= !rejected.reason().isTemporary();
 		}
 		if (response instanceof Response.Starting other && this.waitingFor.contains(from)) {
-			this.starting.add(from);
+			// a contact point may be another name of a node, even of this one
+			this.starting.add(this.seedless ? other.self().address() : from);
 			if (this.seeds.contains(from)) {
 				this.waitedElsewhere = Math.max(this.waitedElsewhere, other.waited());
 			}
@@ -204,6 +220,33 @@ public final class Bootstrap {
 	 */
 	public List<BootstrapAction> onInvitation(NodeAddress from, GroupSummary summary, long now) {
 		return onGroupFound(from, summary, now);
+	}
+
+	/**
+	 * A lookup of contact points has ended.
+	 * @param addresses the contact points
+	 * @param problems the reasons why sources returned none
+	 * @param now the time
+	 * @return the next steps
+	 */
+	public List<BootstrapAction> onContactPoints(List<NodeAddress> addresses, List<String> problems, long now) {
+		this.lookupProblems = addresses.isEmpty() ? problems : List.of();
+		List<NodeAddress> before = this.contacts;
+		this.contacts = Stream.concat(this.formerMembers.stream(), addresses.stream().sorted())
+			.filter((contact) -> !contact.equals(this.self))
+			.distinct()
+			.toList();
+		if (this.contacts.equals(before)) {
+			return List.of();
+		}
+		this.nextContact = 0;
+		for (NodeAddress contact : before) {
+			if (!this.contacts.contains(contact) && !this.seeds.contains(contact)) {
+				this.failures.clear(contact);
+				this.silent.remove(contact);
+			}
+		}
+		return (this.phase == Phase.PAUSING) ? nextRound(now) : List.of();
 	}
 
 	private List<BootstrapAction> onGroupFound(NodeAddress contact, GroupSummary summary, long now) {
@@ -272,8 +315,10 @@ public final class Bootstrap {
 	 * @return one line for each failing seed node
 	 */
 	public List<String> blockedBy() {
-		List<String> reasons = this.failures.describe();
-		return (reasons.isEmpty() && isLooking()) ? List.of("no seed node is in a cluster yet") : reasons;
+		String kind = this.seedless ? "contact point" : "seed node";
+		List<String> reasons = Stream.concat(this.lookupProblems.stream(), this.failures.describe(kind).stream())
+			.toList();
+		return (reasons.isEmpty() && isLooking()) ? List.of("no " + kind + " is in a cluster yet") : reasons;
 	}
 
 	private List<BootstrapAction> nextRound(long now) {
@@ -312,13 +357,14 @@ public final class Bootstrap {
 			return joinAt(this.offer.contact, now);
 		}
 		boolean first = this.starting.stream()
-			.noneMatch((other) -> this.seeds.contains(other) && other.compareTo(this.self) < 0);
+			.noneMatch((other) -> (this.seedless || this.seeds.contains(other)) && other.compareTo(this.self) < 0);
 		long waited = waited(now);
 		long timeout = this.settings.formationTimeout().toMillis();
 		// the other seed node may have different settings and wait for this one
 		first |= waited >= timeout + timeout / 2;
 		boolean waitedLongEnough = Math.max(waited, this.waitedElsewhere) >= timeout;
-		boolean enoughAnswers = waitedLongEnough || this.starting.containsAll(this.seeds);
+		boolean enoughAnswers = this.seedless ? waitedLongEnough && this.lookupProblems.isEmpty()
+				: waitedLongEnough || this.starting.containsAll(this.seeds);
 		if (this.seed && first && enoughAnswers && !this.refused) {
 			this.phase = Phase.DONE;
 			return List.of(new BootstrapAction.Form());

@@ -22,10 +22,10 @@ final class SeedFailures {
 	}
 
 	/** One line for each failing seed node, for operators. */
-	List<String> describe() {
+	List<String> describe(String kind) {
 		return this.problems.entrySet()
 			.stream()
-			.map((entry) -> "seed node " + entry.getKey() + ": " + entry.getValue())
+			.map((entry) -> kind + " " + entry.getKey() + ": " + entry.getValue())
 			.toList();
 	}
 

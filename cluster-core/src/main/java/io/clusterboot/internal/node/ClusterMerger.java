@@ -1,5 +1,6 @@
 package io.clusterboot.internal.node;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +53,8 @@ final class ClusterMerger {
 	 * Other clusters and unknown members are forgotten this long after the last contact.
 	 */
 	private static final long FORGET_MS = 6 * SEARCH_PAUSE_MS;
+
+	private static final int CONTACT_POINTS_PER_LOOKUP = 10;
 
 	private final Membership membership;
 
@@ -187,6 +190,17 @@ final class ClusterMerger {
 	 */
 	void onUnexpectedAnswer(NodeAddress member) {
 		this.addressesToQuery.add(member);
+	}
+
+	/**
+	 * Queries some contact points that are not members, as they may be in another group.
+	 */
+	void onContactPoints(List<NodeAddress> addresses) {
+		List<NodeAddress> others = new ArrayList<>(addresses);
+		others.removeIf(this.membership::isReachableAt);
+		for (int i = 0; i < CONTACT_POINTS_PER_LOOKUP && !others.isEmpty(); i++) {
+			this.addressesToQuery.add(others.remove(this.membership.random.nextInt(others.size())));
+		}
 	}
 
 	private void query(NodeAddress other) {

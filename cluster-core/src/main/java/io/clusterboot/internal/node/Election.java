@@ -63,6 +63,9 @@ final class Election {
 	/** Pause after the witness has rejected a request. */
 	private static final long WITNESS_RETRY_MS = 1000;
 
+	/** The same pause while the former leader of this group may have the lease. */
+	private static final long WITNESS_SUCCESSION_RETRY_MS = 250;
+
 	/**
 	 * Delay before a smaller group requests the witness, so that a larger one comes
 	 * first. Longer than the pause between two requests.
@@ -211,6 +214,16 @@ final class Election {
 		return until;
 	}
 
+	/** When the votes that are valid until {@link #majorityUntil} were requested. */
+	long renewedAt(long until) {
+		if (until == Long.MAX_VALUE) {
+			return until;
+		}
+		boolean withoutWitness = isMajority((voter) -> hasVoteOf(voter, until - 1), Long.MAX_VALUE);
+		long votedAt = until - VOTE_VALIDITY_MS;
+		return withoutWitness ? votedAt : Math.min(votedAt, this.witnessUntil - WITNESS_VALIDITY_MS);
+	}
+
 	private boolean lasts(long end, long until) {
 		return end > until && isMajority((voter) -> hasVoteOf(voter, end - 1), end - 1);
 	}
@@ -222,8 +235,8 @@ final class Election {
 	boolean keepsMajority(GroupState next, long now) {
 		boolean keeps = next.isMajority((voter) -> hasVoteOf(voter, now),
 				this.membership.tables().members()::hasFullMember, now < this.witnessUntil);
-		boolean addsWitness = next.voters().mode() == QuorumMode.WITNESS
-				&& this.membership.tables().members().group().voters().mode() != QuorumMode.WITNESS;
+		boolean addsWitness = next.voters().mode() == QuorumMode.WITNESS && (isSeedless(next)
+				|| this.membership.tables().members().group().voters().mode() != QuorumMode.WITNESS);
 		if (!keeps && addsWitness) {
 			this.awaitsWitnessUntil = now + WITNESS_CHANGE_MS;
 		}
@@ -246,7 +259,7 @@ final class Election {
 
 	/** Whether all voters are reachable and have seen the current state. */
 	boolean isWithAllVoters() {
-		return isCandidate() && voters().stream().allMatch((voter) -> {
+		return isCandidate() && !isSeedless() && voters().stream().allMatch((voter) -> {
 			MemberRecord record = this.membership.tables().members().at(voter);
 			return record != null && this.votersToAsk.contains(record.id()) && hasSeen(record);
 		});
@@ -402,7 +415,7 @@ final class Election {
 	 * and requested again with the delay of a smaller group.
 	 */
 	private void requestWitness(long now) {
-		if (!needsWitness(now) || (hasLostVoter(now) && !hasMostSeedNodes(now))) {
+		if (!needsWitness(now) || (hasLostVoter(now) && !isLargestGroup(now))) {
 			releaseWitness(now);
 			this.incompleteSince = Long.MAX_VALUE;
 			this.missingSince = Long.MAX_VALUE;
@@ -413,7 +426,7 @@ final class Election {
 		boolean noticed = voters().stream().noneMatch((voter) -> isSilent(voter, now));
 		this.missingSince = noticed ? Math.min(this.missingSince, now) : Long.MAX_VALUE;
 		long due = noticed ? this.missingSince + SMALLER_GROUP_DELAY_MS : this.incompleteSince + SILENT_VOTER_DELAY_MS;
-		if (hasMostSeedNodes(now)) {
+		if (isLargestGroup(now)) {
 			// no other group can be larger, even if a reachable voter does not vote
 			due = noticed ? this.missingSince : this.incompleteSince + OVERDUE_VOTE_MS;
 		}
@@ -427,7 +440,24 @@ final class Election {
 		}
 	}
 
-	private boolean hasMostSeedNodes(long now) {
+	/** Whether the cluster has no seed nodes, so that the witness is the only voter. */
+	private boolean isSeedless() {
+		return isSeedless(this.membership.tables().members().group());
+	}
+
+	private static boolean isSeedless(GroupState group) {
+		return group.settings().seedNodes().isEmpty();
+	}
+
+	/**
+	 * Whether this group has most of the seed nodes or, if there are none, of the
+	 * members.
+	 */
+	private boolean isLargestGroup(long now) {
+		if (isSeedless()) {
+			return !this.membership.tables().members().group().isNew()
+					&& 2 * this.membership.reachableCount() > this.membership.live().size();
+		}
 		Collection<NodeAddress> voters = voters();
 		return 2 * voters.stream().filter((voter) -> hasRecentVoteOf(voter, now)).count() > voters.size();
 	}
@@ -502,6 +532,11 @@ final class Election {
 			this.witnessUntil = Long.MIN_VALUE;
 			this.askWitnessFrom = now + WITNESS_RETRY_MS;
 		}
+		if (answers && isSeedless() && now < this.incompleteSince + WITNESS_LEASE.toMillis()) {
+			// the former leader is about to release the lease, or it is about to expire
+			this.askWitnessFrom = now + WITNESS_SUCCESSION_RETRY_MS;
+			return;
+		}
 		Voter.State state = answers ? Voter.State.VOTES_ELSEWHERE : Voter.State.SILENT;
 		if (state == this.witness || hasMajority(now)) {
 			return;
@@ -512,6 +547,12 @@ final class Election {
 						+ "or the missing seed nodes are back"
 				: "The witness does not answer while a seed node is missing: " + answer.detail()
 						+ ". There is no leader until one of them is back or you use the take-over operation";
+		if (isSeedless()) {
+			problem = answers
+					? "The witness votes for another group. This group has no leader until the groups merge or the other one stops"
+					: "The witness does not answer: " + answer.detail()
+							+ ". There is no leader until it is back or you use the take-over operation";
+		}
 		this.membership.notice(answers ? Output.Severity.WARN : Output.Severity.ERROR, "witness", problem);
 	}
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.node;
 
+import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.MemberLoad;
@@ -99,6 +100,15 @@ public sealed interface Input {
 	 * @param detail why it is unknown, as text; empty if the lease answered
 	 */
 	record LeaseAnswered(Output.AcquireLease request, boolean acquired, String detail) implements Input {
+	}
+
+	/**
+	 * The result of a lookup of contact points.
+	 *
+	 * @param addresses the contact points
+	 * @param problems the reasons why sources returned none
+	 */
+	record ContactPointsFound(List<NodeAddress> addresses, List<String> problems) implements Input {
 	}
 
 	/** A command of the application or an operator. */

@@ -93,13 +93,19 @@ final class JoiningPhase {
 		}
 	}
 
+	void onContactPoints(Input.ContactPointsFound found, long now) {
+		perform(this.bootstrap.onContactPoints(found.addresses(), found.problems(), now), now);
+	}
+
 	private void reportWaiting(long now) {
-		String role = this.settings.seedNodes().contains(self().address()) ? ""
+		List<NodeAddress> seedNodes = this.settings.seedNodes();
+		String property = seedNodes.isEmpty() ? "clusterboot.contact-points" : "clusterboot.seed-nodes";
+		String role = (seedNodes.isEmpty() || seedNodes.contains(self().address())) ? ""
 				: ". This node is not a seed node, so it cannot form a cluster itself";
 		long waited = now - this.startedAt;
 		this.output.accept(new Output.Notice((waited < REPORT_PAUSE_MS) ? Output.Severity.WARN : Output.Severity.ERROR,
 				"waiting", "Not in a cluster after " + waited / 1000 + " s: " + String.join("; ", blockedBy()) + role
-						+ ". Retrying. If this continues, check clusterboot.seed-nodes and the network"));
+						+ ". Retrying. If this continues, check " + property + " and the network"));
 	}
 
 	long deadline() {

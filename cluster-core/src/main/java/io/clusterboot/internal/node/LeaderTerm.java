@@ -11,8 +11,10 @@ package io.clusterboot.internal.node;
  * {@link Long#MAX_VALUE} before that
  * @param until until when the node leads, even if it receives no further vote;
  * {@link Long#MAX_VALUE} if it needs no votes
+ * @param renewedAt when the node last requested votes that a majority granted;
+ * {@link Long#MAX_VALUE} if it needs no votes
  */
-public record LeaderTerm(long number, long since, long until) {
+public record LeaderTerm(long number, long since, long until, long renewedAt) {
 
 	/** Whether a majority of the voters has seen that the node is the leader. */
 	public boolean isAcknowledged() {

@@ -139,7 +139,8 @@ final class Leadership {
 			since = now;
 		}
 		if (before == null || before.until() != until || before.since() != since) {
-			this.term = new LeaderTerm((before != null) ? before.number() : group.version(), since, until);
+			this.term = new LeaderTerm((before != null) ? before.number() : group.version(), since, until,
+					this.election.renewedAt(until));
 		}
 	}
 

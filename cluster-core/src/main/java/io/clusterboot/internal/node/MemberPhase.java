@@ -129,6 +129,10 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.joinRequests.onRequest(call, request, this.now);
 	}
 
+	void onContactPoints(List<NodeAddress> addresses) {
+		this.merger.onContactPoints(addresses);
+	}
+
 	void onLeaseAnswer(Input.LeaseAnswered answer) {
 		Voter.State before = this.election.witness();
 		this.election.onLeaseAnswer(answer, this.now);

@@ -181,6 +181,14 @@ public final class MembershipProtocol implements Engine {
 				this.member.onLeaseAnswer(answered);
 			}
 		}
+		else if (input instanceof Input.ContactPointsFound found) {
+			if (this.member != null) {
+				this.member.onContactPoints(found.addresses());
+			}
+			else {
+				this.joining.onContactPoints(found, now);
+			}
+		}
 		else if (input instanceof Input.WallClock clock) {
 			setClock(clock.millis(), now);
 		}

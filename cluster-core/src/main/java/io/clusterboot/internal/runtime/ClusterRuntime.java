@@ -3,6 +3,7 @@ package io.clusterboot.internal.runtime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -10,6 +11,7 @@ import java.util.function.LongFunction;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
+import io.clusterboot.HistoryEntry;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.MemberLoad;
@@ -24,6 +26,7 @@ import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.LeaderTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,8 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	private final PendingCommands commands;
 
 	private final Leases leases;
+
+	private final ContactPointLookup contactPoints;
 
 	private final long origin = System.nanoTime();
 
@@ -106,9 +111,11 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		this.logger = membership;
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership);
+		transport.addMonitor(this.publisher.monitors);
 		this.loop = new EventLoop(this::now, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
+		this.contactPoints = new ContactPointLookup(settings.contactPoints(), this.publisher::state, this.loop::offer);
 	}
 
 	/**
@@ -135,8 +142,9 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 			this.publisher.start("cluster-events-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
 			List<NodeAddress> seedNodes = settings.seedNodes();
-			this.logger.info("Cluster '{}': this node is {}, {}", settings.name(), address,
-					seedNodes.isEmpty() ? "there are no seed nodes" : "the seed nodes are " + seedNodes);
+			this.logger.info("Cluster '{}': this node is {}, {}{}", settings.name(), address,
+					seedNodes.isEmpty() ? "there are no seed nodes" : "the seed nodes are " + seedNodes,
+					settings.contactPoints().isEmpty() ? "" : ", contact points come from " + settings.contactPoints());
 		}
 		return this.bound;
 	}
@@ -147,6 +155,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		if (!this.joining) {
 			this.joining = true;
 			this.loop.offer(new Input.Start(System.currentTimeMillis(), now() - this.boundAt));
+			this.contactPoints.start();
 		}
 	}
 
@@ -206,17 +215,41 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 
 	@Override
 	public CompletableFuture<Void> leave(NodeAddress address) {
-		return submit((command) -> new Input.LeaveMember(command, address));
+		return recorded(submit((command) -> new Input.LeaveMember(command, address)), "command", address,
+				"was asked to leave");
 	}
 
 	@Override
 	public CompletableFuture<Void> down(NodeAddress address) {
-		return submit((command) -> new Input.DownMember(command, address));
+		return recorded(submit((command) -> new Input.DownMember(command, address)), "downed", address,
+				"was declared DOWN");
 	}
 
 	@Override
 	public CompletableFuture<Void> takeOver() {
-		return submit(Input.TakeOver::new);
+		return recorded(submit(Input.TakeOver::new), "command", self().address(), "was asked to take over");
+	}
+
+	private CompletableFuture<Void> recorded(CompletableFuture<Void> command, String type, NodeAddress node,
+			String predicate) {
+		Future<?> unused = command.thenRun(() -> this.publisher.history.recordDecision(type, node,
+				node + " " + predicate + " by a command at " + self().address()));
+		return command;
+	}
+
+	@Override
+	public List<HistoryEntry> history() {
+		return this.publisher.history.entries();
+	}
+
+	/** Returns the history, to which other modules add entries. */
+	public History mutableHistory() {
+		return this.publisher.history;
+	}
+
+	/** Adds a receiver of the measurements of this node. */
+	public void addMonitor(NodeMonitor monitor) {
+		this.publisher.monitors.add(monitor);
 	}
 
 	@Override
@@ -286,6 +319,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 			}
 			this.closed = true;
 		}
+		this.contactPoints.stop();
 		this.loop.stop();
 		this.transport.close();
 		if (state().clusterId() != null) {
@@ -300,6 +334,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	 * afterwards.
 	 */
 	private void onFailure(Throwable failure) {
+		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;
 		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin", message,
 				failure);

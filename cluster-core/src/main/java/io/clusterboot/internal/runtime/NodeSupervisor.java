@@ -3,7 +3,10 @@ package io.clusterboot.internal.runtime;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 import io.clusterboot.ClusterState;
@@ -11,8 +14,11 @@ import io.clusterboot.DowningDecidedEvent;
 import io.clusterboot.DowningDecision;
 import io.clusterboot.ForeignClusterDetectedEvent;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.ExponentialBackoff;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.joining.Rejection;
+import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
@@ -60,6 +66,9 @@ final class NodeSupervisor {
 	/** Actions that must follow the publication of the current state. */
 	private final List<Runnable> afterState = new ArrayList<>();
 
+	/** The nodes whose requests have not been answered yet, by call. */
+	private final Map<Long, NodeAddress> callers = new HashMap<>();
+
 	private Engine node;
 
 	private long incarnations;
@@ -102,7 +111,8 @@ final class NodeSupervisor {
 
 	void handle(Input input, long now) {
 		this.leaving |= input instanceof Input.Leave;
-		if (input instanceof Input.CallReceived) {
+		if (input instanceof Input.CallReceived call) {
+			this.callers.put(call.call(), call.request().from().self().address());
 			this.node.receive(new Input.WallClock(System.currentTimeMillis()), now);
 		}
 		this.node.receive(input, now);
@@ -178,6 +188,9 @@ final class NodeSupervisor {
 	private void perform(Output output) {
 		if (output instanceof Output.Network network) {
 			this.transport.perform(network);
+			if (network instanceof Output.Reply reply) {
+				onReply(reply);
+			}
 		}
 		else if (output instanceof Output.Notice notice) {
 			this.publisher.log(notice);
@@ -204,6 +217,16 @@ final class NodeSupervisor {
 		}
 		else if (output instanceof Output.Terminated terminated) {
 			this.termination = terminated;
+		}
+	}
+
+	/** A node whose incarnation is stale chooses a higher one automatically. */
+	private void onReply(Output.Reply reply) {
+		NodeAddress caller = this.callers.remove(reply.call());
+		if (caller != null && reply.response() instanceof Response.Rejected rejected && !rejected.reason().isTemporary()
+				&& rejected.reason() != Rejection.STALE_INCARNATION) {
+			this.publisher.monitors.onRejected(caller.toString(), rejected.reason().name().toLowerCase(Locale.ROOT),
+					rejected.message());
 		}
 	}
 

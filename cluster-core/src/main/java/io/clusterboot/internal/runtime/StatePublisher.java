@@ -1,5 +1,6 @@
 package io.clusterboot.internal.runtime;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +14,13 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecision;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.LeaderTerm;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.NodeMonitor;
+import io.clusterboot.internal.transport.NodeMonitors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -37,6 +41,13 @@ final class StatePublisher implements Executor {
 	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
 
 	private final MembershipLog log;
+
+	final NodeMonitors monitors = new NodeMonitors();
+
+	final History history = new History(() -> state().self().address(), Clock.systemUTC());
+
+	/** When the members last ceased to agree, or this node joined. */
+	private long disagreedNanos;
 
 	private volatile ClusterState state;
 
@@ -64,6 +75,15 @@ final class StatePublisher implements Executor {
 				(delay, task) -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, this)
 					.execute(task));
 		subscribe(this.log);
+		subscribe(new HistoryRecorder(this.history));
+		this.monitors.add(new NodeMonitor() {
+
+			@Override
+			public void onRejected(String node, String reason, String message) {
+				StatePublisher.this.history.recordRejection(node, message);
+			}
+
+		});
 	}
 
 	void start(String threadName) {
@@ -96,6 +116,7 @@ final class StatePublisher implements Executor {
 	/** Publishes a state, which can be read before any listener receives its events. */
 	void publish(ClusterState next) {
 		ClusterState state = next.toBuilder().lastDecision(this.lastDecision).build();
+		measureAgreement(this.state, state);
 		this.state = state;
 		execute(() -> {
 			List<ClusterEvent> events = StateDifference.between(this.seen, state);
@@ -103,6 +124,15 @@ final class StatePublisher implements Executor {
 			events.forEach(this::deliver);
 			this.log.observe(state);
 		});
+	}
+
+	private void measureAgreement(ClusterState before, ClusterState after) {
+		if (before.agreed() || before.clusterId() == null) {
+			this.disagreedNanos = System.nanoTime();
+		}
+		else if (after.agreed()) {
+			this.monitors.onAgreement(System.nanoTime() - this.disagreedNanos);
+		}
 	}
 
 	/** Publishes that the node is in no cluster, with the reasons; none if it left. */
@@ -123,6 +153,8 @@ final class StatePublisher implements Executor {
 	void publishTermination(Output.Terminated termination, @Nullable Long rejoinPauseMs) {
 		execute(() -> {
 			this.log.onTerminated(termination, rejoinPauseMs);
+			NodeAddress self = this.state.self().address();
+			this.history.recordChange("ended", self, self + " is not a member: " + termination.message());
 			if (rejoinPauseMs == null) {
 				this.terminationListener.accept(termination);
 			}

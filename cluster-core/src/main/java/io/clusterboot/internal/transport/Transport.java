@@ -38,6 +38,10 @@ public interface Transport extends AutoCloseable {
 	 */
 	void handled(long link);
 
+	/** Adds a receiver of the measurements of this transport, if it makes any. */
+	default void addMonitor(NodeMonitor monitor) {
+	}
+
 	/**
 	 * Closes all links and stops listening, within a second. Idempotent.
 	 */

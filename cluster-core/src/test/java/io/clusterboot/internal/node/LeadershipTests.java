@@ -48,13 +48,13 @@ class LeadershipTests {
 		member.act(1);
 		member.leadership.updateTerm(1);
 		LeaderTerm announced = member.leadership.term();
-		assertThat(announced).isEqualTo(new LeaderTerm(member.group().version(), Long.MAX_VALUE, 2500));
+		assertThat(announced).isEqualTo(new LeaderTerm(member.group().version(), Long.MAX_VALUE, 2500, 0));
 		member.seenByAll();
 		member.leadership.updateTerm(2);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 2500));
+		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 2500, 0));
 		member.act(1000);
 		member.leadership.updateTerm(1000);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 3500));
+		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 3500, 1000));
 		member.leadership.updateTerm(3500);
 		assertThat(member.leadership.term()).isNull();
 	}

@@ -17,6 +17,7 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.node.LeaderTerm;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,12 @@ public final class Coordinator {
 
 	/** How long a checkpoint waits at least for a process that is silent. */
 	private static final long BACKUP_TIMEOUT_MS = 500;
+
+	/**
+	 * The age of its votes from which on a leader may be cut off. The vote of a witness
+	 * is still valid then.
+	 */
+	private static final long OVERDUE_RENEWAL_MS = 4000;
 
 	/** How long a leader may lead after the end of a voter. */
 	private static final long VOTE_MS = 2500;
@@ -135,7 +142,8 @@ public final class Coordinator {
 			.map(Voter::address)
 			.filter((voter) -> !voter.isLoopback())
 			.toList();
-		this.local = this.voters.isEmpty()
+		boolean seedless = settings != null && settings.quorum() != QuorumMode.SEEDS && settings.seedNodes().isEmpty();
+		this.local = !seedless && this.voters.isEmpty()
 				&& (settings == null || settings.seedNodes().stream().allMatch(NodeAddress::isLoopback));
 		this.exclusiveVoters = (settings != null) ? exclusiveVoters(settings) : 0;
 		this.watch.onState(state, now);
@@ -147,7 +155,7 @@ public final class Coordinator {
 	private static int exclusiveVoters(GroupSettings settings) {
 		return switch (settings.quorum()) {
 			case SEEDS -> settings.seedNodes().size() / 2 + 1;
-			case WITNESS -> settings.seedNodes().size();
+			case WITNESS -> settings.seedNodes().isEmpty() ? Integer.MAX_VALUE : settings.seedNodes().size();
 			case NONE -> Integer.MAX_VALUE;
 		};
 	}
@@ -320,9 +328,12 @@ public final class Coordinator {
 	 * is cut off, so the voters must have renewed its term in the meantime.
 	 */
 	private boolean isBackedUp(Key key, long now) {
-		boolean renewed = this.term != null && this.term.until() - VOTE_MS > key.recordedAt;
-		if (renewed && now >= key.recordedAt + BACKUP_TIMEOUT_MS) {
+		long renewedAt = (this.term != null) ? this.term.renewedAt() : Long.MIN_VALUE;
+		if (renewedAt > key.recordedAt && now >= key.recordedAt + BACKUP_TIMEOUT_MS) {
 			return true;
+		}
+		if (renewedAt < now - OVERDUE_RENEWAL_MS) {
+			return false;
 		}
 		boolean claimsKnown = isEveryOwnerKnown(now) || this.unheard.stream().noneMatch(this.watch::isAvailable);
 		return claimsKnown && key.waiting.stream()

@@ -143,6 +143,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 		}
 	}
 
+	/** Records in the history that this node has become the owner of a singleton. */
+	void recordOwner(String key, long token, String reason) {
+		NodeAddress self = this.cluster.self().address();
+		this.cluster.mutableHistory()
+			.recordDecision("owner", self, self + " runs '" + key + "', with fencing token " + token + reason);
+	}
+
 	/** Runs an action when this node starts to leave its cluster. */
 	void whenLeaving(Runnable action) {
 		this.leaving.thenRun(action);

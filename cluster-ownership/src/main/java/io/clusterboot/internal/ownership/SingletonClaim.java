@@ -87,8 +87,10 @@ final class SingletonClaim implements KeyClaim {
 			return;
 		}
 		this.grant = granted;
+		String reason = granted.handedOver ? "" : ". The former owner crashed or is unreachable";
 		Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
-				granted.handedOver ? "" : ". The former owner crashed or is unreachable");
+				reason);
+		this.runtime.recordOwner(this.key, granted.token, reason);
 		publish(new OwnershipGrantedEvent(this.key, granted.token));
 		if (granted.lost) {
 			return;

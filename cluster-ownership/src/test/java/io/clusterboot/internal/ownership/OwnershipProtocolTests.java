@@ -324,6 +324,14 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aLeaderWaitsIfTheWitnessIsTheOnlyVoter() {
+		this.processes.quorum(QuorumMode.WITNESS);
+		this.processes.lead(0);
+		this.processes.pass(4000);
+		assertNewLeaderWaits();
+	}
+
+	@Test
 	void aLeaderWaitsIfOnlyTheWitnessStillVotes() {
 		this.processes.quorum(QuorumMode.WITNESS, voter(9, State.SILENT));
 		this.processes.quorum(QuorumMode.WITNESS);
@@ -510,6 +518,16 @@ class OwnershipProtocolTests {
 	void aLeaderThatIsCutOffWithTheOwnerConfirmsNoCheckpoint() {
 		SessionOutput backedUp = recordWhileAnotherProcessIsSilent();
 		this.processes.pass(10_000);
+		assertThat(this.processes.get(2).outputs).doesNotContain(backedUp);
+	}
+
+	@Test
+	void aLeaderThatIsCutOffWithTheVoteOfTheWitnessConfirmsNoCheckpoint() {
+		SessionOutput backedUp = recordWhileAnotherProcessIsSilent();
+		this.processes.vote(10_000);
+		this.processes.pass(4500);
+		this.processes.cutOff(3);
+		this.processes.pass(6000);
 		assertThat(this.processes.get(2).outputs).doesNotContain(backedUp);
 	}
 

@@ -95,14 +95,19 @@ final class Processes {
 		this.leadsSince = this.now;
 		this.all.values().forEach((process) -> process.coordinator.onTerm(null));
 		if (number != 0) {
-			get(number).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE));
+			get(number).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE, Long.MAX_VALUE));
 		}
 		publish();
 	}
 
 	/** Lets the voters vote for the leader now. They do not renew these votes. */
 	void vote() {
-		get(this.leader).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + 2500));
+		vote(2500);
+	}
+
+	void vote(long validity) {
+		get(this.leader).coordinator
+			.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + validity, this.now));
 	}
 
 	void quorum(QuorumMode mode, Voter... voters) {

@@ -30,6 +30,10 @@ public final class SimulatedNode {
 	/** The minimum time that a removed node waits before it rejoins. */
 	private static final long REJOIN_DELAY_MS = 1000;
 
+	private static final long JOINING_LOOKUP_MS = 1000;
+
+	private static final long MEMBER_LOOKUP_MS = 5000;
+
 	private final SimulatedCluster cluster;
 
 	private final int index;
@@ -255,6 +259,21 @@ public final class SimulatedNode {
 				this.cluster.sharedValues());
 		this.eventLoop.forgetDeadline();
 		arrive(new Input.Start(this.wallClock.at(this.cluster.now()), 0));
+		if (!this.settings.contactPoints().isEmpty()) {
+			lookUpContactPoints(protocol());
+		}
+	}
+
+	/** Finds all running nodes, as the name of a headless service does. */
+	private void lookUpContactPoints(MembershipProtocol incarnation) {
+		if (!this.running || this.node != incarnation) {
+			return;
+		}
+		arrive(new Input.ContactPointsFound(
+				this.cluster.nodes().stream().filter(SimulatedNode::isRunning).map(SimulatedNode::address).toList(),
+				List.of()));
+		this.cluster.after((protocolState() != null) ? MEMBER_LOOKUP_MS : JOINING_LOOKUP_MS,
+				() -> lookUpContactPoints(incarnation));
 	}
 
 	/**

@@ -146,7 +146,7 @@ final class RandomFaults {
 		Spread oneByOne = new Spread((10 + this.random.nextLong(50)) * SECOND, false);
 		Selector others = null;
 		Map<String, String> settings = Map.of();
-		if (this.random.nextInt(3) == 0) {
+		if (this.random.nextInt(3) == 0 && !this.seeds.isEmpty()) {
 			others = Selector.of(otherSeeds());
 		}
 		else {

@@ -87,6 +87,26 @@ public final class RandomSchedules {
 	}
 
 	/**
+	 * Draws a schedule like {@link #safety} for a cluster without seed nodes, in which
+	 * the witness is the only voter.
+	 * @param name the name of the schedule
+	 * @param seed the source of all randomness
+	 * @param nodes the number of nodes; 0 for a random one
+	 * @param millis the duration
+	 * @return the schedule
+	 */
+	public static Schedule seedless(String name, long seed, int nodes, long millis) {
+		Random random = new Random(seed * 7_368_787 + 3);
+		BaseSchedule base = base(name, random, nodes, millis);
+		Map<String, String> settings = new LinkedHashMap<>(base.schedule.settings());
+		settings.put(QUORUM_MODE, "witness");
+		settings.put("clusterboot.contact-points.enabled", "true");
+		base = new BaseSchedule(base.schedule.withSeedNodes(Selector.NONE).withSettings(settings), List.of(),
+				base.reserve);
+		return base.schedule.withFaults(base.draw(random, base.nodes()).between(1, millis));
+	}
+
+	/**
 	 * Draws a schedule whose faults end early, so that all live nodes must form one
 	 * cluster at the end. In half of the schedules only a few nodes are faulty, and no
 	 * other node may be downed.

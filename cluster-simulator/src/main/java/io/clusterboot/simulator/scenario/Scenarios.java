@@ -28,10 +28,10 @@ public final class Scenarios {
 			"two-replicas-lower-crashes", "two-replicas-lower-restarts", "two-replicas-leader-leaves",
 			"two-replicas-lower-replaced", "two-replicas-machine-lost", "two-replicas-cut",
 			"two-replicas-restart-in-cut", "two-replicas-witness", "two-replicas-witness-cut",
-			"two-replicas-witness-away", "witness-after-pause", "applications-replaced", "seeds-restart",
-			"lighthouses-restart", "lighthouse-restarts", "lighthouse-leaves", "lighthouses-gone", "owners-crash",
-			"owners-restart", "owners-leave", "owners-pause", "owners-freeze", "owners-cut-off",
-			"owners-cut-during-join", "owners-cut-during-hand-over", "owners-cut-between-removals",
+			"two-replicas-witness-away", "witness-after-pause", "seedless", "seedless-start-in-split",
+			"applications-replaced", "seeds-restart", "lighthouses-restart", "lighthouse-restarts", "lighthouse-leaves",
+			"lighthouses-gone", "owners-crash", "owners-restart", "owners-leave", "owners-pause", "owners-freeze",
+			"owners-cut-off", "owners-cut-during-join", "owners-cut-during-hand-over", "owners-cut-between-removals",
 			"owners-without-voters", "owners-with-witness", "machine-lost-and-restarts", "join-and-crash",
 			"scale-up-and-crash", "leader-crash", "leader-removed-in-cut", "voters-restart-in-cut", "pause-2s",
 			"pause-5s", "pause-15s", "pause-60s", "starvation", "clock-jump", "bad-link", "leader-without-voters",
@@ -55,6 +55,8 @@ public final class Scenarios {
 				RandomSchedules::safety));
 		all.add(new RandomScenario("random-liveness",
 				"Random faults that end early; all live nodes form one cluster again", RandomSchedules::liveness));
+		all.add(new RandomScenario("random-seedless", "Random faults in a cluster with contact points and a witness",
+				RandomSchedules::seedless));
 		return all;
 	}
 

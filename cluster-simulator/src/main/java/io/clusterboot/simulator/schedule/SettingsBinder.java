@@ -69,6 +69,10 @@ public final class SettingsBinder {
 			.quorum(quorum(base.quorum()))
 			.downing(downing(base.downing()))
 			.minMembersByRole(minMembersByRole(base.minMembersByRole()));
+		if (value("clusterboot.contact-points.enabled", false, SettingsBinder::flag)) {
+			// the simulated node provides the addresses
+			builder.contactPoints(List.of(List::of));
+		}
 		if (!this.values.isEmpty()) {
 			throw new InvalidSettingException(this.names.getOrDefault(this.values.keySet().iterator().next(), ""),
 					"the simulator has no such setting, supported are " + this.known);

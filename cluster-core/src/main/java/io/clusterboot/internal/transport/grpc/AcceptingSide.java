@@ -107,14 +107,14 @@ final class AcceptingSide implements PeerStream.Side {
 	@Override
 	public @Nullable String findCertificateProblem(String host) {
 		SSLSession session = this.call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-		if (!this.connections.isSecure() || (session != null && CertificateNames.of(session).include(host))) {
+		if (!this.connections.isSecure()) {
 			return null;
 		}
-		this.connections.report(Refusal.CERTIFICATE, this.remote, "its certificate does not name its host " + host
-				+ ". Add the host to the subject alternative names of the certificate");
-		return "the certificate of the node does not name its host " + host
-				+ ". Add the host to the subject alternative names of the certificate,"
-				+ " or set clusterboot.host to one of these names";
+		String problem = CertificateCheck.findNameProblem(session, this.connections.expectedName(host));
+		if (problem != null) {
+			this.connections.reportTls(Refusal.CERTIFICATE, this.remote, problem);
+		}
+		return problem;
 	}
 
 	private void endPending() {

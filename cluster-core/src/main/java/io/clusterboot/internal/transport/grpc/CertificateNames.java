@@ -1,15 +1,11 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.net.InetAddress;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 
 import io.netty.util.NetUtil;
 
@@ -25,19 +21,20 @@ record CertificateNames(Collection<List<?>> entries) {
 
 	private static final Integer IP = 7;
 
-	/** Returns the names of a peer; none if it showed no certificate that can be read. */
-	static CertificateNames of(SSLSession session) {
+	/** Returns the names of a certificate; none if they cannot be read. */
+	static CertificateNames of(X509Certificate certificate) {
 		try {
-			Certificate[] chain = session.getPeerCertificates();
-			if (chain.length > 0 && chain[0] instanceof X509Certificate certificate) {
-				Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-				return new CertificateNames((names != null) ? names : List.of());
-			}
+			Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+			return new CertificateNames((names != null) ? names : List.of());
 		}
-		catch (SSLPeerUnverifiedException | CertificateParsingException ex) {
-			// A certificate that cannot be read has no names.
+		catch (CertificateParsingException ex) {
+			return new CertificateNames(List.of());
 		}
-		return new CertificateNames(List.of());
+	}
+
+	@Override
+	public String toString() {
+		return this.entries.stream().map((entry) -> entry.get(1)).toList().toString();
 	}
 
 	/**

@@ -65,6 +65,10 @@ final class ChannelFactory {
 			.maxTraceEvents(0);
 		if (this.tls != null) {
 			builder.sslContext(this.tls.client());
+			String peerName = this.tls.peerName();
+			if (peerName != null) {
+				builder.overrideAuthority(peerName);
+			}
 		}
 		else {
 			builder.usePlaintext();

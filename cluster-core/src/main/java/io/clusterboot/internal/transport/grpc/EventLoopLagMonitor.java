@@ -5,6 +5,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
+import io.clusterboot.internal.transport.NodeMonitor;
+
 /**
  * Detects that the event loops are overloaded. Twice a second, it schedules a task on one
  * of them and measures its delay. A node that receives late must not consider others
@@ -21,14 +23,18 @@ final class EventLoopLagMonitor {
 
 	private final LongConsumer onLag;
 
+	private final NodeMonitor monitor;
+
 	private volatile boolean stopped;
 
 	/**
 	 * Creates a monitor.
 	 * @param loops the event loops
 	 * @param onLag called on such a loop with its delay in ms
+	 * @param monitor receives each measurement
 	 */
-	EventLoopLagMonitor(ScheduledExecutorService loops, LongConsumer onLag) {
+	EventLoopLagMonitor(ScheduledExecutorService loops, LongConsumer onLag, NodeMonitor monitor) {
+		this.monitor = monitor;
 		this.loops = loops;
 		this.onLag = onLag;
 	}
@@ -46,7 +52,9 @@ final class EventLoopLagMonitor {
 		if (this.stopped) {
 			return;
 		}
-		long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - due);
+		long nanos = System.nanoTime() - due;
+		this.monitor.onEventLoopLag(nanos);
+		long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
 		if (millis > TOLERANCE_MS) {
 			this.onLag.accept(millis);
 		}

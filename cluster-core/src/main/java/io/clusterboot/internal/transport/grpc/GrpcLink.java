@@ -10,6 +10,7 @@ import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.v1.Wire;
 
 /**
@@ -35,11 +36,18 @@ final class GrpcLink extends PeerStream {
 
 	private final Consumer<Input> inputs;
 
+	private final NodeMonitor monitor;
+
 	private final FrameCodec codec = new FrameCodec();
 
 	private final Queue<byte[]> waiting = new ArrayDeque<>();
 
 	private int waitingBytes;
+
+	/** The sequence number of the last probe that was sent. */
+	private long probe = -1;
+
+	private long probeSentNanos;
 
 	/** Number of handled frames that have not been replaced by a request yet. */
 	private final AtomicInteger handled = new AtomicInteger();
@@ -52,23 +60,24 @@ final class GrpcLink extends PeerStream {
 	 * @param side this node's side
 	 * @param number the id of the link, positive if this node dialled
 	 * @param inputs receives frames and the end of the link
+	 * @param monitor receives the sizes of frames and the round trips of probes
 	 * @param atEnd is called once the link has ended
 	 */
-	GrpcLink(Side side, long number, Consumer<Input> inputs, Consumer<PeerStream> atEnd) {
+	GrpcLink(Side side, long number, Consumer<Input> inputs, NodeMonitor monitor, Consumer<PeerStream> atEnd) {
 		super(side, atEnd);
 		this.number = number;
 		this.inputs = inputs;
+		this.monitor = monitor;
 		this.greeted = number > 0;
 	}
 
 	/** Sends a frame, or keeps it until the peer reads. Called by the node's thread. */
 	void send(Frame frame) {
 		byte[] message = this.codec.encode(frame);
-		boolean accepts = frame instanceof Frame.Accepted;
-		onLoop(() -> send(message, accepts));
+		onLoop(() -> send(frame, message));
 	}
 
-	private void send(byte[] message, boolean accepts) {
+	private void send(Frame frame, byte[] message) {
 		if (hasEnded()) {
 			return;
 		}
@@ -76,7 +85,12 @@ final class GrpcLink extends PeerStream {
 			fail(Disconnect.PROTOCOL, "a frame of " + message.length + " bytes is too large to be sent");
 			return;
 		}
-		if (accepts) {
+		this.monitor.onFrameSent(message.length);
+		if (frame instanceof Frame.Probe sent) {
+			this.probe = sent.sequence();
+			this.probeSentNanos = System.nanoTime();
+		}
+		if (frame instanceof Frame.Accepted) {
 			accept();
 			openWindow();
 		}
@@ -146,6 +160,10 @@ final class GrpcLink extends PeerStream {
 			return;
 		}
 		Frame frame = this.codec.decode(wire);
+		this.monitor.onFrameReceived(message.length);
+		if (frame instanceof Frame.ProbeAck ack && ack.sequence() == this.probe) {
+			this.monitor.onProbeAck(System.nanoTime() - this.probeSentNanos);
+		}
 		if (frame instanceof Frame.Hello hello) {
 			onHello(hello);
 		}

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,8 @@ import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.Conversations;
+import io.clusterboot.internal.transport.NodeMonitor;
+import io.clusterboot.internal.transport.NodeMonitors;
 import io.clusterboot.internal.transport.Transport;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -42,6 +45,8 @@ public final class GrpcTransport implements Transport {
 	private static final long CLOSE_TIMEOUT_MS = 800;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+
+	private final NodeMonitors monitors = new NodeMonitors();
 
 	private final @Nullable ReloadableTls tls;
 
@@ -92,9 +97,10 @@ public final class GrpcTransport implements Transport {
 			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes) {
 		this.tls = (tls != null) ? new ReloadableTls(tls) : null;
 		this.serverCustomizer = serverCustomizer;
-		this.unverified = new UnverifiedConnections(tls != null, this.log);
+		this.unverified = new UnverifiedConnections(this.tls, this.log, this.monitors);
 		this.loops = EventLoops.acquire();
-		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)));
+		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
+				this.monitors);
 		this.channels = new ChannelPool(new ChannelFactory(this.tls, channelCustomizer), this.loops);
 		this.conversations = new GrpcConversations(this.channels, payloadBytes);
 		GrpcLogs.quieten();
@@ -111,6 +117,16 @@ public final class GrpcTransport implements Transport {
 			throw new IllegalStateException("TLS cannot be enabled on a running transport");
 		}
 		this.tls.reload(tls);
+	}
+
+	/** Returns when the certificate of this node expires; null without TLS. */
+	public @Nullable Instant certificateExpiry() {
+		return (this.tls != null) ? this.tls.expiry() : null;
+	}
+
+	@Override
+	public void addMonitor(NodeMonitor monitor) {
+		this.monitors.add(monitor);
 	}
 
 	@Override
@@ -144,7 +160,7 @@ public final class GrpcTransport implements Transport {
 
 	private GrpcLink acceptLink(PeerStream.Side side) {
 		long number = this.lastAccepted.decrementAndGet();
-		GrpcLink link = new GrpcLink(side, number, this::emit, (ended) -> this.links.remove(number));
+		GrpcLink link = new GrpcLink(side, number, this::emit, this.monitors, (ended) -> this.links.remove(number));
 		this.links.put(number, link);
 		return link;
 	}
@@ -214,7 +230,8 @@ public final class GrpcTransport implements Transport {
 			emit(new Input.LinkClosed(dial.link(), Disconnect.UNREACHABLE, String.valueOf(ex.getMessage())));
 			return;
 		}
-		GrpcLink link = new GrpcLink(side, dial.link(), this::emit, (ended) -> this.links.remove(dial.link()));
+		GrpcLink link = new GrpcLink(side, dial.link(), this::emit, this.monitors,
+				(ended) -> this.links.remove(dial.link()));
 		this.links.put(dial.link(), link);
 		side.start(link, GrpcLink.OPEN_TIMEOUT_MS);
 		link.openWindow();

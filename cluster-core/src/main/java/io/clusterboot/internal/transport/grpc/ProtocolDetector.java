@@ -4,6 +4,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import javax.net.ssl.SSLException;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -29,6 +31,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 	 * this one uses TLS.
 	 */
 	private static final byte[] TLS_ALERT = { 0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x46 };
+
+	private static final String SAME_TLS = "set clusterboot.ssl.bundle on all nodes or on none";
 
 	private final UnverifiedConnections connections;
 
@@ -60,9 +64,13 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 		if (handler != null) {
 			handler.handshakeFuture().addListener((handshake) -> {
 				Throwable failure = handshake.cause();
-				if (failure != null && !(failure instanceof ClosedChannelException)) {
-					report(context, "the TLS handshake failed: " + failure.getMessage()
-							+ "; both nodes need a certificate of an authority that the other one trusts");
+				if (failure instanceof SSLException) {
+					this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(),
+							"the TLS handshake failed: "
+									+ CertificateCheck.explain(String.valueOf(failure.getMessage())));
+				}
+				else if (failure != null && !(failure instanceof ClosedChannelException)) {
+					report(context, "the TLS handshake failed: " + failure.getMessage());
 				}
 			});
 		}
@@ -84,7 +92,13 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 	}
 
 	private void reject(ChannelHandlerContext context, ByteBuf in) {
-		report(context, describe(in));
+		String reason = describe(in);
+		if (reason.endsWith(SAME_TLS)) {
+			this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(), reason);
+		}
+		else {
+			report(context, reason);
+		}
 		in.skipBytes(in.readableBytes());
 	}
 
@@ -92,10 +106,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 		String start = in.toString(in.readerIndex(), Math.min(in.readableBytes(), PREFACE.length),
 				StandardCharsets.ISO_8859_1);
 		if (start.charAt(0) == TLS_HANDSHAKE) {
-			return "it uses TLS and this node does not: set clusterboot.ssl.bundle on all nodes or on none";
+			return "it uses TLS and this node does not: " + SAME_TLS;
 		}
 		if (this.secure && start.startsWith("PRI * HTTP/2")) {
-			return "it uses plain text and this node uses TLS: set clusterboot.ssl.bundle on all nodes or on none";
+			return "it uses plain text and this node uses TLS: " + SAME_TLS;
 		}
 		if (start.matches("(?s)[A-Z]{3,7} .*")) {
 			return "it sent an HTTP/1 request, but this is the cluster port and not the port of the application";

@@ -1,16 +1,22 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
@@ -19,6 +25,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mutual TLS for connections in both directions, with replaceable material. New material
@@ -59,13 +66,42 @@ final class ReloadableTls {
 		return this.present.client;
 	}
 
+	/** Returns the name in the certificates of all nodes; null if there is none. */
+	@Nullable String peerName() {
+		return this.present.peerName;
+	}
+
+	/** Returns when the first certificate in the chain of this node expires. */
+	@Nullable Instant expiry() {
+		return this.present.expiry;
+	}
+
+	private static X509Certificate[] ownChain(X509KeyManager keys) {
+		String alias = keys.chooseClientAlias(new String[] { "EC", "RSA", "EdDSA", "RSASSA-PSS" }, null, null);
+		X509Certificate[] chain = (alias != null) ? keys.getCertificateChain(alias) : null;
+		return (chain != null) ? chain : new X509Certificate[0];
+	}
+
 	private static Contexts contexts(TlsMaterial material) {
 		KeyManager key = first(material.keyManagers(), X509KeyManager.class, "a certificate and its key");
 		TrustManager trust = first(material.trustManagers(), X509TrustManager.class, "the authorities to trust");
+		if (trust instanceof X509ExtendedTrustManager extended) {
+			trust = new CertificateCheck(extended);
+		}
+		X509Certificate[] chain = ownChain((X509KeyManager) key);
+		String problem = CertificateCheck.findDateProblem(chain);
+		if (problem != null) {
+			Loggers.NETWORK.error("Other nodes will reject this node: {}", problem);
+		}
+		Instant expiry = Stream.of(chain)
+			.map((certificate) -> certificate.getNotAfter().toInstant())
+			.min(Comparator.naturalOrder())
+			.orElse(null);
 		try {
 			return new Contexts(
 					build(SslContextBuilder.forServer(key).trustManager(trust).clientAuth(ClientAuth.REQUIRE)),
-					build(SslContextBuilder.forClient().keyManager(key).trustManager(trust)));
+					build(SslContextBuilder.forClient().keyManager(key).trustManager(trust)), material.peerName(),
+					expiry);
 		}
 		catch (SSLException ex) {
 			throw new IllegalArgumentException("The TLS material cannot be used: " + ex.getMessage(), ex);
@@ -83,7 +119,7 @@ final class ReloadableTls {
 			.orElseThrow(() -> new IllegalArgumentException("Mutual TLS needs " + what));
 	}
 
-	private record Contexts(SslContext server, SslContext client) {
+	private record Contexts(SslContext server, SslContext client, @Nullable String peerName, @Nullable Instant expiry) {
 	}
 
 	/** Delegates each handshake to the current context. */

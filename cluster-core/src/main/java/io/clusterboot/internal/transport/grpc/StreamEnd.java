@@ -81,7 +81,7 @@ record StreamEnd(Disconnect reason, String detail) {
 		if (message == null) {
 			return (description != null) ? DecodingLimits.shortened(description) : status.getCode().toString();
 		}
-		return DecodingLimits.shortened(message);
+		return DecodingLimits.shortened((cause instanceof SSLException) ? CertificateCheck.explain(message) : message);
 	}
 
 }

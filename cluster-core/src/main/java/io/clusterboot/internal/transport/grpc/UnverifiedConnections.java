@@ -4,10 +4,12 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.transport.NodeMonitor;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.netty.buffer.ByteBuf;
@@ -62,7 +64,9 @@ final class UnverifiedConnections {
 	/** The frame header, the last stream id and the error code. */
 	private static final int GOAWAY_BYTES = 9 + 4 + 4;
 
-	private final boolean secure;
+	private final @Nullable ReloadableTls tls;
+
+	private final NodeMonitor monitor;
 
 	private final RateLimitedLog log;
 
@@ -74,17 +78,32 @@ final class UnverifiedConnections {
 
 	/**
 	 * Creates the limits of one server.
-	 * @param secure whether the server uses TLS
+	 * @param tls the TLS of the server; null for plain text
 	 * @param log the log for refusals
+	 * @param monitor is notified of rejected nodes
 	 */
-	UnverifiedConnections(boolean secure, RateLimitedLog log) {
-		this.secure = secure;
+	UnverifiedConnections(@Nullable ReloadableTls tls, RateLimitedLog log, NodeMonitor monitor) {
+		this.tls = tls;
+		this.monitor = monitor;
 		this.log = log;
 	}
 
 	/** Returns whether peers need a certificate. */
 	boolean isSecure() {
-		return this.secure;
+		return this.tls != null;
+	}
+
+	/** Returns the name that the certificate of a node must contain. */
+	String expectedName(String host) {
+		return (this.tls != null) ? Objects.requireNonNullElse(this.tls.peerName(), host) : host;
+	}
+
+	/** Logs that TLS keeps a node out of the cluster, and notifies the monitor. */
+	void reportTls(Refusal kind, @Nullable SocketAddress remote, String reason) {
+		report(kind, remote, reason);
+		if (remote != null) {
+			this.monitor.onRejected(host(remote), "tls", reason);
+		}
 	}
 
 	/** Logs a refusal. */

@@ -38,11 +38,17 @@ public final class Authority {
 	 * @return the certificate, its key, and this authority as the only one to trust
 	 */
 	public TlsMaterial issue(String alternativeName) {
+		return issue(alternativeName, "+0d");
+	}
+
+	/** Issues a certificate that is valid for 30 days from a date, as keytool has it. */
+	TlsMaterial issue(String alternativeName, String start) {
 		try {
 			this.issued++;
 			String name = "node" + this.issued;
 			Files.copy(store("ca"), store(name));
-			keytool(name, "-alias", name, "-signer", "ca", "-dname", "CN=127.0.0.1", "-ext", "san=" + alternativeName);
+			keytool(name, "-alias", name, "-signer", "ca", "-dname", "CN=127.0.0.1", "-ext", "san=" + alternativeName,
+					"-startdate", start);
 			KeyStore all = load(name);
 			KeyStore keys = KeyStore.getInstance("PKCS12");
 			keys.load(null, null);

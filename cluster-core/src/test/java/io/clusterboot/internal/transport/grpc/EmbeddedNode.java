@@ -24,6 +24,7 @@ import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.settings.ClusterSettings;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -62,8 +63,8 @@ final class EmbeddedNode {
 
 	private final EmbeddedChannel time = new EmbeddedChannel();
 
-	private final UnverifiedConnections connections = new UnverifiedConnections(false,
-			new RateLimitedLog(NOPLogger.NOP_LOGGER));
+	private final UnverifiedConnections connections = new UnverifiedConnections(null,
+			new RateLimitedLog(NOPLogger.NOP_LOGGER), NodeMonitor.NONE);
 
 	private long now = 1000;
 
@@ -315,7 +316,7 @@ final class EmbeddedNode {
 				.run(() -> {
 					AcceptingSide side = new AcceptingSide(stream, (EventLoop) EmbeddedNode.this.time.eventLoop(),
 							Refusal.LINK, EmbeddedNode.this.connections);
-					this.link = new GrpcLink(side, this.number, EmbeddedNode.this::handle,
+					this.link = new GrpcLink(side, this.number, EmbeddedNode.this::handle, NodeMonitor.NONE,
 							(ended) -> EmbeddedNode.this.inboundLinks.remove(this.number));
 					this.listener = side.start(this.link);
 				});

@@ -7,6 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.transport.NodeMonitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class EventLoopLagMonitorTests {
 
 	private final BlockingQueue<Long> lags = new LinkedBlockingQueue<>();
 
-	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.threads, this.lags::add);
+	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.threads, this.lags::add, NodeMonitor.NONE);
 
 	@AfterEach
 	void stop() {

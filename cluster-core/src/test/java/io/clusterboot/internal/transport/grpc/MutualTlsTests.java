@@ -2,7 +2,10 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
@@ -10,6 +13,7 @@ import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.NodeMonitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ class MutualTlsTests {
 	@TempDir
 	private static Path directory;
 
+	private static Authority authority;
+
 	private static TlsMaterial ours;
 
 	private static TlsMaterial elsewhere;
@@ -36,7 +42,7 @@ class MutualTlsTests {
 
 	@BeforeAll
 	static void issue() throws Exception {
-		Authority authority = new Authority(Files.createDirectory(directory.resolve("ours")));
+		authority = new Authority(Files.createDirectory(directory.resolve("ours")));
 		ours = authority.issue("ip:127.0.0.1");
 		elsewhere = authority.issue("dns:elsewhere.example");
 		foreign = new Authority(Files.createDirectory(directory.resolve("foreign"))).issue("ip:127.0.0.1");
@@ -156,6 +162,77 @@ class MutualTlsTests {
 	void tlsMaterialWithoutAKeyIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Peer.secure(new TlsMaterial(List.of(), List.of())))
 			.withMessageContaining("certificate and its key");
+	}
+
+	@Test
+	void anExpiredCertificateIsNamedWithItsDate() {
+		assertExplained(authority.issue("ip:127.0.0.1", "2020/01/15 12:00:00"),
+				"the certificate 'CN=127.0.0.1' expired on 2020-02-1");
+	}
+
+	@Test
+	void aCertificateThatIsNotValidYetIsNamedWithItsDate() {
+		assertExplained(authority.issue("ip:127.0.0.1", "2090/01/15 12:00:00"),
+				"the certificate 'CN=127.0.0.1' is not valid before 2090-01-1");
+	}
+
+	@Test
+	void aCertificateOfAnotherHostIsNamedWithItsHosts() {
+		assertExplained(elsewhere, "'CN=127.0.0.1' (valid until 2",
+				"does not name its host 127.0.0.1, only [elsewhere.example]");
+	}
+
+	@Test
+	void aCertificateOfAnUnknownAuthorityIsNamedWithItsIssuer() {
+		assertExplained(new TlsMaterial(foreign.keyManagers(), ours.trustManagers()), "'CN=127.0.0.1' (valid until 2",
+				"was issued by the unknown authority 'CN=authority'");
+	}
+
+	/** Checks the reason at the node that rejects a certificate, whichever node dials. */
+	private void assertExplained(TlsMaterial material, String... reason) {
+		CompletableFuture<String> rejection = new CompletableFuture<>();
+		this.server.transport.addMonitor(new NodeMonitor() {
+
+			@Override
+			public void onRejected(String node, String kind, String message) {
+				rejection.complete(message);
+			}
+
+		});
+		try (Peer other = Peer.secure(material)) {
+			this.server.greet(other);
+			assertThat(this.server.next(Input.LinkClosed.class).detail()).contains(reason);
+			other.greet(this.server);
+			assertThat(rejection).succeedsWithin(Duration.ofSeconds(20)).asString().contains(reason);
+		}
+	}
+
+	@Test
+	void withAPeerNameCertificatesMustContainItInsteadOfTheHost() {
+		TlsMaterial shared = new TlsMaterial(elsewhere.keyManagers(), elsewhere.trustManagers(), "elsewhere.example");
+		this.server.transport.reload(shared);
+		assertExplained(new TlsMaterial(ours.keyManagers(), ours.trustManagers(), "elsewhere.example"),
+				"does not name its host elsewhere.example");
+		try (Peer client = Peer.secure(shared)) {
+			client.greet(this.server);
+			this.server.accept();
+			assertThat(client.next(Input.FrameReceived.class).frame()).isInstanceOf(Frame.Accepted.class);
+		}
+	}
+
+	@Test
+	void aLinkOutlivesTheRotationOfTheCertificatesOnBothSides() {
+		try (Peer client = Peer.secure(ours)) {
+			client.greet(this.server);
+			this.server.accept();
+			long link = client.next(Input.FrameReceived.class).link();
+			Instant expiry = client.transport.certificateExpiry();
+			client.transport.reload(authority.issue("ip:127.0.0.1", "-1d"));
+			this.server.transport.reload(foreign);
+			client.transport.perform(new Output.Send(link, new Frame.GossipAck(7)));
+			assertThat(this.server.next(Input.FrameReceived.class).frame()).isEqualTo(new Frame.GossipAck(7));
+			assertThat(client.transport.certificateExpiry()).isBefore(expiry);
+		}
 	}
 
 }
