@@ -25,6 +25,7 @@
 		<module>cluster-spring-boot-starter</module>
 		<module>cluster-spring-boot-test</module>
 		<module>cluster-spring-boot-starter-test</module>
+		<module>clusterctl</module>
 		<module>lighthouse</module>
 		<module>sample-app</module>
 		<module>cluster-benchmarks/application-start</module>
@@ -40,6 +41,7 @@
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
+		<okhttp.version>5.3.2</okhttp.version>
 		<picocli.version>4.7.7</picocli.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<!-- The last one with contract tests. -->
@@ -47,6 +49,8 @@
 		<scalecube.version>2.7.10</scalecube.version>
 
 		<archunit.version>1.5.0</archunit.version>
+		<axe.version>4.10.1</axe.version>
+		<fabric8.version>7.5.2</fabric8.version>
 		<jazzer.version>0.30.0</jazzer.version>
 		<jqwik.version>1.9.3</jqwik.version>
 		<playwright.version>1.62.0</playwright.version>

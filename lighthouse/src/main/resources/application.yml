@@ -8,7 +8,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health, info, cluster
+        include: health, info, cluster, prometheus
   endpoint:
     health:
       show-details: always

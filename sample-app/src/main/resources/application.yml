@@ -7,11 +7,13 @@ clusterboot:
   seed-nodes: [ "127.0.0.1:7946", "127.0.0.1:7947", "127.0.0.1:7948" ]
   roles: [ web, pricing ]
   app-version: 1.0.0
+  dashboard:
+    enabled: true
 management:
   endpoints:
     web:
       exposure:
-        include: health, cluster
+        include: health, cluster, prometheus
   endpoint:
     health:
       show-details: always

@@ -8,7 +8,7 @@ settings:
   clusterboot.quorum.mode: witness
   clusterboot.contact-points.enabled: true
 faults:
-  - cut: minority
+  - cut: "[0-1]"
     at: 0s
     for: 100s
 expectations:

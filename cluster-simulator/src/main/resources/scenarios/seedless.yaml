@@ -21,7 +21,7 @@ expectations:
     within: 1s
   - owned: running
     at: 41s
-    within: 1s
+    within: 10s
   - primary: running
     at: 81s
     within: 10s

@@ -139,7 +139,7 @@ public final class ClusterNode implements AutoCloseable {
 			return;
 		}
 		if (!this.shutdownTimeout.isZero()) {
-			await(this.ownership.stop().thenCompose((stopped) -> this.ownershipRuntime.finish()));
+			await(this.ownership.handOver());
 			await(this.cluster.leave());
 			await(this.messenger.drain(this.shutdownTimeout));
 		}

@@ -64,7 +64,8 @@ public final class ThreeNodeDemo {
 
 		@Override
 		public String toString() {
-			return "  http://localhost:%d/  member %s, roles %s".formatted(this.httpPort, address(), this.roles);
+			return "  http://localhost:%d/actuator/cluster/dashboard  member %s, roles %s".formatted(this.httpPort,
+					address(), this.roles);
 		}
 
 	}

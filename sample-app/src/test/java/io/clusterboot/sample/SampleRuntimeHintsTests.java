@@ -18,6 +18,7 @@ import org.springframework.javapoet.ClassName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.proxies;
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.reflection;
+import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.resource;
 
 /**
  * Tests that a native image of the sample can call its services and listeners.
@@ -48,6 +49,11 @@ class SampleRuntimeHintsTests {
 	void coverTheListenerForTraffic() throws ClassNotFoundException {
 		assertThat(reflection().onMethodInvocation("io.clusterboot.sample.page.TrafficController", "sentByThisNode"))
 			.accepts(hints);
+	}
+
+	@Test
+	void coverTheDashboard() {
+		assertThat(resource().forResource("io/clusterboot/spring/autoconfigure/dashboard/page.js")).accepts(hints);
 	}
 
 }

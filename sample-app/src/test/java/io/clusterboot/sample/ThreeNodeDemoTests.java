@@ -74,7 +74,7 @@ class ThreeNodeDemoTests {
 	@Test
 	void showsThreeMembersAndRemovesOneThatLeaves() {
 		Page page = chromium.open();
-		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
+		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
 		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
 		assertThat(page.locator("#nodes [data-status=UP]")).hasCount(3);
 		assertThat(page.locator("#nodes [data-leader]")).hasCount(1);
@@ -85,7 +85,9 @@ class ThreeNodeDemoTests {
 		this.contexts.get(2).close();
 		assertThat(members(page)).hasCount(2, COUNT_WITHIN_TIMEOUT);
 		String left = this.nodes.get(2).address();
-		Locator events = page.locator("#events li").filter(new Locator.FilterOptions().setHasText(left));
+		Locator events = page.locator("#events li")
+			.filter(new Locator.FilterOptions().setHasText(left))
+			.filter(new Locator.FilterOptions().setHasNotText(Pattern.compile("runs|leader|primary")));
 		assertThat(events.first()).containsText(left + " is REMOVED");
 		assertThat(events.nth(1)).containsText(left + " is EXITING");
 		assertThat(events.nth(2)).containsText(left + " is LEAVING");
@@ -99,28 +101,30 @@ class ThreeNodeDemoTests {
 		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1390)
 			.setDeviceScaleFactor(1)
 			.setReducedMotion(ReducedMotion.REDUCE));
-		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
+		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
 		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
-		page.locator("#symbol").fill("ACME");
-		page.locator("#symbol").press("Enter");
+		Page quotes = page.context().newPage();
+		quotes.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
+		quotes.locator("#symbol").fill("ACME");
+		quotes.locator("#symbol").press("Enter");
 		Quote quote = this.contexts.get(0).getBean(Pricing.class).quote("ACME");
 		assertThat(quote.servedBy()).isIn(this.nodes.get(1).address(), this.nodes.get(2).address());
 		assertThat(this.contexts)
 			.allSatisfy((context) -> assertThat(context.getBean(Pricing.class).quote("ACME")).isEqualTo(quote));
-		assertThat(page.locator("#quote"))
+		assertThat(quotes.locator("#quote"))
 			.hasText("ACME costs %s, served by %s.".formatted(quote.price(), quote.servedBy()));
-		assertThat(page.locator("#served li")).hasText(quote.servedBy() + "1 quote");
+		assertThat(quotes.locator("#served li")).hasText(quote.servedBy() + ": 1 quote");
 
-		page.getByLabel("20 quotes per second").check();
+		quotes.getByLabel("20 quotes per second").check();
 		for (Node pricing : this.nodes.subList(1, 3)) {
 			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 		}
-		assertThat(page.locator("#served li")).hasCount(2);
+		assertThat(quotes.locator("#served li")).hasCount(2);
 		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
 		screenshot(page);
-		page.getByLabel("20 quotes per second").uncheck();
-		// The page itself causes one message per second.
+		quotes.getByLabel("20 quotes per second").uncheck();
+		// The lease of the job causes about one message per second.
 		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 	}
 
@@ -131,7 +135,7 @@ class ThreeNodeDemoTests {
 		Page page = chromium.open();
 		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
 		page.locator("#symbol").press("Enter");
-		assertThat(page.locator("#quote[data-failed]")).containsText("No member with the role pricing answered",
+		assertThat(page.locator("#quote.bad")).containsText("No member with the role pricing answered",
 				new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT.toMillis()));
 		chromium.discardErrors();
 	}
@@ -139,7 +143,7 @@ class ThreeNodeDemoTests {
 	@Test
 	void reconnectsWhenItsNodeIsRestarted() {
 		Page page = chromium.open();
-		page.navigate("http://localhost:" + this.nodes.get(2).httpPort() + "/");
+		page.navigate("http://localhost:" + this.nodes.get(2).httpPort() + "/actuator/cluster/dashboard");
 		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
 		this.contexts.get(2).close();
 		assertThat(page.locator("#connection")).hasAttribute("data-state", "lost");

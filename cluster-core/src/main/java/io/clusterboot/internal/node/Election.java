@@ -532,7 +532,7 @@ final class Election {
 			this.witnessUntil = Long.MIN_VALUE;
 			this.askWitnessFrom = now + WITNESS_RETRY_MS;
 		}
-		if (answers && isSeedless() && now < this.incompleteSince + WITNESS_LEASE.toMillis()) {
+		if (answers && isSeedless() && now < this.incompleteSince + WITNESS_VALIDITY_MS + WITNESS_RENEWAL_MS) {
 			// the former leader is about to release the lease, or it is about to expire
 			this.askWitnessFrom = now + WITNESS_SUCCESSION_RETRY_MS;
 			return;

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /** The {@link Ownership} of a node. */
 public final class DefaultOwnership implements Ownership {
 
+	/** The handler of requests to hand over all work and to leave. */
+	public static final String DRAIN_HANDLER = "clusterboot.drain";
+
 	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Cluster cluster;
@@ -52,7 +55,7 @@ public final class DefaultOwnership implements Ownership {
 		this.runtime = runtime;
 		this.events = events;
 		// after a leave command, the application continues without its cluster
-		runtime.whenLeaving(() -> stop().thenRun(runtime::finish));
+		runtime.whenLeaving(this::handOver);
 	}
 
 	@Override
@@ -125,6 +128,14 @@ public final class DefaultOwnership implements Ownership {
 	public CompletableFuture<Void> stop() {
 		return CompletableFuture
 			.allOf(this.claims.values().stream().map(SingletonClaim::stop).toArray(CompletableFuture[]::new));
+	}
+
+	/**
+	 * Ends all claims, and waits for the locks of this member.
+	 * @return completes when this member can leave
+	 */
+	public CompletableFuture<Void> handOver() {
+		return stop().thenCompose((stopped) -> this.runtime.finish());
 	}
 
 }

@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param bindPort Port to listen on. Defaults to the value of 'clusterboot.port'.
  * @param seedNodes Addresses (host:port) of the nodes that this node contacts to join the
  * cluster. They also vote on the primary group, so the list must be the same on all
- * nodes. Without seed nodes, the node forms a cluster of its own.
+ * nodes. Without seed nodes and contact points, the node forms a cluster of its own.
  * @param roles Roles of this node.
  * @param appVersion Version of the application, which is visible to other members.
  * Defaults to the value of 'spring.application.version'.
@@ -80,8 +80,11 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * 'bundle' is set.
 	 * @param bundle Name of the SSL bundle with the certificate of this node and the
 	 * certificate authorities that it trusts.
+	 * @param peerName DNS name that the certificates of all nodes contain, for nodes
+	 * whose addresses change. By default, the certificate of each node must name its
+	 * host.
 	 */
-	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
+	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @Nullable String peerName) {
 
 		boolean isActive() {
 			return (this.enabled != null) ? this.enabled : this.bundle != null;

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 import io.clusterboot.InvalidSettingException;
@@ -13,6 +14,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.util.StringUtils;
 
 /**
  * Provides the key and trust managers for mutual TLS from the SSL bundle
@@ -27,7 +29,13 @@ final class ClusterTls {
 
 	private final String name;
 
-	ClusterTls(SslBundles bundles, @Nullable String name) {
+	private final @Nullable String peerName;
+
+	ClusterTls(SslBundles bundles, @Nullable String name, @Nullable String peerName) {
+		this.peerName = StringUtils.hasText(peerName) ? peerName.toLowerCase(Locale.ROOT) : null;
+		if (this.peerName != null && !this.peerName.matches("[a-z0-9]+([.-]+[a-z0-9]+)*")) {
+			throw new InvalidSettingException("clusterboot.ssl.peer-name", "'" + peerName + "' is not a DNS name");
+		}
 		if (name == null || name.isBlank()) {
 			throw new InvalidSettingException(PROPERTY, "must be set when clusterboot.ssl.enabled is true");
 		}
@@ -82,7 +90,7 @@ final class ClusterTls {
 					+ "' has no trust store, which must hold the certificate authorities that members trust");
 		}
 		SslManagerBundle managers = bundle.getManagers();
-		return new TlsMaterial(List.of(managers.getKeyManagers()), List.of(managers.getTrustManagers()));
+		return new TlsMaterial(List.of(managers.getKeyManagers()), List.of(managers.getTrustManagers()), this.peerName);
 	}
 
 }

@@ -34,7 +34,8 @@ class ClusterTransportConfiguration {
 	GrpcTransport clusterTransport(ClusterProperties properties, ClusterSettings settings, SslBundles bundles,
 			Environment environment, ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
-		ClusterTls tls = properties.ssl().isActive() ? new ClusterTls(bundles, properties.ssl().bundle()) : null;
+		ClusterTls tls = properties.ssl().isActive()
+				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
 		if (tls == null && !properties.security().insecure()) {
 			LoopbackAddressCheck.requireLoopback(settings);
 		}

@@ -25,7 +25,8 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	static final String PROPERTY_SOURCE_NAME = "clusterIsolatedTest";
 
 	private static final Map<String, Object> PROPERTIES = Map.of("clusterboot.host", "127.0.0.1", "clusterboot.port", 0,
-			"clusterboot.bind-port", "${clusterboot.port}", "clusterboot.seed-nodes", "", "clusterboot.min-members", 1);
+			"clusterboot.bind-port", "${clusterboot.port}", "clusterboot.seed-nodes", "", "clusterboot.min-members", 1,
+			"clusterboot.contact-points.enabled", false);
 
 	private final Log log;
 

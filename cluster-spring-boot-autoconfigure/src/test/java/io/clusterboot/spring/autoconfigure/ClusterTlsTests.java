@@ -56,7 +56,7 @@ class ClusterTlsTests {
 	@Test
 	void usesTheCertificatesOfTheBundle() {
 		this.contextRunner.withPropertyValues(certificates.bundle(keyStore)).run((context) -> {
-			TlsMaterial material = new ClusterTls(context.getBean(SslBundles.class), "cluster").material();
+			TlsMaterial material = new ClusterTls(context.getBean(SslBundles.class), "cluster", null).material();
 			assertThat(own(material).getSubjectX500Principal().getName()).isEqualTo("CN=one");
 			assertThat(((X509TrustManager) material.trustManagers().get(0)).getAcceptedIssuers()).singleElement()
 				.extracting((issuer) -> issuer.getSubjectX500Principal().getName())
@@ -107,7 +107,7 @@ class ClusterTlsTests {
 		this.contextRunner.withPropertyValues(certificates.bundle(keyStore)).run((context) -> {
 			DefaultSslBundleRegistry registry = (DefaultSslBundleRegistry) context.getBean(SslBundles.class);
 			List<TlsMaterial> updates = new ArrayList<>();
-			new ClusterTls(registry, "cluster").onUpdate(updates::add);
+			new ClusterTls(registry, "cluster", null).onUpdate(updates::add);
 			registry.updateBundle("cluster", registry.getBundle("cluster"));
 			assertThat(updates).hasSize(1);
 			assertThat(own(updates.get(0)).getSubjectX500Principal().getName()).isEqualTo("CN=one");

@@ -96,6 +96,9 @@ class PropertiesPageTests {
 		return switch (group) {
 			case "clusterboot" ->
 				"[Membership](membership.md) and [Operations](operations.md#shutdown-and-rolling-updates)";
+			case "clusterboot.contact-points" -> "[Contact points](contact-points.md)";
+			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
+			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";
 			case "clusterboot.discovery" -> "[Discovery](discovery.md)";
 			case "clusterboot.integration" -> "[Singletons and locks](singletons-and-locks.md)";
 			case "clusterboot.downing", "clusterboot.quorum" -> "[Split brain](split-brain.md)";

@@ -1,22 +1,19 @@
 package io.clusterboot.sample.page;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import io.clusterboot.ClusterEvent;
-import io.clusterboot.ClusterState;
-import io.clusterboot.Member;
-import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
-import io.clusterboot.PrimaryLostEvent;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.sample.SampleApplication;
@@ -28,7 +25,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
@@ -51,12 +47,6 @@ class ClusterPageTests {
 	@Autowired
 	private FakeCluster cluster;
 
-	@Autowired
-	private ApplicationEventPublisher events;
-
-	@MockitoBean
-	private TrafficController trafficController;
-
 	@MockitoBean
 	private Ownership ownership;
 
@@ -66,7 +56,7 @@ class ClusterPageTests {
 	@BeforeEach
 	void setUp() {
 		given(this.ownership.owners()).willReturn(CompletableFuture.completedFuture(List.of()));
-		given(this.trafficController.traffic()).willReturn(CompletableFuture.completedFuture(List.of()));
+
 		this.cluster.put(7001, MemberStatus.UP, "web");
 		this.cluster.put(7002, MemberStatus.UP, "web", "worker");
 		this.cluster.put(7003, MemberStatus.UP, "worker");
@@ -119,7 +109,8 @@ class ClusterPageTests {
 		Page page = open();
 		assertThat(page.locator("#group")).hasText("primary group");
 		this.cluster.notPrimary();
-		publish(new PrimaryLostEvent(this.cluster.publish()));
+		this.cluster.publish();
+		this.cluster.record("primary-lost", "127.0.0.1:7001 is no longer in the primary group");
 		assertThat(page.locator("#group")).hasText("not the primary group");
 		assertThat(page.locator("#leader")).hasText("no leader");
 		assertThat(page.locator("#events li").first()).containsText("no longer in the primary group");
@@ -165,9 +156,9 @@ class ClusterPageTests {
 		Page page = open();
 		assertThat(nodes(page)).hasCount(3);
 		page.evaluate("() => window.notReloaded = true");
-		Member removed = this.cluster.remove(7003);
-		ClusterState state = this.cluster.publish();
-		publish(new MemberRemovedEvent(removed, MemberStatus.EXITING, state));
+		this.cluster.remove(7003);
+		this.cluster.publish();
+		this.cluster.record("removed", "127.0.0.1:7003 is REMOVED");
 		assertThat(nodes(page)).hasCount(2);
 		assertThat(page.locator("#members tbody tr")).hasCount(2);
 		assertThat(page.locator("#events li").first()).containsText("127.0.0.1:7003 is REMOVED");
@@ -210,7 +201,7 @@ class ClusterPageTests {
 	void followsTheColourSchemeOfTheSystemUntilTheButtonIsUsed() {
 		this.cluster.publish();
 		Page page = chromium.open(new NewContextOptions().setColorScheme(ColorScheme.DARK));
-		page.navigate("http://localhost:" + this.port + "/");
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
 		Locator body = page.locator("body");
 		assertThat(body).hasCSS("background-color", "rgb(11, 16, 28)");
 		page.locator("#theme").click();
@@ -223,19 +214,46 @@ class ClusterPageTests {
 	void fitsANarrowScreen() {
 		this.cluster.publish();
 		Page page = chromium.open(new NewContextOptions().setViewportSize(390, 844));
-		page.navigate("http://localhost:" + this.port + "/");
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
 		assertThat(nodes(page)).hasCount(3);
 		Object overflow = page.evaluate("() => document.documentElement.scrollWidth - innerWidth");
 		assertThat((Integer) overflow).isLessThanOrEqualTo(0);
 	}
 
-	private void publish(ClusterEvent event) {
-		this.events.publishEvent(event);
+	@Test
+	void offersNoCommandsIfTheEndpointIsReadOnly() {
+		this.cluster.publish();
+		assertThat(open().locator("#actions")).isHidden();
+	}
+
+	@Test
+	void redrawsOnlyWhatHasChangedAmongFiveHundredMembers() {
+		IntStream.rangeClosed(7004, 7500).forEach((member) -> this.cluster.put(member, MemberStatus.UP, "web"));
+		IntStream.range(0, 1000).forEach((number) -> this.cluster.record("up", "<b>entry</b> " + number));
+		this.cluster.publish();
+		Page page = open();
+		assertThat(nodes(page)).hasCount(500);
+		assertThat(page.locator("#events li").first()).containsText("<b>entry</b> 999");
+		page.evaluate("() => document.querySelectorAll('#members tbody tr').forEach((row) => row.dataset.old = '')");
+		this.cluster.unreachable(7100);
+		this.cluster.publish();
+		assertThat(page.locator("#members tr[data-old]")).hasCount(499);
+		assertThat(page.locator("#nodes [tabindex='0']")).hasCount(1);
+		System.out.println("measured: ms for a frame that selects one of 500 members: " + page.evaluate("""
+				async () => {
+					const start = performance.now();
+					for (const node of [...document.querySelectorAll('.node')].slice(0, 60)) {
+						node.focus();
+						await new Promise(requestAnimationFrame);
+					}
+					return Math.round((performance.now() - start) / 60);
+				}"""));
+		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-500.png")));
 	}
 
 	private Page open() {
 		Page page = chromium.open();
-		page.navigate("http://localhost:" + this.port + "/");
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
 		assertThat(page.locator("#connection")).hasText("live");
 		return page;
 	}

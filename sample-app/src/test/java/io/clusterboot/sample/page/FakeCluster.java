@@ -1,10 +1,12 @@
 package io.clusterboot.sample.page;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
@@ -13,6 +15,7 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
 import io.clusterboot.Group;
+import io.clusterboot.HistoryEntry;
 import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.MemberStatus;
@@ -27,6 +30,8 @@ import io.clusterboot.Unreachability;
 final class FakeCluster implements Cluster {
 
 	private final Map<Integer, Member> members = new TreeMap<>();
+
+	private final List<HistoryEntry> history = new CopyOnWriteArrayList<>();
 
 	private boolean primary = true;
 
@@ -153,6 +158,15 @@ final class FakeCluster implements Cluster {
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
 		return () -> {
 		};
+	}
+
+	void record(String type, String message) {
+		this.history.add(new HistoryEntry(Instant.now(), type, "", message, id(7001).address()));
+	}
+
+	@Override
+	public List<HistoryEntry> history() {
+		return this.history;
 	}
 
 }

@@ -31,11 +31,15 @@ final class CertificateAuthority {
 
 	/** Creates a key and a certificate for 127.0.0.1. */
 	KeyStore issue(String node) {
+		return issue(node, 90);
+	}
+
+	KeyStore issue(String node, int days) {
 		String store = file(node + "-" + this.serial++ + ".p12");
 		keytool("-genkeypair", "-alias", "node", "-dname", "CN=" + node, "-keystore", store);
 		keytool("-certreq", "-alias", "node", "-keystore", store, "-file", store + ".csr");
-		keytool("-gencert", "-alias", "ca", "-rfc", "-ext", "san=ip:127.0.0.1", "-keystore", file("ca.p12"), "-infile",
-				store + ".csr", "-outfile", store + ".crt");
+		keytool("-gencert", "-validity", String.valueOf(days), "-alias", "ca", "-rfc", "-ext", "san=ip:127.0.0.1",
+				"-keystore", file("ca.p12"), "-infile", store + ".csr", "-outfile", store + ".crt");
 		keytool("-importcert", "-noprompt", "-alias", "ca", "-file", file("ca.crt"), "-keystore", store);
 		keytool("-importcert", "-noprompt", "-alias", "node", "-file", store + ".crt", "-keystore", store);
 		return load(Path.of(store));

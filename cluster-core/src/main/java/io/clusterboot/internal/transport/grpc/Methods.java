@@ -14,23 +14,30 @@ import io.grpc.MethodDescriptor;
  * The methods of the service in cluster.proto. For grpc their messages are plain bytes,
  * as it would log a stack trace for each malformed one.
  */
-final class Methods {
+public final class Methods {
 
 	static final String SERVICE = "io.clusterboot.v1.Cluster";
 
-	static final MethodDescriptor<byte[], byte[]> LINK = onBytes("Link", MethodDescriptor.MethodType.BIDI_STREAMING);
+	static final MethodDescriptor<byte[], byte[]> LINK = onBytes(SERVICE, "Link",
+			MethodDescriptor.MethodType.BIDI_STREAMING);
 
-	static final MethodDescriptor<byte[], byte[]> CALL = onBytes("Call", MethodDescriptor.MethodType.UNARY);
+	static final MethodDescriptor<byte[], byte[]> CALL = onBytes(SERVICE, "Call", MethodDescriptor.MethodType.UNARY);
 
-	static final MethodDescriptor<byte[], byte[]> CONVERSE = onBytes("Converse",
+	static final MethodDescriptor<byte[], byte[]> CONVERSE = onBytes(SERVICE, "Converse",
 			MethodDescriptor.MethodType.BIDI_STREAMING);
 
 	private Methods() {
 	}
 
-	private static MethodDescriptor<byte[], byte[]> onBytes(String name, MethodDescriptor.MethodType type) {
+	/** Describes a method of another service on the cluster port. */
+	public static MethodDescriptor<byte[], byte[]> unary(String service, String name) {
+		return onBytes(service, name, MethodDescriptor.MethodType.UNARY);
+	}
+
+	private static MethodDescriptor<byte[], byte[]> onBytes(String service, String name,
+			MethodDescriptor.MethodType type) {
 		return MethodDescriptor.newBuilder(new Bytes(), new Bytes())
-			.setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
+			.setFullMethodName(MethodDescriptor.generateFullMethodName(service, name))
 			.setType(type)
 			.build();
 	}

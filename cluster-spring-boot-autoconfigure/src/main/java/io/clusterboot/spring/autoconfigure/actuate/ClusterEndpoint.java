@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -11,13 +12,16 @@ import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidAddressException;
+import io.clusterboot.Member;
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
-import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -41,11 +45,15 @@ public class ClusterEndpoint {
 
 	private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
+	private static final Duration DRAIN_REQUEST_TIMEOUT = Duration.ofSeconds(3);
+
 	private static final Duration OWNERS_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Cluster cluster;
 
 	private final @Nullable Ownership ownership;
+
+	private final @Nullable Messenger messenger;
 
 	private final Sanitizer sanitizer;
 
@@ -54,13 +62,15 @@ public class ClusterEndpoint {
 	 * @param cluster the cluster
 	 * @param ownership the singletons and locks of the cluster; null if this node has
 	 * none
+	 * @param messenger the messaging of this node; null if it has none
 	 * @param sanitizingFunctions functions that mask values in the metadata of members.
 	 * Values that look like credentials are always masked
 	 */
-	public ClusterEndpoint(Cluster cluster, @Nullable Ownership ownership,
+	public ClusterEndpoint(Cluster cluster, @Nullable Ownership ownership, @Nullable Messenger messenger,
 			Iterable<SanitizingFunction> sanitizingFunctions) {
 		this.cluster = cluster;
 		this.ownership = ownership;
+		this.messenger = messenger;
 		List<SanitizingFunction> functions = new ArrayList<>();
 		sanitizingFunctions.forEach(functions::add);
 		functions.add(SanitizingFunction.sanitizeValue().ifLikelyCredential());
@@ -112,10 +122,10 @@ public class ClusterEndpoint {
 	}
 
 	/**
-	 * Make a member leave, or declare it DOWN. Returns when this node has accepted the
-	 * command.
+	 * Drain a member, make it leave, or declare it DOWN. Returns when this node has
+	 * accepted the command.
 	 * @param address the address of the member, as host:port
-	 * @param operation {@code leave} or {@code down}
+	 * @param operation {@code drain}, {@code leave} or {@code down}
 	 * @return the member after the command; null if it has already been removed
 	 * @throws NoSuchMemberException if there is no member at the address
 	 * @throws NotPrimaryException if the operation is {@code down} and this node is not
@@ -123,16 +133,13 @@ public class ClusterEndpoint {
 	 */
 	@WriteOperation
 	public @Nullable MemberDescriptor change(@Selector String address, String operation) {
-		NodeAddress nodeAddress = parse(address);
-		if (nodeAddress == null) {
-			throw new InvalidEndpointRequestException("Invalid address '" + address + "'",
-					"The address must have the form host:port");
-		}
+		NodeAddress nodeAddress = require(address);
 		switch (operation) {
+			case "drain" -> drain(nodeAddress);
 			case "leave" -> await(this.cluster.leave(nodeAddress));
 			case "down" -> await(this.cluster.down(nodeAddress));
 			default -> throw new InvalidEndpointRequestException("Unknown operation '" + operation + "'",
-					"The operation must be 'leave' or 'down'");
+					"The operation must be 'drain', 'leave' or 'down'");
 		}
 		return member(address);
 	}
@@ -166,6 +173,37 @@ public class ClusterEndpoint {
 		return cluster();
 	}
 
+	HistoryDescriptor history() {
+		return HistoryDescriptor.of(this.cluster.history());
+	}
+
+	ExplanationDescriptor why(String address) {
+		return ExplanationDescriptor.of(require(address), this.cluster.state(), this.cluster.history());
+	}
+
+	TrafficDescriptor traffic() {
+		return TrafficDescriptor.of((this.messenger != null) ? this.messenger.traffic() : List.of());
+	}
+
+	private static NodeAddress require(String address) {
+		NodeAddress parsed = parse(address);
+		if (parsed == null) {
+			throw new InvalidEndpointRequestException("Invalid address '" + address + "'",
+					"The address must have the form host:port");
+		}
+		return parsed;
+	}
+
+	private void drain(NodeAddress address) {
+		Member member = this.cluster.state().member(address).orElseThrow(() -> new NoSuchMemberException(address));
+		if (this.messenger == null) {
+			throw new InvalidEndpointRequestException("Cannot drain " + address,
+					"This node has no messaging. Use 'leave'");
+		}
+		await(this.messenger.ask(member.id(), DefaultOwnership.DRAIN_HANDLER, "", Map.of(), String.class,
+				DRAIN_REQUEST_TIMEOUT));
+	}
+
 	private void move(@Nullable String singleton, @Nullable String to) {
 		NodeAddress target = (to != null) ? parse(to) : null;
 		if (singleton == null || this.ownership == null || (to != null && target == null)) {
@@ -184,7 +222,7 @@ public class ClusterEndpoint {
 	 * Throws the exception with which the node rejected the command, or
 	 * {@link CompletionException} if it did not respond.
 	 */
-	private static void await(CompletableFuture<Void> command) {
+	private static void await(CompletableFuture<?> command) {
 		try {
 			command.get(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}

@@ -1,13 +1,18 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -15,11 +20,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@link ClusterEndpoint}.
  */
-@AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class })
+@AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class },
+		afterName = "org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration")
 @ConditionalOnClass({ Cluster.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnBean(Cluster.class)
 @ConditionalOnAvailableEndpoint(ClusterEndpoint.class)
@@ -28,8 +35,9 @@ public final class ClusterEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ClusterEndpoint clusterEndpoint(Cluster cluster, ObjectProvider<Ownership> ownership,
-			ObjectProvider<SanitizingFunction> sanitizingFunctions) {
-		return new ClusterEndpoint(cluster, ownership.getIfAvailable(), sanitizingFunctions.orderedStream().toList());
+			ObjectProvider<Messenger> messenger, ObjectProvider<SanitizingFunction> sanitizingFunctions) {
+		return new ClusterEndpoint(cluster, ownership.getIfAvailable(), messenger.getIfAvailable(),
+				sanitizingFunctions.orderedStream().toList());
 	}
 
 	@Bean
@@ -38,6 +46,20 @@ public final class ClusterEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	ClusterEndpointWebExtension clusterEndpointWebExtension(ClusterEndpoint clusterEndpoint) {
 		return new ClusterEndpointWebExtension(clusterEndpoint);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(JsonMapper.class)
+	@ConditionalOnBean(EndpointAccessResolver.class)
+	static class ClusterPortConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "clusterManagementService")
+		ManagementService clusterManagementService(ObjectProvider<ClusterEndpoint> endpoint,
+				EndpointAccessResolver access) {
+			return new ManagementService(endpoint, access.accessFor(EndpointId.of("cluster"), Access.READ_ONLY));
+		}
+
 	}
 
 }

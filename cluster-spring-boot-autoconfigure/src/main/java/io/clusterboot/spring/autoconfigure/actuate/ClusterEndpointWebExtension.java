@@ -3,11 +3,14 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -18,6 +21,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
+@RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class })
 public class ClusterEndpointWebExtension {
 
 	private static final int HTTP_CONFLICT = 409;
@@ -33,9 +37,34 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Make a member leave, or declare it DOWN.
+	 * Describe a member, the history or the messages of this node.
+	 * @param address the address of a member, {@code history} or {@code traffic}
+	 * @return the description; null if there is no such member
+	 */
+	@ReadOperation
+	public @Nullable OperationResponseBody detail(@Selector String address) {
+		return switch (address) {
+			case "history" -> this.delegate.history();
+			case "traffic" -> this.delegate.traffic();
+			default -> this.delegate.member(address);
+		};
+	}
+
+	/**
+	 * Explain why a node is or is not a member.
+	 * @param address the address of the node, as host:port
+	 * @param question {@code why}
+	 * @return the explanation; null for another question
+	 */
+	@ReadOperation
+	public @Nullable OperationResponseBody explain(@Selector String address, @Selector String question) {
+		return question.equals("why") ? this.delegate.why(address) : null;
+	}
+
+	/**
+	 * Drain a member, make it leave, or declare it DOWN.
 	 * @param address the address of the member, as host:port
-	 * @param operation {@code leave} or {@code down}
+	 * @param operation {@code drain}, {@code leave} or {@code down}
 	 * @return an empty response, or the problem
 	 */
 	@WriteOperation
@@ -63,7 +92,7 @@ public class ClusterEndpointWebExtension {
 		catch (NoSuchMemberException ex) {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage()), WebEndpointResponse.STATUS_NOT_FOUND);
 		}
-		catch (NotMemberException | NotPrimaryException ex) {
+		catch (NotMemberException | NotPrimaryException | UndeliveredException ex) {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage()), HTTP_CONFLICT);
 		}
 		catch (InvalidEndpointRequestException ex) {

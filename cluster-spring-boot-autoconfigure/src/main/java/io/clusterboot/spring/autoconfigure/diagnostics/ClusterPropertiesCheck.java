@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
+import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
+import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +106,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	}
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
-	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration) {
+	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
+			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes) {
 
 		private record Switch(boolean enabled) {
 

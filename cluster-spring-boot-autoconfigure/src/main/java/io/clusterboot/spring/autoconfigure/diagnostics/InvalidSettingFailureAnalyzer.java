@@ -23,7 +23,12 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 	private static final Map<String, String> ACTIONS = Map.of("clusterboot.quorum.mode",
 			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a database "
 					+ "that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
-					+ "DataSources, mark one as @Primary. Without a witness, use clusterboot.quorum.mode=seeds.",
+					+ "DataSources, mark one as @Primary. On Kubernetes, set clusterboot.kubernetes.lease=true. "
+					+ "Without a witness, use clusterboot.quorum.mode=seeds.",
+			"clusterboot.contact-points",
+			"Set clusterboot.quorum.mode=witness, with clusterboot.kubernetes.lease=true or a PostgreSQL database, "
+					+ "or list nodes with fixed addresses in clusterboot.seed-nodes. If both sides of a split may "
+					+ "have a leader and run singletons, set clusterboot.quorum.mode=none.",
 			"clusterboot.host",
 			"Set clusterboot.host to a host name or an IP address of this machine that the other members can reach. "
 					+ "To listen on all interfaces, use clusterboot.bind-host instead.",

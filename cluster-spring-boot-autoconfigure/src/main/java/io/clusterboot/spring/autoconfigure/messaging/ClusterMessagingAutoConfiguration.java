@@ -5,9 +5,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.history.HistorySharing;
 import io.clusterboot.internal.load.LoadReporter;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.messaging.MessageObserver;
@@ -128,6 +130,14 @@ public final class ClusterMessagingAutoConfiguration {
 	@ConditionalOnMissingBean
 	LoadReporter clusterLoadReporter(Cluster cluster, Messenger messenger) {
 		return new LoadReporter(cluster, messenger::queueDelayMicros);
+	}
+
+	@Bean(destroyMethod = "close")
+	@Lazy(false)
+	@ConditionalOnBean(ClusterRuntime.class)
+	@ConditionalOnMissingBean
+	HistorySharing clusterHistorySharing(ClusterRuntime cluster, Messenger messenger) {
+		return new HistorySharing(cluster, messenger);
 	}
 
 	@Bean

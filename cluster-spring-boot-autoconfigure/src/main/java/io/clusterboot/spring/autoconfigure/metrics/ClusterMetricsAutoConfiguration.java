@@ -1,9 +1,13 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -25,6 +29,13 @@ public final class ClusterMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	ClusterMetrics clusterMetrics(Cluster cluster) {
 		return new ClusterMetrics(cluster);
+	}
+
+	@Bean
+	@ConditionalOnBean(ClusterRuntime.class)
+	@ConditionalOnMissingBean(name = "clusterRuntimeMetrics")
+	MeterBinder clusterRuntimeMetrics(ClusterRuntime cluster, ObjectProvider<GrpcTransport> transport) {
+		return new ClusterRuntimeMetrics(cluster, transport.getIfAvailable());
 	}
 
 }

@@ -1,21 +1,27 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that keeps the servers of this node
  * running at shutdown until clients have switched to other nodes.
  */
-@AutoConfiguration(after = ClusterAutoConfiguration.class)
+@AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class })
 @ConditionalOnBean({ Cluster.class, ClusterProperties.class })
 public final class ClusterShutdownAutoConfiguration {
 
@@ -23,6 +29,15 @@ public final class ClusterShutdownAutoConfiguration {
 	@ConditionalOnMissingBean(name = "clusterShutdownDelay")
 	ShutdownDelay clusterShutdownDelay(Cluster cluster, ApplicationContext context, ClusterProperties properties) {
 		return new ShutdownDelay(cluster, context, properties.shutdownDelay());
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnBean(DefaultOwnership.class)
+	@ConditionalOnMissingBean(name = "clusterNodeDrain")
+	NodeDrain clusterNodeDrain(ClusterRuntime cluster, Messenger messenger, DefaultOwnership ownership,
+			ObjectProvider<ShutdownDelay> delay, ApplicationContext context) {
+		return new NodeDrain(cluster, messenger, ownership, delay.getIfAvailable(), context);
 	}
 
 }

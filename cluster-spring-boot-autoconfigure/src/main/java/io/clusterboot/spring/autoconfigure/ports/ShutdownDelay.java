@@ -68,9 +68,16 @@ final class ShutdownDelay implements ApplicationListener<ContextClosedEvent>, Or
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		// Events of child contexts arrive here as well.
-		if (event.getApplicationContext() != this.context) {
-			return;
+		if (event.getApplicationContext() == this.context) {
+			await("Shutting down");
 		}
+	}
+
+	/**
+	 * Withdraws the ports and waits for the delay.
+	 * @param activity the start of the log line
+	 */
+	void await(String activity) {
 		ClusterState state = this.cluster.state();
 		Map<String, String> withdrawn = state.selfMember().map(ShutdownDelay::clearedPorts).orElse(Map.of());
 		if (withdrawn.isEmpty() || !hasOtherMember(state)) {
@@ -85,9 +92,9 @@ final class ShutdownDelay implements ApplicationListener<ContextClosedEvent>, Or
 		});
 		if (!this.delay.isZero()) {
 			Loggers.MEMBERSHIP.info(
-					"Shutting down: {}. It continues to serve requests for {} ms, so that load balancers can switch "
+					"{}: {}. It continues to serve requests for {} ms, so that load balancers can switch "
 							+ "to other nodes (clusterboot.shutdown-delay)",
-					state.self().address(), this.delay.toMillis());
+					activity, state.self().address(), this.delay.toMillis());
 			this.sleep.accept(this.delay);
 		}
 	}

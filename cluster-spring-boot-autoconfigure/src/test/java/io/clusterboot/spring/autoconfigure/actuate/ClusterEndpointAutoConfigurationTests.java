@@ -63,7 +63,7 @@ class ClusterEndpointAutoConfigurationTests {
 
 	@Test
 	void backsOffIfTheApplicationDefinesAnEndpoint() {
-		ClusterEndpoint own = new ClusterEndpoint(this.cluster, null, List.of());
+		ClusterEndpoint own = new ClusterEndpoint(this.cluster, null, null, List.of());
 		this.contextRunner.withBean(FakeCluster.class)
 			.withBean("own", ClusterEndpoint.class, () -> own)
 			.run((context) -> assertThat(context).getBean(ClusterEndpoint.class).isSameAs(own));
@@ -79,7 +79,7 @@ class ClusterEndpointAutoConfigurationTests {
 			.load(new MemberLoad(420, 100, 300, 200))
 			.build();
 		this.cluster.show(FakeCluster.state(1, busy, silent));
-		assertThat(new ClusterEndpoint(this.cluster, null, List.of()).cluster().members())
+		assertThat(new ClusterEndpoint(this.cluster, null, null, List.of()).cluster().members())
 			.extracting(ClusterDescriptor.MemberDescriptor::load)
 			.containsExactly(new ClusterDescriptor.LoadDescriptor(0.42, 0.1, 0.3, 0.2), null);
 	}

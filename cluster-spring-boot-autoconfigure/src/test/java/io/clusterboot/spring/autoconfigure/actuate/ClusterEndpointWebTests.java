@@ -202,8 +202,9 @@ class ClusterEndpointWebTests {
 		http((mvc) -> {
 			assertThat(post(mvc, "127.0.0.1:7946", "{\"operation\":\"explode\"}")).hasStatus(HttpStatus.BAD_REQUEST)
 				.bodyJson()
-				.isStrictlyEqualTo("""
-						{ "message": "Unknown operation 'explode': The operation must be 'leave' or 'down'" }""");
+				.isStrictlyEqualTo(
+						"""
+								{ "message": "Unknown operation 'explode': The operation must be 'drain', 'leave' or 'down'" }""");
 			assertThat(post(mvc, "127.0.0.1:7946", "{}")).hasStatus(HttpStatus.BAD_REQUEST);
 		}, "management.endpoint.cluster.access=unrestricted");
 	}

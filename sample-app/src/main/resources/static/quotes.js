@@ -7,7 +7,7 @@ const MAX_OPEN_REQUESTS = 8;
 const SYMBOLS = ["ACME", "APERTURE", "BLUTH", "CYBERDYNE", "DUFF", "GLOBEX", "GRINGOTTS", "HOOLI", "INITECH", "MONARCH", "OSCORP",
 	"PIEDPIPER", "SIRIUS", "SOYLENT", "STARK", "TYRELL", "UMBRELLA", "VANDELAY", "WAYNE", "WONKA"];
 
-export class Quotes {
+class Quotes {
 
 	#output;
 	#list;
@@ -66,16 +66,18 @@ export class Quotes {
 			const name = document.createElement("span");
 			name.className = "code";
 			name.textContent = address;
-			line.append(name, count === 1 ? "1 quote" : `${count.toLocaleString("en")} quotes`);
+			line.append(name, ": ", count === 1 ? "1 quote" : `${count.toLocaleString("en")} quotes`);
 			return line;
 		}));
 	}
 
 	#show(text, failed) {
-		this.#output.toggleAttribute("data-failed", failed);
+		this.#output.classList.toggle("bad", failed);
 		if (this.#output.textContent !== text) {
 			this.#output.textContent = text;
 		}
 	}
 
 }
+
+new Quotes(...["quote-form", "quote", "served"].map((id) => document.getElementById(id)));

@@ -1,49 +1,48 @@
-import { EventList, drawDetails, drawMembers, drawOwners } from "./panels.js";
-import { Quotes } from "./quotes.js";
+import { EventList, drawDetails, drawMembers, drawOwners, drawVotes } from "./panels.js";
+import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
+import { read } from "./endpoint.js";
 import { Ring } from "./ring.js";
 import { drawTraffic, withRates } from "./traffic.js";
 
-const CLUSTER_INTERVAL_MILLIS = 500;
+const CLUSTER_INTERVAL_MILLIS = 1_000;
 const TRAFFIC_INTERVAL_MILLIS = 1_000;
-const REQUEST_TIMEOUT_MILLIS = 5_000;
+const HISTORY_INTERVAL_MILLIS = 2_000;
 
 const byId = (id) => document.getElementById(id);
 
 const ring = new Ring(byId("nodes"), byId("links"), select);
-const eventList = new EventList(byId("events"), byId("no-events"));
+const eventList = new EventList(byId("events"), byId("no-events"), byId("filter"), byId("announcement"));
 
 let cluster = null;
 let traffic = [];
 let selected = null;
 let pinned = false;
 
-async function getJson(path) {
-	const response = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS) });
-	if (!response.ok) {
-		throw new Error(`${path} returned ${response.status}`);
-	}
-	return response.json();
-}
-
 async function refreshCluster() {
-	const answers = await Promise.all([getJson("actuator/cluster"), getJson("events")]).catch(() => null);
-	drawConnection(answers ? "live" : "lost");
-	if (answers) {
-		const [answer, events] = answers;
-		const next = withMemberDetails(answer);
-		if (JSON.stringify(next) !== JSON.stringify(cluster)) {
-			cluster = next;
-			draw();
-		}
-		eventList.draw(events, cluster.self.incarnation);
+	const answer = await read().catch(() => null);
+	drawConnection(answer ? "live" : "lost");
+	if (answer) {
+		cluster = withMemberDetails(answer);
+		draw();
 	}
 	setTimeout(refreshCluster, CLUSTER_INTERVAL_MILLIS);
 }
 
+async function refreshHistory() {
+	const history = await read("history").catch(() => null);
+	if (history) {
+		eventList.draw(history.entries);
+	}
+	setTimeout(refreshHistory, HISTORY_INTERVAL_MILLIS);
+}
+
 async function refreshTraffic() {
-	const totals = await getJson("traffic").catch(() => null);
-	if (totals) {
-		traffic = withRates(totals);
+	const totals = await read("traffic").catch(() => null);
+	if (totals && cluster) {
+		const self = cluster.self.address;
+		traffic = withRates(totals.peers.flatMap((peer) => [
+			{ from: self, to: peer.address, messages: peer.sent, bytes: peer.sentBytes },
+			{ from: peer.address, to: self, messages: peer.received, bytes: peer.receivedBytes }]));
 		drawTraffic(byId("traffic").tBodies[0], byId("no-traffic"), traffic);
 		ring.drawTraffic(traffic);
 	}
@@ -79,6 +78,9 @@ function draw() {
 	ring.draw(members, shown?.id);
 	ring.drawTraffic(traffic);
 	drawDetails(byId("details-title"), byId("details"), shown, cluster.self.address);
+	drawVotes(byId("votes"), cluster);
+	byId("actions").hidden = !COMMANDS_ALLOWED || !shown;
+	byId("actions").onclick = ({ target }) => target.value && changeMember(target.value, shown.address);
 	drawOwners(byId("owners").tBodies[0], byId("no-owners"), cluster.singletons, cluster.locks);
 	drawMembers(byId("members").tBodies[0], members, shown?.id);
 }
@@ -102,6 +104,9 @@ function drawHeader(members) {
 	document.querySelector(".stage").dataset.agreed = String(cluster.agreed);
 	byId("blocked").hidden = cluster.agreed || cluster.blockedBy.length === 0;
 	setText("blocked", cluster.blockedBy.join(" · "));
+	byId("foreign").hidden = cluster.foreignClusters.length === 0;
+	setText("foreign", cluster.foreignClusters.map(({ contact, clusterId, size }) =>
+		`There is another cluster of this name at ${contact}: id ${clusterId}, size ${size}`).join(" · "));
 }
 
 function drawConnection(state) {
@@ -144,6 +149,18 @@ function initTheme() {
 }
 
 initTheme();
-new Quotes(byId("quote-form"), byId("quote"), byId("served"));
+byId("owner-actions").hidden = !COMMANDS_ALLOWED;
+byId("members").addEventListener("click", ({ target }) => {
+	if (target.value) {
+		pinned = false;
+		select(target.value, true);
+		byId("details-title").focus();
+	}
+});
+byId("why").addEventListener("submit", async (event) => {
+	event.preventDefault();
+	setText("answer", await read(byId("address").value.trim(), "why").then(({ answer }) => answer, (error) => error.message));
+});
+refreshHistory();
 refreshCluster();
 refreshTraffic();

@@ -1,6 +1,8 @@
 /**
- * Shows how many messages the members send to each other.
+ * Shows how many messages this node sends and receives.
  */
+
+const MAX_ROWS = 20;
 
 let previous = new Map();
 let previousTime = 0;
@@ -23,7 +25,8 @@ export function withRates(totals) {
 
 export function drawTraffic(body, hint, traffic) {
 	hint.hidden = traffic.length > 0;
-	body.replaceChildren(...traffic.map(({ from, to, messagesPerSecond, bytesPerSecond, messages }) => {
+	const busiest = new Set(traffic.toSorted((one, other) => other.messagesPerSecond - one.messagesPerSecond).slice(0, MAX_ROWS));
+	body.replaceChildren(...traffic.filter((total) => busiest.has(total)).map(({ from, to, messagesPerSecond, bytesPerSecond, messages }) => {
 		const row = document.createElement("tr");
 		row.append(cell("th", "code", from), cell("td", "code", to), cell("td", "number", formatRate(messagesPerSecond)),
 			cell("td", "number", formatRate(bytesPerSecond)), cell("td", "number", messages.toLocaleString("en")));

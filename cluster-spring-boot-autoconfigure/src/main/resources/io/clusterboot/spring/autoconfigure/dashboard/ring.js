@@ -33,8 +33,10 @@ export class Ring {
 
 	draw(members, selected) {
 		const places = placesOnRing(members.length);
+		const ids = new Set(members.map((member) => member.id));
+		this.#group.toggleAttribute("data-crowded", members.length > MAX_MEMBERS_WITH_LABELS);
 		for (const [id, node] of this.#nodes) {
-			if (!members.some((member) => member.id === id)) {
+			if (!ids.has(id)) {
 				this.#nodes.delete(id);
 				this.#group.append(node.group);
 				fadeOut(node.group);
@@ -42,7 +44,11 @@ export class Ring {
 		}
 		members.forEach((member, index) => {
 			const node = this.#nodes.get(member.id) ?? this.#create(member.id);
-			update(node, member, places[index], members.length, selected);
+			const key = JSON.stringify([member, index, members.length, member.id === selected]);
+			if (node.key !== key) {
+				node.key = key;
+				update(node, member, places[index], members.length, selected);
+			}
 			// The order of the elements is the tab order. An element that moves loses the focus, so move only those
 			// that are out of order.
 			if (this.#group.children[index] !== node.group) {
@@ -53,7 +59,7 @@ export class Ring {
 	}
 
 	#create(id) {
-		const group = element("g", { class: "node", role: "listitem", tabindex: "0", "data-id": id });
+		const group = element("g", { class: "node", role: "listitem", "data-id": id });
 		const node = { group, title: group.appendChild(element("title")) };
 		for (const [part, name] of [["halo", "circle"], ["disc", "circle"], ["status", "text"], ["crown", "path"],
 				["address", "text"], ["roles", "text"], ["warning", "text"]]) {
@@ -81,7 +87,7 @@ export class Ring {
 	}
 
 	#drawLinks(members, places) {
-		const key = members.map((member) => member.id + member.reachable).join();
+		const key = members.map((member) => member.id + member.reachable + member.suspectedBy).join();
 		if (this.#links.dataset.key === key) {
 			return;
 		}
@@ -94,7 +100,8 @@ export class Ring {
 			if (i < j) {
 				const line = element("line", { class: "link", x1: places[i].x, y1: places[i].y, x2: places[j].x, y2: places[j].y,
 					"data-from": from.address, "data-to": to.address });
-				line.toggleAttribute("data-broken", !(from.reachable && to.reachable));
+				const suspected = from.suspectedBy.includes(to.address) || to.suspectedBy.includes(from.address);
+				line.toggleAttribute("data-broken", suspected || !from.reachable || !to.reachable);
 				this.#links.prepend(line);
 			}
 			if (i !== j && members.length <= MAX_MEMBERS_WITH_RATES) {
@@ -131,7 +138,7 @@ function placesOnRing(count) {
 }
 
 function update(node, member, place, count, selected) {
-	const radius = Math.max(5, Math.min(42, RADIUS * Math.sin(Math.PI / Math.max(count, 2)) * 0.7));
+	const radius = Math.max((member.reachable && member.status === "UP") ? 1.5 : 7, Math.min(42, RADIUS * Math.sin(Math.PI / Math.max(count, 2)) * 0.7));
 	const { group } = node;
 	const description = describe(member);
 	group.style.transform = `translate(${place.x}px, ${place.y}px)`;
@@ -140,6 +147,7 @@ function update(node, member, place, count, selected) {
 	group.toggleAttribute("data-leader", member.leader);
 	group.toggleAttribute("data-unreachable", !member.reachable);
 	group.toggleAttribute("data-selected", member.id === selected);
+	group.setAttribute("tabindex", (member.id === selected) ? "0" : "-1");
 	group.setAttribute("aria-label", description);
 	node.title.textContent = description;
 	set(node.disc, { r: radius });

@@ -1,0 +1,95 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.ForeignCluster;
+import io.clusterboot.HistoryEntry;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.Unreachability;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.util.StringUtils;
+
+/**
+ * Explains why a node is or is not a member, for serialization to JSON.
+ *
+ * @param address the address of the node
+ * @param member whether it is a member
+ * @param answer the explanation as text
+ * @param history the entries about the node, the oldest first
+ */
+record ExplanationDescriptor(String address, boolean member, String answer,
+		List<HistoryDescriptor.Entry> history) implements OperationResponseBody {
+
+	/** The types of entries that can be the cause of a removal. */
+	private static final Set<String> CAUSES = Set.of("unreachable", "command", "downed", "removed");
+
+	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all) {
+		List<HistoryEntry> history = all.stream().filter((entry) -> entry.concerns(address)).toList();
+		Optional<Member> member = state.member(address);
+		String answer = member.map((present) -> describe(present, state))
+			.orElseGet(() -> absence(address, state, history));
+		return new ExplanationDescriptor(address.toString(), member.isPresent(), answer,
+				HistoryDescriptor.of(history).entries());
+	}
+
+	private static String describe(Member member, ClusterState state) {
+		String status = member.address() + " is a member, with status " + member.status();
+		for (Unreachability report : state.unreachable()) {
+			if (report.member().equals(member.id())) {
+				return status + ". It is unreachable: " + report.evidence() + ", reported by "
+						+ report.observedBy().stream().map(NodeId::address).toList();
+			}
+		}
+		if (member.status() == MemberStatus.UP) {
+			return status;
+		}
+		if (!state.isPrimary()) {
+			return status + ". Its group is not the primary one, so there is no leader to change this status";
+		}
+		if (!state.agreed()) {
+			return status + ". The members do not agree yet: " + String.join("; ", state.blockedBy());
+		}
+		return (member.upNumber() == 0)
+				? status + ". It becomes UP when clusterboot.min-members and min-members-by-role are reached" : status;
+	}
+
+	private static String absence(NodeAddress address, ClusterState state, List<HistoryEntry> history) {
+		boolean self = address.equals(state.self().address());
+		if (state.clusterId() == null && !self) {
+			return state.self().address() + " is in no cluster itself. Ask a member about " + address;
+		}
+		String start = address + " is not a member. ";
+		if (self && !state.blockedBy().isEmpty()) {
+			return start + StringUtils.capitalize(String.join("; ", state.blockedBy()));
+		}
+		for (ForeignCluster other : state.foreignClusters()) {
+			if (other.contact().equals(address)) {
+				return start + "It is in another cluster of the same name, with id " + other.clusterId();
+			}
+		}
+		if (history.isEmpty()) {
+			return start
+					+ "The history contains no request from it. Check that it runs, its seed nodes or contact points, "
+					+ "and the network. The node itself knows why it cannot join: ask it, or read its log";
+		}
+		return start + lastCauses(history).stream().map(HistoryEntry::message).collect(Collectors.joining(". "));
+	}
+
+	/** The last entry, and the entries that led to it if it is part of a removal. */
+	private static List<HistoryEntry> lastCauses(List<HistoryEntry> history) {
+		int first = history.size();
+		while (first > 0 && CAUSES.contains(history.get(first - 1).type())) {
+			first--;
+		}
+		return history.subList(Math.min(first, history.size() - 1), history.size());
+	}
+
+}

@@ -1,0 +1,43 @@
+package io.clusterboot.spring.autoconfigure.contactpoints;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * {@link ConfigurationProperties Properties} for nodes through which this node joins, and
+ * whose addresses change.
+ *
+ * @param enabled Whether to look up contact points in the configured sources and
+ * ContactPointProvider beans.
+ * @param dnsName DNS name with the addresses of all nodes, such as that of a headless
+ * service. A name that starts with an underscore is the full name of SRV records.
+ * @param dnsServer Address (host:port) of the name server. By default, the name servers
+ * of the operating system are used.
+ * @param labelSelector Label selector of the Kubernetes pods of all nodes, for example
+ * 'app=shop'.
+ * @param port Cluster port of the contact points, unless SRV records contain it. Defaults
+ * to the value of 'clusterboot.port'.
+ */
+@ConfigurationProperties("clusterboot.contact-points")
+public record ContactPointProperties(@DefaultValue("true") boolean enabled, @Nullable String dnsName,
+		@Nullable NodeAddress dnsServer, @Nullable String labelSelector, @Nullable Integer port) {
+
+	/**
+	 * Return the port of the contact points.
+	 * @param ownPort the value of {@code clusterboot.port}
+	 * @return the port
+	 */
+	public int determinePort(int ownPort) {
+		int port = (this.port != null) ? this.port : ownPort;
+		if (port < 1 || port > 65535) {
+			throw new InvalidSettingException("clusterboot.contact-points.port",
+					"must be the cluster port of the other nodes, between 1 and 65535");
+		}
+		return port;
+	}
+
+}

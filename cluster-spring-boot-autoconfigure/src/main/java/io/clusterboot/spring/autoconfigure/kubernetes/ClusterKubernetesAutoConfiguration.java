@@ -1,0 +1,71 @@
+package io.clusterboot.spring.autoconfigure.kubernetes;
+
+import io.clusterboot.ContactPointProvider;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.LeaseStore;
+import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
+import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for pods as contact points and a
+ * Lease as the witness.
+ */
+@AutoConfiguration(after = ContactPointAutoConfiguration.class,
+		before = { ClusterAutoConfiguration.class, JdbcLeaseStoreAutoConfiguration.class })
+@ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(KubernetesProperties.class)
+public final class ClusterKubernetesAutoConfiguration {
+
+	@Bean
+	@ConditionalOnBean(ContactPointProperties.class)
+	@ConditionalOnProperty("clusterboot.contact-points.label-selector")
+	@ConditionalOnMissingBean(name = "clusterPodContactPoints")
+	ContactPointProvider clusterPodContactPoints(KubernetesProperties kubernetes, ContactPointProperties properties,
+			ClusterProperties cluster, Environment environment) {
+		String selector = properties.labelSelector();
+		if (!StringUtils.hasText(selector)) {
+			throw new InvalidSettingException("clusterboot.contact-points.label-selector",
+					"is empty, which would select all pods of the namespace");
+		}
+		return new PodContactPoints(new KubernetesApi(kubernetes, environment), selector,
+				properties.determinePort(cluster.port()));
+	}
+
+	@Bean
+	@ConditionalOnBooleanProperty("clusterboot.kubernetes.lease")
+	@ConditionalOnMissingBean(LeaseStore.class)
+	KubernetesLeaseStore clusterLeaseStore(KubernetesProperties kubernetes, Environment environment) {
+		return new KubernetesLeaseStore(new KubernetesApi(kubernetes, environment), System::nanoTime);
+	}
+
+	/** Only the leader uses the Lease, so a missing permission could stay unnoticed. */
+	@Bean
+	@ConditionalOnBean(KubernetesLeaseStore.class)
+	@ConditionalOnMissingBean(name = "clusterWitnessCheck")
+	ApplicationListener<ApplicationReadyEvent> clusterWitnessCheck(KubernetesLeaseStore leases,
+			ClusterSettings settings) {
+		return (event) -> {
+			Thread thread = new Thread(() -> leases.check(settings.name()), "cluster-witness-check");
+			thread.setDaemon(true);
+			thread.start();
+		};
+	}
+
+}

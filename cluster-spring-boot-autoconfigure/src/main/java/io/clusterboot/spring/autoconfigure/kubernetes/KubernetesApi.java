@@ -1,0 +1,145 @@
+package io.clusterboot.spring.autoconfigure.kubernetes;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.clusterboot.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.json.JsonParser;
+import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.boot.json.JsonWriter;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.core.env.Environment;
+
+/** Calls the Kubernetes API with the service account of the pod. */
+final class KubernetesApi {
+
+	static final int NOT_FOUND = 404;
+
+	static final int CONFLICT = 409;
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final KubernetesProperties properties;
+
+	private final URI server;
+
+	private final JsonParser parser = JsonParserFactory.getJsonParser();
+
+	private @Nullable HttpClient client;
+
+	/** The authorities that the client trusts, as PEM. */
+	private String authorities = "";
+
+	KubernetesApi(KubernetesProperties properties, Environment environment) {
+		this.properties = properties;
+		NodeAddress service = new NodeAddress(
+				environment.getProperty("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc"),
+				environment.getProperty("KUBERNETES_SERVICE_PORT", Integer.class, 443));
+		this.server = (properties.apiServer() != null) ? properties.apiServer() : URI.create("https://" + service);
+	}
+
+	/**
+	 * Sends a request.
+	 * @param path the path, in which {@code {namespace}} stands for the namespace
+	 * @param body the content; for PATCH, a JSON merge patch
+	 * @param expectedFailure a status that is not an error; 0 for none
+	 * @return the content of the response; null after the expected failure
+	 * @throws IllegalStateException if the request fails in another way
+	 */
+	@Nullable Map<String, Object> send(String method, String path, @Nullable Map<String, ?> body, int expectedFailure) {
+		String namespace = (this.properties.namespace() != null) ? this.properties.namespace() : read("namespace");
+		HttpRequest request = HttpRequest.newBuilder(this.server.resolve(path.replace("{namespace}", namespace)))
+			.method(method,
+					(body != null) ? BodyPublishers.ofString(JsonWriter.standard().writeToString(body))
+							: BodyPublishers.noBody())
+			.header("Authorization", "Bearer " + read("token"))
+			.header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+			.build();
+		HttpResponse<String> response = exchange(request);
+		if (response.statusCode() == expectedFailure) {
+			return null;
+		}
+		if (response.statusCode() >= 300) {
+			String reason = response.body().startsWith("{")
+					? ": " + this.parser.parseMap(response.body()).get("message") : "";
+			throw new IllegalStateException("the Kubernetes API answers " + response.statusCode() + reason);
+		}
+		return this.parser.parseMap(response.body());
+	}
+
+	/** The timeout of a request would not include its body. */
+	private HttpResponse<String> exchange(HttpRequest request) {
+		Future<HttpResponse<String>> response = client().sendAsync(request, BodyHandlers.ofString());
+		try {
+			return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			throw new IllegalStateException("the Kubernetes API at " + this.server + " does not answer: "
+					+ Objects.requireNonNullElse(ex.getCause(), ex), ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException("the request to the Kubernetes API was interrupted", ex);
+		}
+		finally {
+			response.cancel(true);
+		}
+	}
+
+	private synchronized HttpClient client() {
+		String authorities = "https".equals(this.server.getScheme()) ? read("ca.crt") : "";
+		if (this.client == null || !authorities.equals(this.authorities)) {
+			// HTTP/2 would keep a connection to an API server that is gone
+			HttpClient.Builder builder = HttpClient.newBuilder()
+				.version(HttpClient.Version.HTTP_1_1)
+				.connectTimeout(TIMEOUT);
+			if (!authorities.isEmpty()) {
+				builder.sslContext(
+						SslBundle.of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificates(authorities)))
+							.createSslContext());
+			}
+			this.client = builder.build();
+			this.authorities = authorities;
+		}
+		return this.client;
+	}
+
+	/** Reads a file for each request, because Kubernetes rotates its content. */
+	private String read(String name) {
+		Path file = Path.of(this.properties.serviceAccountDirectory(), name);
+		try {
+			return Files.readString(file).strip();
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException("cannot read " + file + " (the pod needs automountServiceAccountToken)",
+					ex);
+		}
+	}
+
+	/**
+	 * Returns a field of a section of an object, such as its spec; null if it is absent.
+	 */
+	static @Nullable Object field(Object object, String section, String name) {
+		return (object instanceof Map<?, ?> sections && sections.get(section) instanceof Map<?, ?> fields)
+				? fields.get(name) : null;
+	}
+
+}

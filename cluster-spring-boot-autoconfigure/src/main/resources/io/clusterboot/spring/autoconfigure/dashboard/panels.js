@@ -1,0 +1,175 @@
+/**
+ * Shows the details of a member, the history, the votes and the table of members.
+ */
+
+import { COMMANDS_ALLOWED, moveSingleton } from "./commands.js";
+
+const COLOUR_OF_ENTRY = {
+	"joined": "JOINING", "weakly-up": "WEAKLY_UP", "up": "UP", "leaving": "LEAVING", "exiting": "EXITING", "downed": "DOWN",
+	"removed": "REMOVED", "unreachable": "DOWN", "reachable": "UP", "foreign-cluster": "DOWN", "rejected": "DOWN",
+	"ended": "LEAVING", "primary-gained": "UP", "primary-lost": "DOWN",
+};
+const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
+	second: "2-digit", hourCycle: "h23" });
+
+/** Shows one child for each item. Unchanged children stay, and keep the focus and the selection. */
+function drawItems(parent, items, create, keyOf = JSON.stringify) {
+	const wanted = new Map(items.map((item) => [keyOf(item), item]));
+	[...parent.children].filter((child) => !wanted.has(child.key)).forEach((child) => child.remove());
+	const kept = new Map([...parent.children].map((child) => [child.key, child]));
+	let next = parent.firstElementChild;
+	for (const [key, item] of wanted) {
+		if (next?.key === key) {
+			next = next.nextElementSibling;
+		}
+		else {
+			parent.insertBefore(kept.get(key) ?? Object.assign(create(item), { key }), next);
+		}
+	}
+}
+
+/** Shows the votes that make a group primary, and the members whose settings differ. */
+export function drawVotes(list, { voters, witness, settings }) {
+	const describe = ({ quorumMode, observers, seedNodes }) =>
+		`quorum mode ${quorumMode}, ${observers} observers, seed nodes: ${seedNodes.join(", ") || "none"}`;
+	const rows = [
+		...voters.map(({ address, state, expiresAt }) =>
+			[address, state.replace("-", " ") + (expiresAt ? `, expires ${TIME_FORMAT.format(new Date(expiresAt))}` : "")]),
+		["Witness", witness?.replace("-", " ")],
+		["In force", settings.inForce && describe(settings.inForce)],
+		...Object.entries(settings.wanted).map(([address, wanted]) => [address, `differs: ${describe(wanted)}`])];
+	drawItems(list, rows.filter(([, text]) => text), (row) => element("div", "", ...entry(...row)));
+}
+
+export function drawDetails(title, list, member, selfAddress) {
+	const key = JSON.stringify(member ?? selfAddress);
+	if (list.key === key) {
+		return;
+	}
+	list.key = key;
+	title.textContent = (!member || member.self) ? "This node" : "Member";
+	if (!member) {
+		list.replaceChildren(...entry("Address", code(selfAddress)), ...entry("Status", "not a member of a cluster"));
+		return;
+	}
+	list.replaceChildren(
+		...entry("Address", code(member.address)),
+		...entry("Status", status(member)),
+		...entry("Reachable", reachability(member)),
+		...entry("Position", position(member)),
+		...entry("Roles", ...roles(member)),
+		...entry("Incarnation", code(member.incarnation)),
+		...entry("Version", member.appVersion || "–"),
+		...Object.entries(member.metadata).flatMap(([key, value]) => entry(key, key === "http-port" ? pageLink(member, value) : value)));
+}
+
+export function drawMembers(body, members, selected) {
+	drawItems(body, members, (member) => {
+		const select = Object.assign(element("button", "code plain", member.address), { value: member.id });
+		const cells = [[status(member)], [reachability(member)], [position(member)], roles(member), [code(member.incarnation)]];
+		return row(select, ...cells.map((content) => element("td", "", ...content)));
+	});
+	members.forEach((member, index) => body.children[index].toggleAttribute("data-selected", member.id === selected));
+}
+
+/** Shows which member runs each singleton and holds each lock. */
+export function drawOwners(body, hint, singletons, locks) {
+	const rows = [...(singletons ?? []).map((owned) => [owned, "singleton"]), ...(locks ?? []).map((owned) => [owned, "lock"])];
+	drawItems(body, rows, ([owned, kind]) => {
+		const move = Object.assign(element("button", "", "Move"), { ariaLabel: `Move ${owned.name}`, onclick: () => moveSingleton(owned.name) });
+		return row(owned.name, element("td", "", kind), element("td", "", code(owned.owner)),
+			element("td", "", TIME_FORMAT.format(new Date(owned.since))), element("td", "number", code(String(owned.token))),
+			COMMANDS_ALLOWED ? element("td", "", (kind === "singleton") ? move : "") : "");
+	}, ([owned]) => owned.token);
+	hint.textContent = singletons ? "No member runs a singleton or holds a lock." : "Unknown while there is no leader.";
+	hint.hidden = rows.length > 0;
+}
+
+function row(header, ...cells) {
+	return element("tr", "", Object.assign(element("th", "", header), { scope: "row" }), ...cells);
+}
+
+/** Lists the newest entry of the history first. Screen readers announce only that one. */
+export class EventList {
+
+	#list;
+	#hint;
+	#filter;
+	#announcement;
+	#entries = [];
+
+	constructor(list, hint, filter, announcement) {
+		this.#list = list;
+		this.#hint = hint;
+		this.#filter = filter;
+		this.#announcement = announcement;
+		filter.addEventListener("input", () => this.draw(this.#entries));
+	}
+
+	draw(entries) {
+		const isNew = this.#entries.length > 0 && entries.at(-1)?.time !== this.#entries.at(-1).time;
+		if (isNew) {
+			this.#announcement.textContent = entries.at(-1)?.message ?? "";
+		}
+		this.#entries = entries;
+		const wanted = this.#filter.value.trim().toLowerCase();
+		const shown = entries.filter(({ type, message }) => `${type} ${message}`.toLowerCase().includes(wanted)).reverse();
+		drawItems(this.#list, shown, (entry) => eventLine(entry, isNew));
+		this.#hint.hidden = shown.length > 0;
+	}
+
+}
+
+function eventLine(entry, isNew) {
+	const time = element("time", "", TIME_FORMAT.format(new Date(entry.time)));
+	time.dateTime = entry.time;
+	const line = element("li", "", time, element("span", "dot"), element("span", "text", entry.message));
+	line.dataset.status = COLOUR_OF_ENTRY[entry.type] ?? "";
+	line.toggleAttribute("data-new", isNew);
+	return line;
+}
+
+function reachability(member) {
+	if (member.reachable) {
+		return member.suspectedBy.length ? `yes, but not from ${member.suspectedBy.join(", ")}` : "yes";
+	}
+	const observers = member.observedBy.length && `reported by ${member.observedBy.join(", ")}`;
+	return element("span", "bad", ["no", member.evidence, observers].filter(Boolean).join(", "));
+}
+
+function position(member) {
+	return [member.self && "this node", member.leader && "leader", member.oldest && "oldest"].filter(Boolean).join(", ") || "–";
+}
+
+function roles(member) {
+	return member.roles.length
+		? member.roles.map((role) => element("span", "role", member.leaderOf.includes(role) ? `${role} (leader)` : role))
+		: ["–"];
+}
+
+function status(member) {
+	const created = element("span", "pill", member.status.replace("_", " "));
+	created.dataset.status = member.status;
+	return created;
+}
+
+function pageLink(member, port) {
+	const link = element("a", "", port);
+	link.href = `http://${member.address.replace(/:\d+$/, "")}:${port}/`;
+	return link;
+}
+
+function entry(name, ...content) {
+	return [element("dt", "", name), element("dd", "", ...content)];
+}
+
+function code(text) {
+	return element("span", "code", text);
+}
+
+function element(name, className, ...content) {
+	const created = document.createElement(name);
+	created.className = className;
+	created.append(...content);
+	return created;
+}

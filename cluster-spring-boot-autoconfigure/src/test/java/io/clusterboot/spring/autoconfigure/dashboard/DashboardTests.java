@@ -1,0 +1,72 @@
+package io.clusterboot.spring.autoconfigure.dashboard;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests where and how the dashboard is served. The sample tests it in a browser.
+ */
+class DashboardTests {
+
+	private static final String[] ENABLED = { "clusterboot.dashboard.enabled=true",
+			"management.endpoints.web.exposure.include=cluster" };
+
+	@Test
+	void isServedOnlyOnTheManagementPortBelowItsBasePath() throws Exception {
+		try (ConfigurableApplicationContext context = application().properties(ENABLED)
+			.run("--management.server.port=0", "--management.endpoints.web.base-path=/manage")) {
+			HttpResponse<String> page = get(context, "management", "/manage/cluster/dashboard");
+			assertThat(page.body()).contains("data-commands=\"false\"", "data-csrf-token=\"\"");
+			assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
+				.contains("default-src 'none'", "frame-ancestors 'none'");
+			assertThat(get(context, "management", "/manage/cluster/dashboard/page.js").headers()
+				.firstValue("Content-Type")
+				.orElseThrow()).startsWith("text/javascript");
+			assertThat(get(context, "management", "/manage/cluster/dashboard/Dashboard.class").statusCode())
+				.isEqualTo(404);
+			assertThat(get(context, "server", "/manage/cluster/dashboard").statusCode()).isEqualTo(404);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--clusterboot.dashboard.enabled=false", "--management.endpoint.cluster.access=none",
+			"--management.endpoints.web.exposure.include=health" })
+	void isAbsentUnlessItIsEnabledAndTheEndpointIsExposed(String argument) throws Exception {
+		try (ConfigurableApplicationContext context = application().properties(ENABLED).run(argument)) {
+			assertThat(get(context, "server", "/actuator/cluster/dashboard").statusCode()).isEqualTo(404);
+		}
+	}
+
+	private static SpringApplicationBuilder application() {
+		return new SpringApplicationBuilder(Application.class).properties("server.port=0",
+				"spring.grpc.server.enabled=false");
+	}
+
+	private static HttpResponse<String> get(ConfigurableApplicationContext context, String server, String path)
+			throws Exception {
+		URI uri = URI
+			.create("http://localhost:" + context.getEnvironment().getProperty("local." + server + ".port") + path);
+		return HttpClient.newHttpClient()
+			.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+}

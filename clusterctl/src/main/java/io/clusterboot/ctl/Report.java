@@ -1,0 +1,116 @@
+package io.clusterboot.ctl;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+/** Reads and formats the answers of the endpoint. */
+final class Report {
+
+	private Report() {
+	}
+
+	/**
+	 * Returns a field as text without control characters; "-" if it is absent or empty.
+	 */
+	static String text(JsonObject object, String field) {
+		JsonElement value = object.get(field);
+		List<JsonElement> values = (value instanceof JsonArray array) ? array.asList()
+				: (value == null || value.isJsonNull()) ? List.of() : List.of(value);
+		String text = values.stream().map(JsonElement::getAsString).collect(Collectors.joining(", "));
+		return text.isEmpty() ? "-" : text.replaceAll("\\p{Cc}", " ");
+	}
+
+	static List<JsonObject> list(JsonObject object, String field) {
+		if (!(object.get(field) instanceof JsonArray array)) {
+			throw new CommandException(CommandException.NO_ANSWER,
+					"The answer has no '" + field + "'. Check that the URL is that of the cluster endpoint");
+		}
+		return array.asList().stream().map(JsonElement::getAsJsonObject).toList();
+	}
+
+	/** Returns a table with one column for each field. */
+	static String table(List<JsonObject> rows, String... fields) {
+		String[] lines = new String[rows.size() + 1];
+		Arrays.fill(lines, "");
+		for (String field : fields) {
+			List<String> cells = new ArrayList<>(List.of(field.replaceAll("(?=[A-Z])", "-").toUpperCase(Locale.ROOT)));
+			rows.forEach((row) -> cells.add(text(row, field)));
+			int width = cells.stream().mapToInt(String::length).max().orElse(0) + 2;
+			for (int i = 0; i < lines.length; i++) {
+				lines[i] += cells.get(i) + " ".repeat(width - cells.get(i).length());
+			}
+		}
+		return Stream.of(lines).map(String::stripTrailing).collect(Collectors.joining("\n"));
+	}
+
+	static String line(JsonObject entry) {
+		return Instant.parse(text(entry, "time")).truncatedTo(ChronoUnit.SECONDS) + "  " + text(entry, "message");
+	}
+
+	static long up(JsonObject cluster) {
+		return list(cluster, "members").stream()
+			.filter((member) -> text(member, "status").equals("UP") && member.get("reachable").getAsBoolean())
+			.count();
+	}
+
+	/** Returns the row of a node in the table of {@code status}. */
+	static JsonObject summary(JsonObject cluster) {
+		JsonObject summary = new JsonObject();
+		summary.addProperty("members", list(cluster, "members").size());
+		summary.addProperty("up", up(cluster));
+		for (String field : List.of("address", "status")) {
+			summary.add(field, cluster.getAsJsonObject("self").get(field));
+		}
+		for (String field : List.of("name", "clusterId", "leader", "primary", "agreed")) {
+			summary.add(field, cluster.get(field));
+		}
+		return summary;
+	}
+
+	/** Returns what needs attention, according to the answers of some nodes. */
+	static Set<String> problems(List<JsonObject> clusters) {
+		Set<String> problems = new LinkedHashSet<>();
+		for (JsonObject cluster : clusters) {
+			String self = text(cluster.getAsJsonObject("self"), "address");
+			String reasons = text(cluster, "blockedBy").equals("-") ? "" : ": " + text(cluster, "blockedBy");
+			if (text(cluster, "clusterId").equals("-")) {
+				problems.add(self + " is not a member" + reasons);
+			}
+			else if (text(cluster, "leader").equals("-")) {
+				problems.add("The group of " + self + " has no leader" + reasons);
+			}
+			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "
+					+ text(report, "evidence") + ", reported by " + text(report, "observedBy")));
+			list(cluster, "foreignClusters").forEach((other) -> problems.add("There is another cluster of this name at "
+					+ text(other, "contact") + ", with id " + text(other, "clusterId")));
+		}
+		if (distinct(clusters, "clusterId") > 1) {
+			problems.add("These nodes are in " + distinct(clusters, "clusterId") + " clusters");
+		}
+		else if (distinct(clusters, "leader") > 1) {
+			problems.add("These nodes have " + distinct(clusters, "leader") + " leaders");
+		}
+		return problems;
+	}
+
+	private static long distinct(List<JsonObject> clusters, String field) {
+		return clusters.stream()
+			.map((cluster) -> text(cluster, field))
+			.filter((value) -> !value.equals("-"))
+			.distinct()
+			.count();
+	}
+
+}

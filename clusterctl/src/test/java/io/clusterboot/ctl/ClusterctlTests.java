@@ -1,0 +1,142 @@
+package io.clusterboot.ctl;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the output and the exit codes against a web server with fixed answers. The sample
+ * has tests with real nodes.
+ */
+class ClusterctlTests {
+
+	private static final String CLUSTER = """
+			{ "name": "shop", "clusterId": "c1", "leader": "a:1", "agreed": true, "self": { "address": "a:1", "status": "UP" },
+			  "members": [ { "address": "a:1", "status": "UP", "reachable": true, "roles": [ "web", "pricing" ] } ],
+			  "unreachable": [], "foreignClusters": [] }""";
+
+	private final StringWriter out = new StringWriter();
+
+	private final StringWriter err = new StringWriter();
+
+	private final Deque<String> answers = new ConcurrentLinkedDeque<>(List.of(CLUSTER));
+
+	private HttpServer server;
+
+	private volatile int status = 200;
+
+	private volatile String authorization;
+
+	@BeforeEach
+	void start() throws IOException {
+		this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		this.server.createContext("/actuator/cluster", (exchange) -> {
+			this.authorization = exchange.getRequestHeaders().getFirst("Authorization");
+			exchange.sendResponseHeaders(this.status, 0);
+			exchange.getResponseBody()
+				.write(((this.answers.size() > 1) ? this.answers.poll() : this.answers.peek())
+					.getBytes(StandardCharsets.UTF_8));
+			exchange.close();
+		});
+		this.server.start();
+	}
+
+	@AfterEach
+	void stop() {
+		this.server.stop(0);
+	}
+
+	@Test
+	void listsMembersInColumns() {
+		assertThat(run("members")).isZero();
+		assertThat(this.out.toString().lines()).containsExactly("ADDRESS  STATUS  REACHABLE  ROLES         APP-VERSION",
+				"a:1      UP      true       web, pricing  -");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--json -u ann:secret members", "members --json -u ann:secret" })
+	void acceptsOptionsBeforeAndAfterTheCommand(String command) {
+		assertThat(run(command)).isZero();
+		assertThat(this.out.toString()).startsWith("[{\"address\":\"a:1\"");
+		assertThat(this.authorization).isEqualTo("Basic YW5uOnNlY3JldA==");
+	}
+
+	@Test
+	void statusFailsIfNodesHaveDifferentLeaders() {
+		this.answers.add(CLUSTER.replace("a:1", "b:1"));
+		assertThat(run("status -n " + url())).isEqualTo(1);
+		assertThat(this.out.toString()).contains("These nodes have 2 leaders");
+	}
+
+	@Test
+	void waitContinuesWhileTheNodeStarts() {
+		this.answers.addFirst("<html>");
+		assertThat(run("wait")).isZero();
+	}
+
+	@Test
+	void waitNamesWhatIsMissing() {
+		assertThat(run("wait --members 3 --timeout 0s")).isEqualTo(1);
+		assertThat(this.err.toString()).contains("1 of 3 members are UP");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "401, 3, --user", "404, 3, exposure.include", "405, 1, access=unrestricted" })
+	void aFailureNamesItsRemedy(int status, int exitCode, String remedy) {
+		this.status = status;
+		assertThat(run("down a:1")).isEqualTo(exitCode);
+		assertThat(this.err.toString()).contains(remedy);
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "why a", "wait --timeout 60", "wait -n host", "status -n a:1 --cacert missing.pem", "restart" })
+	void rejectsWrongUsage(String command) {
+		assertThat(run(command)).isEqualTo(2);
+	}
+
+	@Test
+	void tailPrintsEachEntryOnceAndOutlivesAnOutage() {
+		String first = "{ \"time\": \"2026-01-02T03:04:05Z\", \"message\": \"first\" }";
+		this.answers.clear();
+		this.answers.addAll(List.of("{ \"entries\": [" + first + "] }", "<html>",
+				"{ \"entries\": [" + first + "," + first.replace("first", "second") + "] }"));
+		PrintWriter pipe = new PrintWriter(this.out) {
+
+			@Override
+			public boolean checkError() {
+				return ClusterctlTests.this.out.toString().contains("second");
+			}
+
+		};
+		assertThat(Clusterctl.run(pipe, new PrintWriter(this.err), "tail", "-n", url())).isZero();
+		assertThat(this.out.toString().lines()).containsExactly("2026-01-02T03:04:05Z  first",
+				"2026-01-02T03:04:05Z  second");
+		assertThat(this.err.toString()).contains("Retrying");
+	}
+
+	private int run(String command) {
+		return Clusterctl.run(new PrintWriter(this.out), new PrintWriter(this.err),
+				(command + " -n " + url()).split(" "));
+	}
+
+	private String url() {
+		return "http://127.0.0.1:" + this.server.getAddress().getPort();
+	}
+
+}

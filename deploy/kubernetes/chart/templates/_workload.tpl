@@ -1,0 +1,135 @@
+{{/* The pods of the application or the lighthouses, and their disruption budget. */}}
+{{- define "cluster-boot.workload" -}}
+{{- $cluster := .Release.Name }}
+{{- $name := ternary (print $cluster "-lighthouse") $cluster .lighthouse }}
+{{- $stateful := or .lighthouse (eq .Values.topology "statefulset") }}
+{{- $lease := eq .Values.topology "deployment" }}
+{{- $seed := ternary (print $cluster "-lighthouse") $cluster (eq .Values.topology "lighthouses") -}}
+apiVersion: apps/v1
+kind: {{ ternary "StatefulSet" "Deployment" $stateful }}
+metadata:
+  name: {{ $name }}
+spec:
+  replicas: {{ ternary 3 .Values.replicas .lighthouse }}
+  minReadySeconds: 10
+  {{- if $stateful }}
+  serviceName: {{ $cluster }}-nodes
+  podManagementPolicy: Parallel
+  {{- else }}
+  strategy:
+    rollingUpdate: {{- toYaml .Values.rollingUpdate | nindent 6 }}
+  {{- end }}
+  selector:
+    matchLabels: { app: {{ $name }} }
+  template:
+    metadata:
+      labels: { app: {{ $name }}, clusterboot.io/cluster: {{ $cluster }} }
+      annotations: { prometheus.io/scrape: "true", prometheus.io/port: "8081", prometheus.io/path: /actuator/prometheus }
+    spec:
+      serviceAccountName: {{ $cluster }}
+      automountServiceAccountToken: {{ $lease }}
+      # Kubernetes would set SERVER_PORT for a service named "server".
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      securityContext: { runAsNonRoot: true, runAsUser: 10001, seccompProfile: { type: RuntimeDefault } }
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: { app: {{ $name }} }
+      containers:
+        - name: node
+          image: {{ ternary .Values.lighthouseImage .Values.image .lighthouse }}
+          env:
+            - { name: CLUSTERBOOT_NAME, value: {{ $cluster }} }
+            {{- if $stateful }}
+            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: CLUSTERBOOT_HOST, value: "$(POD_NAME).{{ $cluster }}-nodes" }
+            {{- else }}
+            - { name: CLUSTERBOOT_HOST, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+            {{- end }}
+            - { name: CLUSTERBOOT_BIND_HOST, value: 0.0.0.0 }
+            {{- if $lease }}
+            - { name: CLUSTERBOOT_SEED_NODES, value: "" }
+            - { name: CLUSTERBOOT_QUORUM_MODE, value: witness }
+            - { name: CLUSTERBOOT_KUBERNETES_LEASE, value: "true" }
+            {{- else }}
+            - name: CLUSTERBOOT_SEED_NODES
+              value: {{ range $i := until 3 }}{{ if $i }},{{ end }}{{ $seed }}-{{ $i }}.{{ $cluster }}-nodes:7946{{ end }}
+            {{- end }}
+            {{- if and $lease (eq .Values.contactPoints "api") }}
+            - { name: CLUSTERBOOT_CONTACTPOINTS_LABELSELECTOR, value: clusterboot.io/cluster={{ $cluster }} }
+            {{- else if $lease }}
+            - { name: CLUSTERBOOT_CONTACTPOINTS_DNSNAME, value: {{ $cluster }}-nodes }
+            {{- end }}
+            {{- if .Values.tls }}
+            - { name: CLUSTERBOOT_SSL_BUNDLE, value: cluster }
+            - { name: CLUSTERBOOT_SSL_PEER_NAME, value: {{ $cluster }}-nodes }
+            - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true" }
+            - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_KEYSTORE_CERTIFICATE, value: "file:/var/run/secrets/cluster/tls.crt" }
+            - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_KEYSTORE_PRIVATEKEY, value: "file:/var/run/secrets/cluster/tls.key" }
+            - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/var/run/secrets/cluster/ca.crt" }
+            {{- else }}
+            - { name: CLUSTERBOOT_SECURITY_INSECURE, value: "true" }
+            {{- end }}
+            {{- if .lighthouse }}
+            - { name: SERVER_PORT, value: "8081" }
+            - { name: CLUSTERCTL_NODE, value: "http://localhost:8081" }
+            {{- else }}
+            - { name: MANAGEMENT_SERVER_PORT, value: "8081" }
+            - { name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: "health,cluster,prometheus" }
+            - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,cluster" }
+            {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
+            {{- end }}
+          ports:
+            {{- if not .lighthouse }}
+            - { name: http, containerPort: 8080 }
+            {{- end }}
+            - { name: management, containerPort: 8081 }
+            - { name: cluster, containerPort: 7946 }
+          startupProbe:
+            httpGet: { path: /actuator/health/liveness, port: management }
+            periodSeconds: 2
+            failureThreshold: 90
+          livenessProbe:
+            httpGet: { path: /actuator/health/liveness, port: management }
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: { path: /actuator/health/readiness, port: management }
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 1
+          {{- if and .Values.preStopSeconds (not .lighthouse) }}
+          lifecycle:
+            preStop: { sleep: { seconds: {{ .Values.preStopSeconds }} } }
+          {{- end }}
+          {{- if .lighthouse }}
+          resources:
+            requests: { cpu: 50m, memory: 256Mi }
+            limits: { memory: 384Mi }
+          {{- else }}
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          {{- end }}
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ ALL ] } }
+          volumeMounts:
+            - { name: tmp, mountPath: /tmp }
+            {{- if .Values.tls }}
+            - { name: tls, mountPath: /var/run/secrets/cluster, readOnly: true }
+            {{- end }}
+      volumes:
+        - { name: tmp, emptyDir: {} }
+        {{- if .Values.tls }}
+        - { name: tls, secret: { secretName: {{ $cluster }}-nodes } }
+        {{- end }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: { app: {{ $name }} }
+{{- end }}

@@ -1,0 +1,38 @@
+# The name of the release is the name of the cluster.
+image: sample-app:0.1.0
+replicas: 3
+
+# deployment:  a Deployment, with a Lease as the only voter
+# statefulset: a StatefulSet whose first three pods vote; needs at least three replicas
+# lighthouses: a Deployment, and three lighthouses that vote
+topology: deployment
+
+# How the pods of the topology "deployment" find each other: dns or api
+contactPoints: dns
+
+lighthouseImage: lighthouse:0.1.0
+
+# Mutual TLS, which needs cert-manager. Without it, only the NetworkPolicy protects the cluster port.
+tls: true
+
+# Of a Deployment. A StatefulSet replaces one pod at a time.
+rollingUpdate:
+  maxSurge: 1
+  maxUnavailable: 1
+
+# Only for a load balancer that needs more than clusterboot.shutdown-delay to notice that a pod stops.
+# Needs Kubernetes 1.30.
+preStopSeconds: 0
+
+# Must be longer than the shutdown of the application.
+terminationGracePeriodSeconds: 60
+
+# The namespace whose pods may reach the management port.
+monitoringNamespace: monitoring
+
+# Further environment variables of the application, as in a pod.
+env: []
+
+resources:
+  requests: { cpu: 250m, memory: 512Mi }
+  limits: { memory: 512Mi }

@@ -1,0 +1,60 @@
+# Prometheus rules for a scrape interval of up to 30 s.
+# The labels "namespace" and "name" identify a cluster. Add yours if they are not sufficient.
+groups:
+  - name: clusterboot
+    rules:
+      - alert: ClusterWithoutLeader
+        expr: count by (namespace, name) (clusterboot_node) unless count by (namespace, name) (clusterboot_node{leader!="none"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Cluster {{ $labels.name }} has no leader, so no singleton runs and no lock is granted"
+          runbook: docs/reference/troubleshooting.md#clusterwithoutleader
+
+      - alert: ClusterSplit
+        expr: count by (namespace, name) (count by (namespace, name, cluster_id, leader) (clusterboot_node{cluster_id!="none"})) > 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The nodes of {{ $labels.name }} are in {{ $value }} clusters or groups"
+          runbook: docs/reference/troubleshooting.md#clustersplit
+
+      - alert: ClusterNodeOutside
+        expr: count by (namespace, name, instance) (clusterboot_node{status!~"UP|WEAKLY_UP"})
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is not a member of {{ $labels.name }}"
+          runbook: docs/reference/troubleshooting.md#clusternodeoutside
+
+      - alert: ClusterMembersUnreachable
+        expr: max by (namespace, job) (increase(clusterboot_events_total{type="MemberUnreachableEvent"}[30m])) > 2.5
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Members of {{ $labels.job }} become unreachable repeatedly"
+          runbook: docs/reference/troubleshooting.md#clustermembersunreachable
+
+      - alert: ClusterJoinsRejected
+        expr: sum by (namespace, job, reason) (increase(clusterboot_joins_rejected_total[2m])) > 0
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} keeps rejecting a node, with the reason {{ $labels.reason }}"
+          runbook: docs/reference/troubleshooting.md#clusterjoinsrejected
+
+      - alert: ClusterNodeStalls
+        expr: rate(clusterboot_eventloop_lag_seconds_sum[10m]) > 0.1
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is paused or overloaded for more than a tenth of the time"
+          runbook: docs/reference/troubleshooting.md#clusternodestalls
+
+      - alert: ClusterCertificateExpires
+        expr: clusterboot_certificate_expiry_seconds < 7 * 86400
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          runbook: docs/reference/troubleshooting.md#clustercertificateexpires

@@ -1,0 +1,7 @@
+# In the directory of the sources, after mvn package: docker build -f lighthouse/Dockerfile -t lighthouse:0.1.0 .
+FROM eclipse-temurin:17-jre
+COPY lighthouse/target/lighthouse.jar /lighthouse.jar
+COPY clusterctl/clusterctl clusterctl/target/clusterctl.jar /usr/local/bin/
+ENV CLUSTERCTL_NODE=localhost:7946 XDG_CACHE_HOME=/tmp
+USER 10001
+ENTRYPOINT ["java", "-Xmx64m", "-XX:+UseSerialGC", "-jar", "/lighthouse.jar"]
