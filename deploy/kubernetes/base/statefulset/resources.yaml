@@ -99,6 +99,8 @@ spec:
             - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_KEYSTORE_CERTIFICATE, value: "file:/var/run/secrets/cluster/tls.crt" }
             - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_KEYSTORE_PRIVATEKEY, value: "file:/var/run/secrets/cluster/tls.key" }
             - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/var/run/secrets/cluster/ca.crt" }
+            # The probes use another port, so the first request would otherwise initialize Spring MVC.
+            - { name: SPRING_MVC_SERVLET_LOADONSTARTUP, value: "1" }
             - { name: MANAGEMENT_SERVER_PORT, value: "8081" }
             - { name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: "health,cluster,prometheus" }
             - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,cluster" }

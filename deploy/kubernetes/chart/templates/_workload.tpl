@@ -77,6 +77,8 @@ spec:
             - { name: SERVER_PORT, value: "8081" }
             - { name: CLUSTERCTL_NODE, value: "http://localhost:8081" }
             {{- else }}
+            # The probes use another port, so the first request would otherwise initialize Spring MVC.
+            - { name: SPRING_MVC_SERVLET_LOADONSTARTUP, value: "1" }
             - { name: MANAGEMENT_SERVER_PORT, value: "8081" }
             - { name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: "health,cluster,prometheus" }
             - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,cluster" }

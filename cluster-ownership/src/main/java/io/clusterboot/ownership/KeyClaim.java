@@ -36,7 +36,7 @@ public interface KeyClaim extends AutoCloseable {
 	boolean isHandedOver();
 
 	/**
-	 * Records what the next owner needs to continue. Waits up to 1.5 s until the leader
+	 * Records what the next owner needs to continue. Waits up to 3.5 s until the leader
 	 * confirms that the other members that claim the key have stored the text.
 	 * @param text the text, up to 4000 characters
 	 * @return whether the leader has confirmed it; otherwise the next owner may get an

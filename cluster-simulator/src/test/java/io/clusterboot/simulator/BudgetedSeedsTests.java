@@ -42,6 +42,7 @@ class BudgetedSeedsTests {
 		runs.addAll(runs("random", 20, 100, MINUTE / 2));
 		runs.addAll(runs("random", 300, 0, 10 * MINUTE));
 		runs.addAll(runs("random-liveness", 200, 0, 10 * MINUTE));
+		runs.addAll(runs("random-seedless", 100, 4, 10 * MINUTE));
 		assertThat(failures(runs)).isEmpty();
 	}
 

@@ -180,7 +180,21 @@ public final class Clusterctl {
 			return (knows && members.stream().noneMatch(address::matches)) ? null
 					: address.text + " has not left yet. It continues to drain";
 		});
+		JsonObject explanation = read(address.text + "/why");
+		if (!hasLeft(Report.list(explanation, "history"))) {
+			throw new CommandException(CommandException.FAILED,
+					"The node did not leave, so its work may still run. " + Report.text(explanation, "answer"));
+		}
 		printResult(address.text + " is no longer a member");
+	}
+
+	/**
+	 * Whether a node has started to leave since it last joined, which it does after its
+	 * work.
+	 */
+	private static boolean hasLeft(List<JsonObject> history) {
+		List<String> types = history.stream().map((entry) -> Report.text(entry, "type")).toList();
+		return types.lastIndexOf("leaving") > types.lastIndexOf("joined");
 	}
 
 	@Command(description = "Makes a member leave at once.")

@@ -93,7 +93,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 			.putInt(json.length)
 			.put(json)
 			.array();
-		Request request = new Request.Builder().url(this.url + "io.clusterboot.v1.Management/Invoke")
+		Request request = new Request.Builder().url(this.url + "io.clusterboot.v1.Cluster/Manage")
 			.header("TE", "trailers")
 			.post(RequestBody.create(message, MediaType.get("application/grpc")))
 			.build();
@@ -103,8 +103,8 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 					? parse(new String(bytes, PREFIX_BYTES, bytes.length - PREFIX_BYTES, StandardCharsets.UTF_8))
 					: null;
 			if (answer == null || !answer.has("status")) {
-				throw noAnswer("does not offer the cluster endpoint (" + response.header("grpc-message", "no reason")
-						+ "). It must be exposed");
+				throw noAnswer("rejects the request: "
+						+ response.header("grpc-message", response.trailers().get("grpc-message")));
 			}
 			return check(answer.get("status").getAsInt(), answer.getAsJsonObject("body"), command != null);
 		}
@@ -133,7 +133,8 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 		}
 		if (status == 405) {
 			throw new CommandException(CommandException.FAILED,
-					this.name + " allows no commands. Set management.endpoint.cluster.access=unrestricted");
+					this.name + " allows no commands. Set management.endpoint.cluster.access=unrestricted"
+							+ (this.web ? "" : " and clusterboot.security.allow-commands=true"));
 		}
 		if (body != null && body.has("message")) {
 			throw new CommandException(CommandException.FAILED, Report.text(body, "message"));

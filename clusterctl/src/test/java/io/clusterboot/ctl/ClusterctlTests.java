@@ -90,6 +90,13 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void drainFailsIfTheMemberWasRemovedInstead() {
+		this.answers.addAll(List.of(CLUSTER, "{ \"history\": [ { \"type\": \"downed\" } ] }"));
+		assertThat(run("drain b:1")).isEqualTo(1);
+		assertThat(this.err.toString()).contains("its work may still run");
+	}
+
+	@Test
 	void waitNamesWhatIsMissing() {
 		assertThat(run("wait --members 3 --timeout 0s")).isEqualTo(1);
 		assertThat(this.err.toString()).contains("1 of 3 members are UP");

@@ -11,6 +11,7 @@ import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.javapoet.ClassName;
@@ -31,6 +32,7 @@ class SampleRuntimeHintsTests {
 	static void processAheadOfTime() {
 		AnnotationConfigServletWebServerApplicationContext context = new AnnotationConfigServletWebServerApplicationContext();
 		context.register(SampleApplication.class);
+		TestPropertyValues.of("clusterboot.dashboard.enabled=true").applyTo(context);
 		DefaultGenerationContext generation = new DefaultGenerationContext(
 				new ClassNameGenerator(ClassName.get(SampleApplication.class)), new InMemoryGeneratedFiles(), hints);
 		new ApplicationContextAotGenerator().processAheadOfTime(context, generation);

@@ -135,6 +135,11 @@ final class Election {
 	private List<NodeAddress> witnessedVoters = List.of();
 
 	/**
+	 * Whether most members were unreachable at the last tick, if there are no seed nodes.
+	 */
+	private boolean minority;
+
+	/**
 	 * The last known state of the witness; null while this node does not need it.
 	 */
 	private Voter.@Nullable State witness;
@@ -393,7 +398,7 @@ final class Election {
 	 */
 	void release(long now) {
 		releaseWitness(now);
-		if (this.votes.isEmpty()) {
+		if (this.votes.isEmpty() && !isSeedless()) {
 			return;
 		}
 		this.releasedAt = now;
@@ -407,6 +412,7 @@ final class Election {
 		onVoteRelease(this.membership.self);
 		this.incompleteSince = Long.MAX_VALUE;
 		this.missingSince = Long.MAX_VALUE;
+		this.witness = isSeedless() ? null : this.witness;
 	}
 
 	/**
@@ -462,8 +468,16 @@ final class Election {
 		return 2 * voters.stream().filter((voter) -> hasRecentVoteOf(voter, now)).count() > voters.size();
 	}
 
-	/** Whether a seed node no longer votes, although it has not left. */
+	/**
+	 * Whether a seed node no longer votes, although it has not left. Without seed nodes,
+	 * whether the group has just become a minority.
+	 */
 	private boolean hasLostVoter(long now) {
+		if (isSeedless()) {
+			boolean before = this.minority;
+			this.minority = 2 * this.membership.reachableCount() < this.membership.live().size();
+			return this.minority && !before && now < this.witnessUntil;
+		}
 		List<NodeAddress> before = this.witnessedVoters;
 		this.witnessedVoters = (now < this.witnessUntil)
 				? voters().stream().filter((voter) -> hasVoteOf(voter, now)).toList() : List.of();

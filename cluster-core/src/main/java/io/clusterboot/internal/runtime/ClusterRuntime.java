@@ -43,6 +43,8 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	/** How long {@link #close} waits for listeners. */
 	private static final long LISTENERS_TIMEOUT_MS = 2000;
 
+	private static final long RELEASE_TIMEOUT_MS = 2000;
+
 	/** How much later than expected the answer to a heartbeat may arrive. */
 	private static final long CONFIRMATION_DELAY_MS = 500;
 
@@ -327,6 +329,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		}
 		this.commands.onStopped();
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
+		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
 	}
 
 	/**

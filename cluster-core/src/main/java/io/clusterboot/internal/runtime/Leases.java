@@ -35,6 +35,8 @@ final class Leases {
 	 */
 	private final AtomicLong releasedToken = new AtomicLong();
 
+	private volatile @Nullable Thread releasing;
+
 	Leases(@Nullable LeaseStore store, Consumer<Input> answers) {
 		this.store = store;
 		this.answers = answers;
@@ -97,10 +99,27 @@ final class Leases {
 		}
 		this.releasedToken.set(released);
 		try {
-			thread(() -> release(store, release.name(), released), "cluster-lease-release").start();
+			Thread thread = thread(() -> release(store, release.name(), released), "cluster-lease-release");
+			thread.start();
+			this.releasing = thread;
 		}
 		catch (OutOfMemoryError ex) {
 			// The process cannot create a thread at the moment. The lease will expire.
+		}
+	}
+
+	/**
+	 * Waits for the last release, so that the next leader need not wait for the expiry.
+	 */
+	void awaitRelease(long timeoutMs) {
+		Thread thread = this.releasing;
+		try {
+			if (thread != null) {
+				thread.join(timeoutMs);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 

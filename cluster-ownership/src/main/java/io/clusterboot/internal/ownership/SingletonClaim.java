@@ -90,7 +90,6 @@ final class SingletonClaim implements KeyClaim {
 		String reason = granted.handedOver ? "" : ". The former owner crashed or is unreachable";
 		Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
 				reason);
-		this.runtime.recordOwner(this.key, granted.token, reason);
 		publish(new OwnershipGrantedEvent(this.key, granted.token));
 		if (granted.lost) {
 			return;
@@ -98,6 +97,7 @@ final class SingletonClaim implements KeyClaim {
 		try {
 			call(() -> this.owner.onGranted(this));
 			granted.started = true;
+			this.runtime.recordOwner(this.key, granted.token, reason);
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application: another member may succeed.
@@ -309,8 +309,10 @@ final class SingletonClaim implements KeyClaim {
 	/** The time during which this member owns the key. */
 	private static final class Grant {
 
-		/** Longer than the leader waits for a member that is silent. */
-		private static final long BACKUP_TIMEOUT_MS = 1500;
+		/**
+		 * Longer than the leader waits for a member that is silent, even with a witness.
+		 */
+		private static final long BACKUP_TIMEOUT_MS = 3500;
 
 		private final long token;
 

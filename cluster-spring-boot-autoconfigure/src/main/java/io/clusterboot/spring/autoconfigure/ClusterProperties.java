@@ -97,8 +97,11 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 *
 	 * @param insecure Whether to allow addresses other than loopback without TLS. Any
 	 * process that can reach the port can then join the cluster and remove members.
+	 * @param allowCommands Whether to accept commands of clusterctl on the cluster port,
+	 * where Spring Security does not apply. The access of the endpoint must be
+	 * unrestricted as well.
 	 */
-	public record Security(@DefaultValue("false") boolean insecure) {
+	public record Security(@DefaultValue("false") boolean insecure, @DefaultValue("false") boolean allowCommands) {
 
 	}
 

@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
+import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import org.junit.jupiter.api.Test;
@@ -52,13 +54,14 @@ class ConfigurationMetadataTests {
 		List<String> names = new ArrayList<>();
 		collectAll(names, new TreeMap<>());
 		// Used by conditions only.
-		names.addAll(List.of("clusterboot.discovery.enabled", "clusterboot.integration.enabled"));
+		names.addAll(List.of("clusterboot.discovery.enabled", "clusterboot.integration.enabled",
+				"clusterboot.dashboard.enabled"));
 		return names;
 	}
 
 	private static void collectAll(List<String> names, Map<String, String> defaults) {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
-				ClusterRouterProperties.class)) {
+				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -1,5 +1,5 @@
 /**
- * The data of the web page, in addition to that of {@code /actuator/cluster}.
+ * Gathers the answers of all members for a web request.
  */
 @NullMarked
 package io.clusterboot.sample.page;

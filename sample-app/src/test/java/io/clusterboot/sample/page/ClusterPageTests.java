@@ -48,6 +48,9 @@ class ClusterPageTests {
 	private FakeCluster cluster;
 
 	@MockitoBean
+	private TrafficController trafficController;
+
+	@MockitoBean
 	private Ownership ownership;
 
 	@LocalServerPort
@@ -223,7 +226,9 @@ class ClusterPageTests {
 	@Test
 	void offersNoCommandsIfTheEndpointIsReadOnly() {
 		this.cluster.publish();
-		assertThat(open().locator("#actions")).isHidden();
+		Page page = open();
+		node(page, 7002).focus();
+		assertThat(page.locator("#actions")).isHidden();
 	}
 
 	@Test

@@ -122,8 +122,9 @@ class OperatorQuestionsIT {
 
 	@Test
 	void aDrainedNodeFinishesItsWorkBeforeItLeaves() throws Exception {
-		Node seed = member();
+		Node seed = member("clusterboot.security.allow-commands=true");
 		Node busy = member();
+		assertThat(ctl(1, busy.address(), "drain", busy.address())).contains("allow-commands");
 		try (ClusterLock lock = busy.context.getBean(ClusterLocks.class).tryAcquire("invoice", TIMEOUT)) {
 			assertThat(ctl(1, seed.address(), "drain", busy.address(), "--timeout", "1s")).contains("has not left yet");
 			awaitEndpoint(busy, "/health/readiness", "OUT_OF_SERVICE");
@@ -161,7 +162,8 @@ class OperatorQuestionsIT {
 		authority.install("node", authority.issue("node"));
 		Node node = member(Stream
 			.concat(Stream.of(authority.arguments("node")).map((argument) -> argument.substring(2)),
-					Stream.of("management.endpoint.cluster.access=read-only"))
+					Stream.of("management.endpoint.cluster.access=read-only",
+							"clusterboot.security.allow-commands=true"))
 			.toArray(String[]::new));
 		String trust = "--cacert=" + directory.resolve("ca.crt");
 		String certificate = "--cert=" + directory.resolve("node.crt");
@@ -173,6 +175,11 @@ class OperatorQuestionsIT {
 		assertThat(ctl(1, node.address(), "down", node.address(), trust, certificate, key))
 			.contains("access=unrestricted");
 		assertThat(ctl(1, node.url(), "leave", node.address())).contains("access=unrestricted");
+		Node named = start(Stream
+			.concat(Stream.of(authority.arguments("node")).map((argument) -> argument.substring(2)),
+					Stream.of("clusterboot.ssl.peer-name=shop"))
+			.toArray(String[]::new));
+		assertThat(ctl(3, named.address(), "members", trust, certificate, key)).contains("does not name its host shop");
 	}
 
 	private static void assertAccessible(Page page) {

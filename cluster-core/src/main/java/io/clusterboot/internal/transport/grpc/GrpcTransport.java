@@ -2,6 +2,7 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,6 +72,8 @@ public final class GrpcTransport implements Transport {
 	private volatile Consumer<Input> inputs = (input) -> {
 	};
 
+	private volatile @Nullable Function<byte[], CompletableFuture<byte[]>> management;
+
 	private volatile boolean closed;
 
 	private @Nullable Server server;
@@ -135,6 +138,7 @@ public final class GrpcTransport implements Transport {
 		ServerServiceDefinition service = ServerServiceDefinition.builder(Methods.SERVICE)
 			.addMethod(Methods.LINK, (call, headers) -> accept(call, Refusal.LINK, this::acceptLink))
 			.addMethod(Methods.CALL, (call, headers) -> accept(call, Refusal.CALL, this::acceptCall))
+			.addMethod(Methods.MANAGE, (call, headers) -> accept(call, Refusal.CALL, this::acceptManagementCall))
 			.addMethod(Methods.CONVERSE,
 					(call, headers) -> accept(call, Refusal.CONVERSATION, this.conversations::accept))
 			.build();
@@ -163,6 +167,15 @@ public final class GrpcTransport implements Transport {
 		GrpcLink link = new GrpcLink(side, number, this::emit, this.monitors, (ended) -> this.links.remove(number));
 		this.links.put(number, link);
 		return link;
+	}
+
+	/** Sets the service that answers operators. It is called on an event-loop thread. */
+	public void serveManagement(Function<byte[], CompletableFuture<byte[]>> service) {
+		this.management = service;
+	}
+
+	private ManagementCall acceptManagementCall(PeerStream.Side side) {
+		return new ManagementCall(side, this.management, (this.tls != null) ? this.tls.peerName() : null);
 	}
 
 	private IncomingCall acceptCall(PeerStream.Side side) {

@@ -14,30 +14,26 @@ import io.grpc.MethodDescriptor;
  * The methods of the service in cluster.proto. For grpc their messages are plain bytes,
  * as it would log a stack trace for each malformed one.
  */
-public final class Methods {
+final class Methods {
 
 	static final String SERVICE = "io.clusterboot.v1.Cluster";
 
-	static final MethodDescriptor<byte[], byte[]> LINK = onBytes(SERVICE, "Link",
+	static final MethodDescriptor<byte[], byte[]> LINK = onBytes("Link", MethodDescriptor.MethodType.BIDI_STREAMING);
+
+	static final MethodDescriptor<byte[], byte[]> CALL = onBytes("Call", MethodDescriptor.MethodType.UNARY);
+
+	static final MethodDescriptor<byte[], byte[]> CONVERSE = onBytes("Converse",
 			MethodDescriptor.MethodType.BIDI_STREAMING);
 
-	static final MethodDescriptor<byte[], byte[]> CALL = onBytes(SERVICE, "Call", MethodDescriptor.MethodType.UNARY);
-
-	static final MethodDescriptor<byte[], byte[]> CONVERSE = onBytes(SERVICE, "Converse",
-			MethodDescriptor.MethodType.BIDI_STREAMING);
+	/** Its messages are JSON, so cluster.proto does not define it. */
+	static final MethodDescriptor<byte[], byte[]> MANAGE = onBytes("Manage", MethodDescriptor.MethodType.UNARY);
 
 	private Methods() {
 	}
 
-	/** Describes a method of another service on the cluster port. */
-	public static MethodDescriptor<byte[], byte[]> unary(String service, String name) {
-		return onBytes(service, name, MethodDescriptor.MethodType.UNARY);
-	}
-
-	private static MethodDescriptor<byte[], byte[]> onBytes(String service, String name,
-			MethodDescriptor.MethodType type) {
+	private static MethodDescriptor<byte[], byte[]> onBytes(String name, MethodDescriptor.MethodType type) {
 		return MethodDescriptor.newBuilder(new Bytes(), new Bytes())
-			.setFullMethodName(MethodDescriptor.generateFullMethodName(service, name))
+			.setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
 			.setType(type)
 			.build();
 	}

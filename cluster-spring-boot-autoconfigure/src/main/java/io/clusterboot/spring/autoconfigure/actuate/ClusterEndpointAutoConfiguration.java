@@ -1,9 +1,11 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@link ClusterEndpoint}.
@@ -50,14 +53,19 @@ public final class ClusterEndpointAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(JsonMapper.class)
-	@ConditionalOnBean(EndpointAccessResolver.class)
+	@ConditionalOnBean({ EndpointAccessResolver.class, GrpcTransport.class, ClusterProperties.class })
 	static class ClusterPortConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "clusterManagementService")
+		@Lazy(false)
 		ManagementService clusterManagementService(ObjectProvider<ClusterEndpoint> endpoint,
-				EndpointAccessResolver access) {
-			return new ManagementService(endpoint, access.accessFor(EndpointId.of("cluster"), Access.READ_ONLY));
+				EndpointAccessResolver access, GrpcTransport transport, ClusterProperties properties) {
+			boolean unrestricted = access.accessFor(EndpointId.of("cluster"), Access.READ_ONLY) == Access.UNRESTRICTED;
+			ManagementService service = new ManagementService(endpoint,
+					unrestricted && properties.security().allowCommands());
+			transport.serveManagement(service::handle);
+			return service;
 		}
 
 	}

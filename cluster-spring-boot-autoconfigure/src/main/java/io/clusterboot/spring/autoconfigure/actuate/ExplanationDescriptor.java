@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +15,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.util.StringUtils;
@@ -32,7 +35,10 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 	private static final Set<String> CAUSES = Set.of("unreachable", "command", "downed", "removed");
 
 	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all) {
-		List<HistoryEntry> history = all.stream().filter((entry) -> entry.concerns(address)).toList();
+		List<String> hosts = ipAddresses(address.host());
+		List<HistoryEntry> history = all.stream()
+			.filter((entry) -> entry.concerns(address) || hosts.contains(entry.node()))
+			.toList();
 		Optional<Member> member = state.member(address);
 		String answer = member.map((present) -> describe(present, state))
 			.orElseGet(() -> absence(address, state, history));
@@ -90,6 +96,17 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 			first--;
 		}
 		return history.subList(Math.min(first, history.size() - 1), history.size());
+	}
+
+	/** If TLS fails, the history contains only the IP address of a node. */
+	private static List<String> ipAddresses(String host) {
+		try {
+			return HostLookup.find(host).stream().map(InetAddress::getHostAddress).toList();
+		}
+		catch (UnknownHostException ex) {
+			// The name of a pod ends with the pod.
+			return List.of();
+		}
 	}
 
 }

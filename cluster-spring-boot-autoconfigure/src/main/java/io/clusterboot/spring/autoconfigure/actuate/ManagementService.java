@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -7,14 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import io.clusterboot.internal.transport.grpc.Methods;
-import io.clusterboot.spring.autoconfigure.ClusterServerCustomizer;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.function.SingletonSupplier;
@@ -34,15 +27,13 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @RegisterReflectionForBinding({ ManagementService.Response.class, ClusterDescriptor.class, HistoryDescriptor.class,
 		ExplanationDescriptor.class, TrafficDescriptor.class, Problem.class })
-final class ManagementService implements ClusterServerCustomizer {
-
-	private static final String SERVICE = "io.clusterboot.v1.Management";
+final class ManagementService {
 
 	private static final int MAX_THREADS = 4;
 
 	private final ObjectProvider<ClusterEndpoint> endpoint;
 
-	private final Access access;
+	private final boolean commands;
 
 	private final SingletonSupplier<JsonMapper> mapper = SingletonSupplier.of(() -> JsonMapper.builder()
 		.changeDefaultPropertyInclusion((inclusion) -> inclusion.withValueInclusion(Include.NON_NULL))
@@ -56,36 +47,21 @@ final class ManagementService implements ClusterServerCustomizer {
 				return thread;
 			});
 
-	ManagementService(ObjectProvider<ClusterEndpoint> endpoint, Access access) {
+	ManagementService(ObjectProvider<ClusterEndpoint> endpoint, boolean commands) {
 		this.endpoint = endpoint;
-		this.access = access;
+		this.commands = commands;
 	}
 
-	@Override
-	public void customize(NettyServerBuilder server) {
-		server.addService(ServerServiceDefinition.builder(SERVICE)
-			.addMethod(Methods.unary(SERVICE, "Invoke"), (call, headers) -> accept(call))
-			.build());
+	CompletableFuture<byte[]> handle(byte[] request) {
+		try {
+			return CompletableFuture.supplyAsync(() -> respond(request), this.executor);
+		}
+		catch (RejectedExecutionException ex) {
+			return CompletableFuture.failedFuture(new IllegalStateException("too many requests", ex));
+		}
 	}
 
-	private ServerCall.Listener<byte[]> accept(ServerCall<byte[], byte[]> call) {
-		call.request(1);
-		return new ServerCall.Listener<>() {
-
-			@Override
-			public void onMessage(byte[] request) {
-				try {
-					ManagementService.this.executor.execute(() -> respond(call, request));
-				}
-				catch (RejectedExecutionException ex) {
-					call.close(Status.UNAVAILABLE.withDescription("Too many requests"), new Metadata());
-				}
-			}
-
-		};
-	}
-
-	private void respond(ServerCall<byte[], byte[]> call, byte[] request) {
+	private byte[] respond(byte[] request) {
 		Response response;
 		try {
 			response = invoke(this.mapper.obtain().readTree(request));
@@ -96,9 +72,7 @@ final class ManagementService implements ClusterServerCustomizer {
 		catch (RuntimeException ex) {
 			response = new Response(500, new Problem(ex.toString()));
 		}
-		call.sendHeaders(new Metadata());
-		call.sendMessage(this.mapper.obtain().writeValueAsBytes(response));
-		call.close(Status.OK, new Metadata());
+		return this.mapper.obtain().writeValueAsBytes(response);
 	}
 
 	private Response invoke(JsonNode request) {
@@ -112,7 +86,7 @@ final class ManagementService implements ClusterServerCustomizer {
 					: (parts.length == 1) ? web.detail(path) : web.explain(parts[0], parts[1]);
 			return new Response((body != null) ? 200 : 404, body);
 		}
-		if (this.access != Access.UNRESTRICTED) {
+		if (!this.commands) {
 			return new Response(405, null);
 		}
 		String operation = command.path("operation").asString("");

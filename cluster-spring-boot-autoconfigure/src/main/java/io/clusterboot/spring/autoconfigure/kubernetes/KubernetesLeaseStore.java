@@ -40,6 +40,12 @@ final class KubernetesLeaseStore implements LeaseStore {
 	/** The last version of each lease that this node has read. */
 	private final Map<String, Lease> known = new ConcurrentHashMap<>();
 
+	/**
+	 * The last grant of each lease to this node. A Lease that is deleted forgets its
+	 * token.
+	 */
+	private final Map<String, Grant> grants = new ConcurrentHashMap<>();
+
 	KubernetesLeaseStore(KubernetesApi api, LongSupplier nanoTime) {
 		this.api = api;
 		this.nanoTime = nanoTime;
@@ -54,10 +60,13 @@ final class KubernetesLeaseStore implements LeaseStore {
 					&& this.nanoTime.getAsLong() - lease.expiresAt < 0) {
 				return OptionalLong.empty();
 			}
-			long token = ((lease != null) ? lease.token : 0) + (renews ? 0 : 1);
+			Grant last = this.grants.get(name);
+			long token = Math.max((lease != null) ? lease.token : 0, (last != null) ? last.token : 0)
+					+ (renews ? 0 : 1);
 			if (write(name, lease,
 					Map.of("holderIdentity", owner.toString(), "leaseTransitions", token, "leaseDurationSeconds",
 							validity.plusMillis(999).toSeconds(), "renewTime", MICRO_TIME.format(Instant.now())))) {
+				this.grants.put(name, new Grant(owner.toString(), token));
 				return OptionalLong.of(token);
 			}
 		}
@@ -68,7 +77,7 @@ final class KubernetesLeaseStore implements LeaseStore {
 	public void release(String name, long token) {
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
 			Lease lease = read(name);
-			if (lease == null || lease.token != token || lease.holder.isEmpty()
+			if (lease == null || lease.token != token || !new Grant(lease.holder, token).equals(this.grants.get(name))
 					|| write(name, lease, Map.of("holderIdentity", ""))) {
 				return;
 			}
@@ -122,6 +131,9 @@ final class KubernetesLeaseStore implements LeaseStore {
 	}
 
 	private record Lease(String version, String holder, long token, long expiresAt) {
+	}
+
+	private record Grant(String holder, long token) {
 	}
 
 }

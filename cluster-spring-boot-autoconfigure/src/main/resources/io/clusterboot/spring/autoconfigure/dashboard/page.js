@@ -79,7 +79,7 @@ function draw() {
 	ring.drawTraffic(traffic);
 	drawDetails(byId("details-title"), byId("details"), shown, cluster.self.address);
 	drawVotes(byId("votes"), cluster);
-	byId("actions").hidden = !COMMANDS_ALLOWED || !shown;
+	byId("actions").hidden = !COMMANDS_ALLOWED || !selected;
 	byId("actions").onclick = ({ target }) => target.value && changeMember(target.value, shown.address);
 	drawOwners(byId("owners").tBodies[0], byId("no-owners"), cluster.singletons, cluster.locks);
 	drawMembers(byId("members").tBodies[0], members, shown?.id);
@@ -90,7 +90,7 @@ function drawHeader(members) {
 	const agreement = members.length === 0 ? "not in a cluster" : cluster.agreed ? "agreed" : "not agreed";
 	document.title = `${cluster.name}: ${up} of ${members.length} up`;
 	setText("name", cluster.name);
-	setText("identity", `${cluster.self.address} · cluster ${cluster.clusterId ?? "not yet formed"} · view ${cluster.view}`);
+	setText("identity", `${cluster.self.address} · cluster ${cluster.clusterId ?? "not yet formed"}`);
 	setText("agreement", agreement);
 	byId("agreement").dataset.state = cluster.agreed ? "agreed" : "open";
 	setText("group", members.length === 0 ? "" : cluster.primary ? "primary group" : "not the primary group");

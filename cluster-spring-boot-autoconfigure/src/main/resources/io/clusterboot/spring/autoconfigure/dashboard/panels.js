@@ -60,7 +60,7 @@ export function drawDetails(title, list, member, selfAddress) {
 		...entry("Roles", ...roles(member)),
 		...entry("Incarnation", code(member.incarnation)),
 		...entry("Version", member.appVersion || "–"),
-		...Object.entries(member.metadata).flatMap(([key, value]) => entry(key, key === "http-port" ? pageLink(member, value) : value)));
+		...Object.entries(member.metadata).flatMap(([key, value]) => entry(key, (key === "http-port" && /^\d+$/.test(value)) ? pageLink(member, value) : value)));
 }
 
 export function drawMembers(body, members, selected) {

@@ -155,7 +155,7 @@ function update(node, member, place, count, selected) {
 	set(node.status, { "font-size": Math.min(17, radius * 0.44) });
 	node.status.textContent = (radius >= 20) ? SHORT_STATUS[member.status] : "";
 	set(node.crown, { d: "M-24 -14 L-13 -4 L0 -22 L13 -4 L24 -14 L19 10 L-19 10 Z",
-		transform: `translate(0 ${-radius - 16}) scale(${Math.min(1, radius / 30)})` });
+		transform: `translate(0 ${-radius - 16}) scale(${Math.max(0.5, Math.min(1, radius / 30))})` });
 	drawLabels(node, member, place, radius, count <= MAX_MEMBERS_WITH_LABELS);
 }
 

@@ -114,11 +114,23 @@ class ClusterKubernetesAutoConfigurationTests {
 
 	@Test
 	void aReleaseFreesOnlyTheLeaseWithItsToken() {
-		store().acquire("shop", ONE, VALIDITY);
-		store().release("shop", 1);
+		LeaseStore one = store();
+		one.acquire("shop", ONE, VALIDITY);
+		one.release("shop", 1);
 		assertThat(store().acquire("shop", OTHER, VALIDITY)).hasValue(2);
-		store().release("shop", 1);
+		one.release("shop", 1);
 		assertThat(store().acquire("shop", ONE, VALIDITY)).isEmpty();
+	}
+
+	@Test
+	void aTokenFromBeforeTheDeletionOfALeaseDoesNotReleaseIt() {
+		LeaseStore one = store();
+		one.acquire("shop", ONE, VALIDITY);
+		this.spec = null;
+		this.version = 0;
+		assertThat(store().acquire("shop", OTHER, VALIDITY)).hasValue(1);
+		one.release("shop", 1);
+		assertThat(one.acquire("shop", ONE, VALIDITY)).isEmpty();
 	}
 
 	@Test
