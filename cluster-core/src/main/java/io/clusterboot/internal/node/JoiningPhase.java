@@ -81,7 +81,9 @@ final class JoiningPhase {
 
 	void start(long now) {
 		this.startedAt = now;
-		this.reportAt = now + this.settings.formationTimeout().toMillis() + FIRST_REPORT_MS;
+		// without seed nodes, a cluster always forms after the timeout
+		int timeouts = this.settings.seedNodes().isEmpty() ? 2 : 1;
+		this.reportAt = now + timeouts * this.settings.formationTimeout().toMillis() + FIRST_REPORT_MS;
 		perform(this.bootstrap.start(now), now);
 	}
 

@@ -271,6 +271,9 @@ final class PrimaryGroupLog {
 	/** Describes the missing seed nodes, and how the outage ends. */
 	private String situation(@Nullable Instant takeOver) {
 		List<Voter> missing = this.group.missingVoters();
+		if (this.group.voters().isEmpty() && mode(this.group) == QuorumMode.WITNESS) {
+			return "This group takes over when the witness answers and the lease of the former leader has expired";
+		}
 		if (missing.isEmpty()) {
 			return "The members have not agreed on a leader yet: see blockedBy at /actuator/cluster";
 		}

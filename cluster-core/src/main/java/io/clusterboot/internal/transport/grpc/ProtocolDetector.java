@@ -64,7 +64,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 		if (handler != null) {
 			handler.handshakeFuture().addListener((handshake) -> {
 				Throwable failure = handshake.cause();
-				if (failure instanceof SSLException) {
+				// a handshake also fails if a member has abandoned it during a pause
+				if (failure instanceof SSLException && String.valueOf(failure.getMessage()).contains("certificate")) {
 					this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(),
 							"the TLS handshake failed: "
 									+ CertificateCheck.explain(String.valueOf(failure.getMessage())));

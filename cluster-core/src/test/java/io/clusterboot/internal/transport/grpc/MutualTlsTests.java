@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
@@ -233,6 +234,25 @@ class MutualTlsTests {
 			assertThat(this.server.next(Input.FrameReceived.class).frame()).isEqualTo(new Frame.GossipAck(7));
 			assertThat(client.transport.certificateExpiry()).isBefore(expiry);
 		}
+	}
+
+	@Test
+	void aBrokenHandshakeIsNotRecordedAsARejectedNode() throws Exception {
+		List<String> rejected = new CopyOnWriteArrayList<>();
+		this.server.transport.addMonitor(new NodeMonitor() {
+
+			@Override
+			public void onRejected(String node, String kind, String message) {
+				rejected.add(message);
+			}
+
+		});
+		try (RawHttp2 broken = RawHttp2.connect(this.server.address())) {
+			broken.send(new byte[] { 0x16, 0x03, 0x03, 0x00, 0x04, 0x63, 0x00, 0x00, 0x00 });
+			broken.awaitEnd();
+		}
+		assertThat(this.server.transport.refused(Refusal.CONNECTION)).isPositive();
+		assertThat(rejected).isEmpty();
 	}
 
 }
