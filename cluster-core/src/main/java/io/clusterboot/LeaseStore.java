@@ -9,8 +9,8 @@ import java.util.OptionalLong;
  * <p>
  * The store is the witness of {@link QuorumMode#WITNESS}, which votes together with the
  * seed nodes. The leader acquires the lease with the name of the cluster, but only while
- * a seed node is missing. It renews the lease every few seconds and releases it when it
- * no longer needs it.
+ * a seed node is missing or if there are no seed nodes. It renews the lease every few
+ * seconds and releases it when it no longer needs it.
  * <p>
  * Both methods may block. The thread is interrupted if the answer takes too long. An
  * exception means that the outcome is unknown.

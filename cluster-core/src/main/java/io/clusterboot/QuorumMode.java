@@ -10,7 +10,8 @@ public enum QuorumMode {
 
 	/**
 	 * The seed nodes and a {@link LeaseStore} vote: any seed node together with the store
-	 * makes a group primary, as do all seed nodes without it.
+	 * makes a group primary, as do all seed nodes without it. With contact points and no
+	 * seed nodes, the store is the only voter.
 	 */
 	WITNESS,
 

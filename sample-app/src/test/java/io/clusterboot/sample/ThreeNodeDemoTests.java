@@ -124,7 +124,7 @@ class ThreeNodeDemoTests {
 		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
 		screenshot(page);
 		quotes.getByLabel("20 quotes per second").uncheck();
-		// The lease of the job causes about one message per second.
+
 		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 	}
 

@@ -172,7 +172,7 @@ class ClusterRuntimeTests {
 		event(MemberUpEvent.class);
 		event(MemberUpEvent.class);
 		event(LeaderChangedEvent.class);
-		this.transport.receive(new Input.CallReceived(1, null));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
 		assertThat(event(MemberUpEvent.class).member().address().port()).isEqualTo(7002);
 		this.runtime.close();
 		event(MembershipEndedEvent.class);
@@ -290,7 +290,7 @@ class ClusterRuntimeTests {
 		this.runtime.join();
 		FakeEngine first = nextEngine();
 		awaitMembers(3);
-		this.transport.receive(new Input.CallReceived(1, null));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
 		FakeEngine second = nextEngine();
 		assertThat(second.previous).isEqualTo(FakeEngine.PREVIOUS);
 		assertThat(second.self().incarnation()).isGreaterThan(first.self().incarnation());
@@ -437,7 +437,7 @@ class ClusterRuntimeTests {
 		awaitMembers(2);
 		assertThat(this.runtime.state().lastDecision()).isNull();
 		Instant before = Instant.now();
-		this.transport.receive(new Input.CallReceived(1, null));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
 		event(MemberRemovedEvent.class);
 		DowningDecidedEvent decided = event(DowningDecidedEvent.class);
 		DowningDecision decision = decided.decision();

@@ -13,7 +13,9 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.LeaderTerm;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * An engine whose behaviour is defined by the test.
  */
 final class FakeEngine implements Engine {
+
+	static final Request QUERY = new Request.Query(Greeting.of("test", new NodeId(new NodeAddress("other", 1), 1)),
+			null);
 
 	/** The data that each engine passes to the next incarnation. */
 	static final PreviousIncarnation PREVIOUS = new PreviousIncarnation(List.of(new NodeAddress("contact", 7946)), null,

@@ -48,8 +48,8 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 		this.acceptor = acceptor;
 		this.settings = settings;
 		this.handlers = handlers;
-		this.counter = counter;
-		this.replies = new SendQueue(settings.queueBytes(), counter, this::onTooLarge);
+		this.counter = new TrafficCounter(counter);
+		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge);
 	}
 
 	NodeId id() {
@@ -82,6 +82,9 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	@Override
 	public void onMessages(List<Envelope> messages) {
+		if (!messages.isEmpty() && InternalHandlers.contains(messages.get(0).handler())) {
+			this.counter.detach();
+		}
 		this.counter.onReceived(messages);
 		this.reading.set(false);
 		long bytes = 0;

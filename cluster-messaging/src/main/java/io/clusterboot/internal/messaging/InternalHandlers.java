@@ -3,7 +3,7 @@ package io.clusterboot.internal.messaging;
 /**
  * Recognises the handlers of this library by their names. Messages to them are small and
  * urgent: they have conversations of their own, so that they never wait behind messages
- * of the application, and no observer is notified of them.
+ * of the application. No observer is notified of them, and they do not count as traffic.
  */
 final class InternalHandlers {
 

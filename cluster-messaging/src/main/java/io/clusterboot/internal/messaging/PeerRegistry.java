@@ -104,10 +104,10 @@ final class PeerRegistry {
 		boolean internal = InternalHandlers.contains(handler);
 		Map<NodeId, OutboundPeer> peers = internal ? this.internal : this.outbound;
 		OutboundPeer known = peers.get(id);
-		return (known != null) ? known : add(id, peers, internal ? this.internalSettings : this.settings);
+		return (known != null) ? known : add(id, peers, internal);
 	}
 
-	private OutboundPeer add(NodeId id, Map<NodeId, OutboundPeer> peers, MessagingSettings settings) {
+	private OutboundPeer add(NodeId id, Map<NodeId, OutboundPeer> peers, boolean internal) {
 		ClusterState state = this.cluster.state();
 		if (this.closed || state.clusterId() == null) {
 			throw new UndeliveredException(Reason.STOPPED, "this node is in no cluster", false);
@@ -115,7 +115,7 @@ final class PeerRegistry {
 		if (state.member(id).isEmpty()) {
 			throw new UndeliveredException(Reason.NO_SUCH_MEMBER, id + " is not a member");
 		}
-		OutboundPeer added = peers.computeIfAbsent(id, (peer) -> create(state, peer, settings));
+		OutboundPeer added = peers.computeIfAbsent(id, (peer) -> create(state, peer, internal));
 		UndeliveredException over = this.closed ? new UndeliveredException(Reason.STOPPED, "this node stopped", false)
 				: added.reasonToEnd(this.cluster.state());
 		if (over != null) {
@@ -129,11 +129,11 @@ final class PeerRegistry {
 		return added;
 	}
 
-	private OutboundPeer create(ClusterState state, NodeId peer, MessagingSettings settings) {
+	private OutboundPeer create(ClusterState state, NodeId peer, boolean internal) {
 		ConversationHello hello = new ConversationHello(
 				Objects.requireNonNull(state.clusterId(), "this node is in no cluster"), state.self(), peer);
-		return new OutboundPeer(hello, settings, this.conversations, this.timer, this.deadLetters,
-				this.counters.of(peer));
+		return new OutboundPeer(hello, internal ? this.internalSettings : this.settings, this.conversations, this.timer,
+				this.deadLetters, internal ? new TrafficCounter(null) : this.counters.of(peer));
 	}
 
 	private boolean isReachable(NodeId id) {

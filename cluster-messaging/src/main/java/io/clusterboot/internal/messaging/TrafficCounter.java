@@ -22,11 +22,16 @@ final class TrafficCounter {
 
 	private final LongAdder receivedBytes = new LongAdder();
 
-	/** The counter of all members; null if this is that counter. */
-	private final @Nullable TrafficCounter total;
+	/** The counter that includes this one; null if there is none. */
+	private volatile @Nullable TrafficCounter total;
 
 	TrafficCounter(@Nullable TrafficCounter total) {
 		this.total = total;
+	}
+
+	/** Excludes further messages from the total. */
+	void detach() {
+		this.total = null;
 	}
 
 	void onSent(List<Envelope> frame) {

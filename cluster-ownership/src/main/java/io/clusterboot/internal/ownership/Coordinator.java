@@ -39,8 +39,8 @@ public final class Coordinator {
 	private static final long BACKUP_TIMEOUT_MS = 500;
 
 	/**
-	 * The age of its votes from which on a leader may be cut off. The vote of a witness
-	 * is still valid then.
+	 * A leader whose votes are older than this may be cut off, although the vote of the
+	 * witness is still valid.
 	 */
 	private static final long OVERDUE_RENEWAL_MS = 4000;
 

@@ -44,8 +44,10 @@ class ScenariosTests {
 	void listsEveryScenarioFile() throws IOException {
 		try (Stream<Path> files = Files.list(Path.of("src/main/resources/scenarios"))) {
 			List<String> written = files.map((file) -> file.getFileName().toString().replace(".yaml", "")).toList();
-			assertThat(names()).containsAll(written).contains("random", "random-liveness").doesNotHaveDuplicates();
-			assertThat(names()).hasSize(written.size() + 2);
+			assertThat(names()).containsAll(written)
+				.contains("random", "random-liveness", "random-seedless")
+				.doesNotHaveDuplicates();
+			assertThat(names()).hasSize(written.size() + 3);
 		}
 	}
 

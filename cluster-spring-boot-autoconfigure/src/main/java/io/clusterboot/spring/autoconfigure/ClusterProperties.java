@@ -49,7 +49,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param weaklyUpAfter Time that joining members wait for agreement before they become
  * WEAKLY_UP.
  * @param formationTimeout Time to wait for the other seed nodes before a seed node may
- * form a cluster without them.
+ * form a cluster without them. With contact points and no seed nodes, any node may form
+ * one after this time.
  * @param joinTimeout Maximum time to find a cluster before the application is closed. By
  * default, the node tries indefinitely.
  * @param shutdownDelay Time to keep serving requests at shutdown, so that load balancers

@@ -61,8 +61,9 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 	private static @Nullable String findNameProblem(X509Certificate certificate, String host) {
 		CertificateNames names = CertificateNames.of(certificate);
 		return names.include(host) ? null
-				: DecodingLimits.shortened(nameAndDate(certificate) + " does not name its host " + host + ", only "
-						+ names + ". Add the host to its subject alternative names, or set clusterboot.ssl.peer-name");
+				: DecodingLimits
+					.shortened(nameAndDate(certificate) + " does not name its host " + host + ", only " + names
+							+ ". Add this name to its subject alternative names, or check clusterboot.ssl.peer-name");
 	}
 
 	/** Explains an alert of the other node, which does not state its reason. */
@@ -87,7 +88,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 		if (problem == null && hasUnknownAuthority(failure.getCause())) {
 			problem = nameAndDate(chain[0]) + " was issued by the unknown authority '"
 					+ chain[chain.length - 1].getIssuerX500Principal()
-					+ "'. Add that authority to the trust store of all nodes";
+					+ "'. If that authority is yours, add it to the trust store of all nodes";
 		}
 		if (problem == null && host != null) {
 			problem = findNameProblem(chain[0], host);

@@ -83,7 +83,7 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 		}
 		if (history.isEmpty()) {
 			return start
-					+ "The history contains no request from it. Check that it runs, its seed nodes or contact points, "
+					+ "The history contains no request from it. Check that it is running. Then check its seed nodes or contact points, "
 					+ "and the network. The node itself knows why it cannot join: ask it, or read its log";
 		}
 		return start + lastCauses(history).stream().map(HistoryEntry::message).collect(Collectors.joining(". "));
@@ -104,7 +104,7 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 			return HostLookup.find(host).stream().map(InetAddress::getHostAddress).toList();
 		}
 		catch (UnknownHostException ex) {
-			// The name of a pod ends with the pod.
+			// The DNS name of a deleted pod no longer resolves.
 			return List.of();
 		}
 	}
