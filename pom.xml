@@ -37,10 +37,10 @@
 		<maven.compiler.release>17</maven.compiler.release>
 
 		<!-- Users of the starter get the versions of Spring Boot's bill of materials; none of them is raised here. This is the oldest line that is supported; the profile boot-4.2 has the next one. -->
-		<spring-boot.version>4.1.2</spring-boot.version>
+		<spring-boot.version>4.1.3</spring-boot.version>
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
-		<spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
+		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<okhttp.version>5.3.2</okhttp.version>
 		<picocli.version>4.7.7</picocli.version>
 		<shedlock.version>7.10.1</shedlock.version>

@@ -79,7 +79,7 @@
 					<!-- `mvn spring-boot:run` looks for its plugin in the first module, which is this one. -->
 					<groupId>org.springframework.boot</groupId>
 					<artifactId>spring-boot-maven-plugin</artifactId>
-					<version>4.1.2</version>
+					<version>4.1.3</version>
 				</plugin>
 			</plugins>
 		</pluginManagement>
