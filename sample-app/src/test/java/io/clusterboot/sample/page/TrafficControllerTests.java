@@ -6,7 +6,6 @@ import java.util.List;
 import io.clusterboot.Cluster;
 import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.sample.page.TrafficController.Traffic;
-import io.clusterboot.sample.process.Ports;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -22,16 +21,14 @@ class TrafficControllerTests {
 
 	@Test
 	void returnsTheMessagesThatTwoMembersSendEachOther() {
-		int first = Ports.free();
-		int second = Ports.free();
-		try (ConfigurableApplicationContext one = start(first, first);
-				ConfigurableApplicationContext other = start(second, first)) {
+		try (ConfigurableApplicationContext one = start("");
+				ConfigurableApplicationContext other = start(address(one))) {
 			await().atMost(TIMEOUT).until(() -> one.getBean(Cluster.class).state().members().size() == 2);
 			TrafficController controller = one.getBean(TrafficController.class);
 			await().atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(controller.traffic().join()).extracting(Traffic::from, Traffic::to)
-					.containsExactlyInAnyOrder(tuple(address(first), address(second)),
-							tuple(address(second), address(first))));
+					.containsExactlyInAnyOrder(tuple(address(one), address(other)),
+							tuple(address(other), address(one))));
 			assertThat(controller.traffic().join())
 				.allSatisfy((traffic) -> assertThat(traffic.messages()).isPositive());
 		}
@@ -39,20 +36,19 @@ class TrafficControllerTests {
 
 	@Test
 	void returnsNothingOutsideACluster() {
-		int port = Ports.free();
-		try (ConfigurableApplicationContext context = start(port, port)) {
+		try (ConfigurableApplicationContext context = start("")) {
 			context.getBean(Cluster.class).leave().join();
 			assertThat(context.getBean(TrafficController.class).traffic()).succeedsWithin(TIMEOUT).isEqualTo(List.of());
 		}
 	}
 
-	private static ConfigurableApplicationContext start(int port, int seedNode) {
-		return SpringApplication.run(SampleApplication.class, "--server.port=0", "--clusterboot.port=" + port,
-				"--clusterboot.seed-nodes=" + address(seedNode));
+	private static ConfigurableApplicationContext start(String seedNodes) {
+		return SpringApplication.run(SampleApplication.class, "--server.port=0", "--clusterboot.port=0",
+				"--clusterboot.seed-nodes=" + seedNodes);
 	}
 
-	private static String address(int port) {
-		return "127.0.0.1:" + port;
+	private static String address(ConfigurableApplicationContext context) {
+		return context.getBean(Cluster.class).self().address().toString();
 	}
 
 }
