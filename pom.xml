@@ -28,6 +28,7 @@
 		<module>clusterctl</module>
 		<module>lighthouse</module>
 		<module>sample-app</module>
+		<module>cluster-system-tests</module>
 		<module>cluster-benchmarks/application-start</module>
 		<module>cluster-benchmarks</module>
 		<module>cluster-benchmarks/scalecube</module>

@@ -35,23 +35,6 @@
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>com.deque.html.axe-core</groupId>
-			<artifactId>playwright</artifactId>
-			<version>${axe.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.fabric8</groupId>
-			<artifactId>certmanager-model</artifactId>
-			<version>${fabric8.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.microsoft.playwright</groupId>
-			<artifactId>playwright</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator-test</artifactId>
 			<scope>test</scope>
@@ -83,20 +66,11 @@
 						</goals>
 						<configuration>
 							<mainClass>io.clusterboot.sample.SampleApplication</mainClass>
+							<!-- The system tests depend on the plain classes, not on the executable jar. -->
+							<attach>false</attach>
 						</configuration>
 					</execution>
 				</executions>
-			</plugin>
-			<plugin>
-				<!-- Runs the tests that start processes from the jars. -->
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-failsafe-plugin</artifactId>
-				<configuration>
-					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
-					<systemPropertyVariables>
-						<cluster.jars>${maven.multiModuleProjectDirectory}</cluster.jars>
-					</systemPropertyVariables>
-				</configuration>
 			</plugin>
 		</plugins>
 	</build>

@@ -1,0 +1,199 @@
+package io.clusterboot.sample;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Page.ScreenshotOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ReducedMotion;
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.sample.ThreeNodeDemo.Node;
+import io.clusterboot.sample.quotes.Pricing;
+import io.clusterboot.sample.quotes.Quote;
+import io.clusterboot.system.Chromium;
+import io.clusterboot.system.Ports;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests the three nodes of the demo, and their page in a browser.
+ */
+class ThreeNodeDemoTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final LocatorAssertions.HasCountOptions COUNT_WITHIN_TIMEOUT = new LocatorAssertions.HasCountOptions()
+		.setTimeout(TIMEOUT.toMillis());
+
+	private static final LocatorAssertions.HasTextOptions TEXT_WITHIN_TIMEOUT = new LocatorAssertions.HasTextOptions()
+		.setTimeout(TIMEOUT.toMillis());
+
+	private static final Pattern LESS_THAN_2 = Pattern.compile("^(0|[01]\\.\\d)$");
+
+	@RegisterExtension
+	static final Chromium chromium = new Chromium();
+
+	/**
+	 * The file for a new picture of the README, which shows the default ports:
+	 * {@code -Dscreenshot=../docs/images/page.png}.
+	 */
+	private static final String SCREENSHOT = System.getProperty("screenshot");
+
+	private final List<Node> nodes = (SCREENSHOT != null) ? ThreeNodeDemo.NODES
+			: List.of(node("web"), node("web,pricing"), node("web,pricing"));
+
+	private List<ConfigurableApplicationContext> contexts;
+
+	@BeforeEach
+	void start() {
+		this.contexts = ThreeNodeDemo.start(this.nodes);
+		await().atMost(TIMEOUT).until(() -> this.contexts.stream().allMatch((context) -> isComplete(context, 3)));
+	}
+
+	@AfterEach
+	void close() {
+		chromium.closePage();
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@Test
+	void showsThreeMembersAndRemovesOneThatLeaves() {
+		Page page = chromium.open();
+		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
+		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
+		assertThat(page.locator("#nodes [data-status=UP]")).hasCount(3);
+		assertThat(page.locator("#nodes [data-leader]")).hasCount(1);
+		assertThat(page.locator("#agreement")).hasText("agreed");
+		assertThat(page.locator("#events")).containsText(this.nodes.get(2).address() + " is UP");
+
+		page.evaluate("() => window.notReloaded = true");
+		this.contexts.get(2).close();
+		assertThat(members(page)).hasCount(2, COUNT_WITHIN_TIMEOUT);
+		String left = this.nodes.get(2).address();
+		Locator events = page.locator("#events li")
+			.filter(new Locator.FilterOptions().setHasText(left))
+			.filter(new Locator.FilterOptions().setHasNotText(Pattern.compile("runs|leader|primary")));
+		assertThat(events.first()).containsText(left + " is REMOVED");
+		assertThat(events.nth(1)).containsText(left + " is EXITING");
+		assertThat(events.nth(2)).containsText(left + " is LEAVING");
+		assertThat(page.locator("#agreement")).hasText("agreed");
+		assertThat(page.locator("#count")).hasText("2 of 2 up");
+		assertThat(page.evaluate("() => window.notReloaded")).isEqualTo(true);
+	}
+
+	@Test
+	void showsTheTrafficOfQuotes() {
+		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1390)
+			.setDeviceScaleFactor(1)
+			.setReducedMotion(ReducedMotion.REDUCE));
+		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
+		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
+		Page quotes = page.context().newPage();
+		quotes.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
+		quotes.locator("#symbol").fill("ACME");
+		quotes.locator("#symbol").press("Enter");
+		Quote quote = this.contexts.get(0).getBean(Pricing.class).quote("ACME");
+		assertThat(quote.servedBy()).isIn(this.nodes.get(1).address(), this.nodes.get(2).address());
+		assertThat(this.contexts)
+			.allSatisfy((context) -> assertThat(context.getBean(Pricing.class).quote("ACME")).isEqualTo(quote));
+		assertThat(quotes.locator("#quote"))
+			.hasText("ACME costs %s, served by %s.".formatted(quote.price(), quote.servedBy()));
+		assertThat(quotes.locator("#served li")).hasText(quote.servedBy() + ": 1 quote");
+
+		quotes.getByLabel("20 quotes per second").check();
+		for (Node pricing : this.nodes.subList(1, 3)) {
+			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+		}
+		assertThat(quotes.locator("#served li")).hasCount(2);
+		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
+		screenshot(page);
+		quotes.getByLabel("20 quotes per second").uncheck();
+
+		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+	}
+
+	@Test
+	void showsThatNoMemberServesQuotes() {
+		this.contexts.get(1).close();
+		this.contexts.get(2).close();
+		Page page = chromium.open();
+		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/");
+		page.locator("#symbol").press("Enter");
+		assertThat(page.locator("#quote.bad")).containsText("No member with the role pricing answered",
+				new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT.toMillis()));
+		chromium.discardErrors();
+	}
+
+	@Test
+	void reconnectsWhenItsNodeIsRestarted() {
+		Page page = chromium.open();
+		page.navigate("http://localhost:" + this.nodes.get(2).httpPort() + "/actuator/cluster/dashboard");
+		assertThat(members(page)).hasCount(3, COUNT_WITHIN_TIMEOUT);
+		this.contexts.get(2).close();
+		assertThat(page.locator("#connection")).hasAttribute("data-state", "lost");
+		ConfigurableApplicationContext again = ThreeNodeDemo.start(this.nodes.get(2), this.nodes);
+		try {
+			assertThat(page.locator("#connection")).hasAttribute("data-state", "live",
+					new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT.toMillis()));
+			assertThat(page.locator("#count")).hasText("3 of 3 up",
+					new LocatorAssertions.HasTextOptions().setTimeout(TIMEOUT.toMillis()));
+			chromium.closePage();
+			chromium.discardErrors();
+		}
+		finally {
+			again.close();
+		}
+	}
+
+	@Test
+	void closesAllNodesWithoutWaitingForATimeout() {
+		long start = System.nanoTime();
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
+	}
+
+	private static boolean isComplete(ConfigurableApplicationContext context, int size) {
+		ClusterState state = context.getBean(Cluster.class).state();
+		return state.agreed() && state.members().size() == size;
+	}
+
+	private static void screenshot(Page page) {
+		Path target = Path.of((SCREENSHOT != null) ? SCREENSHOT : "target/page.png");
+		page.screenshot(new ScreenshotOptions().setPath(target));
+	}
+
+	/** Returns the table cell with the messages per second from one node to another. */
+	private static Locator rate(Page page, Node from, Node to) {
+		Locator row = page.locator("#traffic tbody tr")
+			.filter(new Locator.FilterOptions()
+				.setHas(page.getByRole(AriaRole.ROWHEADER, new Page.GetByRoleOptions().setName(from.address()))))
+			.filter(new Locator.FilterOptions()
+				.setHas(page.locator("td:nth-child(2)", new Page.LocatorOptions().setHasText(to.address()))));
+		return row.locator("td:nth-child(3)");
+	}
+
+	private static Locator members(Page page) {
+		return page.locator("#nodes .node:not([data-gone])");
+	}
+
+	private static Node node(String roles) {
+		return new Node(Ports.free(), Ports.free(), roles);
+	}
+
+}

@@ -1,0 +1,284 @@
+package io.clusterboot.sample.page;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.ownership.OwnedKey;
+import io.clusterboot.ownership.Ownership;
+import io.clusterboot.sample.SampleApplication;
+import io.clusterboot.system.Chromium;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Bean;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+
+/**
+ * Tests the page in a browser, with a {@link FakeCluster} in the state that a test needs.
+ */
+@SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class },
+		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
+@DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+class ClusterPageTests {
+
+	@RegisterExtension
+	static final Chromium chromium = new Chromium();
+
+	@Autowired
+	private FakeCluster cluster;
+
+	@MockitoBean
+	private TrafficController trafficController;
+
+	@MockitoBean
+	private Ownership ownership;
+
+	@LocalServerPort
+	private int port;
+
+	@BeforeEach
+	void setUp() {
+		given(this.ownership.owners()).willReturn(CompletableFuture.completedFuture(List.of()));
+
+		this.cluster.put(7001, MemberStatus.UP, "web");
+		this.cluster.put(7002, MemberStatus.UP, "web", "worker");
+		this.cluster.put(7003, MemberStatus.UP, "worker");
+	}
+
+	@Test
+	void showsWhyTheNodeIsNotInACluster() {
+		Page page = open();
+		assertThat(page.locator("#agreement")).hasText("not in a cluster");
+		assertThat(page.locator("#blocked")).hasText("no seed node has answered");
+		assertThat(page.locator("#leader")).hasText("no leader");
+		assertThat(page.locator("#details")).containsText("not a member of a cluster");
+		assertThat(nodes(page)).hasCount(0);
+	}
+
+	@Test
+	void showsStatusRolesAndLeaderOnTheRing() {
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page).hasTitle("shop: 3 of 3 up");
+		assertThat(nodes(page)).hasCount(3);
+		assertThat(page.locator("#nodes [data-status=UP]")).hasCount(3);
+		assertThat(page.locator("#nodes [data-leader]")).hasCount(1);
+		assertThat(page.locator("#nodes [data-leader] .crown")).isVisible();
+		assertThat(page.locator("#nodes [data-self] .address")).hasText("127.0.0.1:7001");
+		assertThat(node(page, 7002).locator(".roles")).hasText("web · worker");
+		assertThat(page.locator("#agreement")).hasText("agreed");
+		assertThat(page.locator("#connection")).hasText("live");
+		assertThat(page.locator("#blocked")).isHidden();
+	}
+
+	@Test
+	void showsWhichMemberRunsASingletonAndHoldsALock() {
+		this.cluster.publish();
+		Instant since = Instant.parse("2026-01-02T03:04:05Z");
+		given(this.ownership.owners()).willReturn(CompletableFuture
+			.completedFuture(List.of(new OwnedKey("invoice", true, NodeAddress.parse("127.0.0.1:7002"), 18, since),
+					new OwnedKey("report", false, NodeAddress.parse("127.0.0.1:7003"), 17, since))));
+		Page page = open();
+		assertThat(page.locator("#owners tbody tr")).hasCount(2);
+		assertThat(page.locator("#owners tbody tr").first()).containsText("report");
+		assertThat(page.locator("#owners tbody tr").first()).containsText("127.0.0.1:7003");
+		assertThat(page.locator("#owners tbody tr").last()).containsText("lock");
+		assertThat(page.locator("#no-owners")).isHidden();
+	}
+
+	@Test
+	void showsThatTheNodeIsNoLongerInThePrimaryGroup() {
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#group")).hasText("primary group");
+		this.cluster.notPrimary();
+		this.cluster.publish();
+		this.cluster.record("primary-lost", "127.0.0.1:7001 is no longer in the primary group");
+		assertThat(page.locator("#group")).hasText("not the primary group");
+		assertThat(page.locator("#leader")).hasText("no leader");
+		assertThat(page.locator("#events li").first()).containsText("no longer in the primary group");
+	}
+
+	@Test
+	void showsEachStatusInItsOwnColour() {
+		this.cluster.put(7004, MemberStatus.JOINING);
+		this.cluster.put(7005, MemberStatus.WEAKLY_UP);
+		this.cluster.put(7006, MemberStatus.LEAVING);
+		this.cluster.put(7007, MemberStatus.EXITING);
+		this.cluster.put(7008, MemberStatus.DOWN);
+		this.cluster.publish();
+		Page page = open();
+		assertThat(nodes(page)).hasCount(8);
+		assertThat(node(page, 7004).locator(".status")).hasText("JOIN");
+		assertThat(node(page, 7005).locator(".status")).hasText("WEAK");
+		assertThat(node(page, 7006).locator(".status")).hasText("LEAVE");
+		assertThat(node(page, 7007).locator(".status")).hasText("EXIT");
+		assertThat(node(page, 7008).locator(".status")).hasText("DOWN");
+		Object colours = page.evaluate("() => new Set([...document.querySelectorAll('#nodes .disc')]"
+				+ ".map((disc) => getComputedStyle(disc).fill)).size");
+		assertThat(colours).isEqualTo(6);
+	}
+
+	@Test
+	void showsWhyAMemberIsUnreachable() {
+		this.cluster.unreachable(7003);
+		this.cluster.blockedBy("127.0.0.1:7003 is unreachable (CRASHED)");
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#nodes [data-unreachable]")).hasCount(1);
+		assertThat(node(page, 7003).locator(".warning")).hasText("unreachable: CRASHED");
+		assertThat(page.locator("#agreement")).hasText("not agreed");
+		assertThat(page.locator("#blocked")).hasText("127.0.0.1:7003 is unreachable (CRASHED)");
+		assertThat(page.locator("#members tbody tr").nth(2)).containsText("no, CRASHED, reported by 127.0.0.1:7001");
+		assertThat(page.locator("#count")).hasText("2 of 3 up");
+	}
+
+	@Test
+	void showsChangesAndEventsWithoutReload() {
+		this.cluster.publish();
+		Page page = open();
+		assertThat(nodes(page)).hasCount(3);
+		page.evaluate("() => window.notReloaded = true");
+		this.cluster.remove(7003);
+		this.cluster.publish();
+		this.cluster.record("removed", "127.0.0.1:7003 is REMOVED");
+		assertThat(nodes(page)).hasCount(2);
+		assertThat(page.locator("#members tbody tr")).hasCount(2);
+		assertThat(page.locator("#events li").first()).containsText("127.0.0.1:7003 is REMOVED");
+		assertThat(page.evaluate("() => window.notReloaded")).isEqualTo(true);
+	}
+
+	@Test
+	void selectsMembersWithTheKeyboard() {
+		this.cluster.publish();
+		Page page = open();
+		assertThat(nodes(page)).hasCount(3);
+		node(page, 7001).focus();
+		page.keyboard().press("ArrowRight");
+		assertThat(node(page, 7002)).isFocused();
+		assertThat(page.locator("#details")).containsText("127.0.0.1:7002");
+		page.keyboard().press("Enter");
+		this.cluster.put(7004, MemberStatus.JOINING);
+		this.cluster.publish();
+		assertThat(nodes(page)).hasCount(4);
+		assertThat(node(page, 7002)).isFocused();
+		assertThat(page.locator("#details")).containsText("127.0.0.1:7002");
+		assertThat(page.locator("#details a")).hasAttribute("href", Pattern.compile("http://127\\.0\\.0\\.1:8002/"));
+	}
+
+	@Test
+	void describesMembersInTheTableAndForScreenReaders() {
+		this.cluster.publish();
+		Page page = open();
+		Locator rows = page.locator("#members tbody tr");
+		assertThat(rows).hasCount(3);
+		assertThat(rows.nth(0)).containsText("this node, leader, oldest");
+		assertThat(rows.nth(1)).containsText("worker (leader)");
+		assertThat(page.getByRole(AriaRole.TABLE, new Page.GetByRoleOptions().setName("Members").setExact(true)))
+			.hasCount(1);
+		assertThat(page.getByRole(AriaRole.LISTITEM, new Page.GetByRoleOptions()
+			.setName(Pattern.compile("127\\.0\\.0\\.1:7001, up, this node, leader, .*")))).hasCount(1);
+	}
+
+	@Test
+	void followsTheColourSchemeOfTheSystemUntilTheButtonIsUsed() {
+		this.cluster.publish();
+		Page page = chromium.open(new NewContextOptions().setColorScheme(ColorScheme.DARK));
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
+		Locator body = page.locator("body");
+		assertThat(body).hasCSS("background-color", "rgb(11, 16, 28)");
+		page.locator("#theme").click();
+		assertThat(body).hasCSS("background-color", "rgb(243, 245, 250)");
+		page.reload();
+		assertThat(body).hasCSS("background-color", "rgb(243, 245, 250)");
+	}
+
+	@Test
+	void fitsANarrowScreen() {
+		this.cluster.publish();
+		Page page = chromium.open(new NewContextOptions().setViewportSize(390, 844));
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
+		assertThat(nodes(page)).hasCount(3);
+		Object overflow = page.evaluate("() => document.documentElement.scrollWidth - innerWidth");
+		assertThat((Integer) overflow).isLessThanOrEqualTo(0);
+	}
+
+	@Test
+	void offersNoCommandsIfTheEndpointIsReadOnly() {
+		this.cluster.publish();
+		Page page = open();
+		node(page, 7002).focus();
+		assertThat(page.locator("#actions")).isHidden();
+	}
+
+	@Test
+	void redrawsOnlyWhatHasChangedAmongFiveHundredMembers() {
+		IntStream.rangeClosed(7004, 7500).forEach((member) -> this.cluster.put(member, MemberStatus.UP, "web"));
+		IntStream.range(0, 1000).forEach((number) -> this.cluster.record("up", "<b>entry</b> " + number));
+		this.cluster.publish();
+		Page page = open();
+		assertThat(nodes(page)).hasCount(500);
+		assertThat(page.locator("#events li").first()).containsText("<b>entry</b> 999");
+		page.evaluate("() => document.querySelectorAll('#members tbody tr').forEach((row) => row.dataset.old = '')");
+		this.cluster.unreachable(7100);
+		this.cluster.publish();
+		assertThat(page.locator("#members tr[data-old]")).hasCount(499);
+		assertThat(page.locator("#nodes [tabindex='0']")).hasCount(1);
+		System.out.println("measured: ms for a frame that selects one of 500 members: " + page.evaluate("""
+				async () => {
+					const start = performance.now();
+					for (const node of [...document.querySelectorAll('.node')].slice(0, 60)) {
+						node.focus();
+						await new Promise(requestAnimationFrame);
+					}
+					return Math.round((performance.now() - start) / 60);
+				}"""));
+		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-500.png")));
+	}
+
+	private Page open() {
+		Page page = chromium.open();
+		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
+		assertThat(page.locator("#connection")).hasText("live");
+		return page;
+	}
+
+	private static Locator nodes(Page page) {
+		return page.locator("#nodes .node:not([data-gone])");
+	}
+
+	private static Locator node(Page page, int nodePort) {
+		return page.locator("#nodes .node[data-id^='127.0.0.1:" + nodePort + "#']");
+	}
+
+	static class Fake {
+
+		@Bean
+		FakeCluster cluster() {
+			return new FakeCluster();
+		}
+
+	}
+
+}

@@ -1,0 +1,145 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests what the other members notice when a node is killed, frozen or terminated. Every
+ * test starts with five members that agree.
+ */
+class FailureIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static Fleet fleet;
+
+	private Map<ClusterProcess, Integer> logStart;
+
+	@BeforeAll
+	static void create() {
+		fleet = new Fleet(ClusterProcess.samples("failure", 5));
+		// A frozen node must stay a member, even on a slow machine. Nodes stop without a
+		// delay, because they receive no requests.
+		fleet.nodes()
+			.forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3))
+				.with("--clusterboot.downing.stable-after=60s", "--clusterboot.shutdown-delay=0s"));
+	}
+
+	@AfterAll
+	static void close() {
+		if (fleet != null) {
+			fleet.close();
+		}
+	}
+
+	@BeforeEach
+	void startFiveMembers() {
+		fleet.startAndAgree();
+		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
+	}
+
+	@Test
+	void aKilledNodeIsUnreachableAndThenRemoved() {
+		ClusterProcess killed = fleet.node(2);
+		List<ClusterProcess> others = fleet.without(killed);
+		killed.signal("KILL");
+		Duration bound = Duration.ofSeconds(1);
+		Duration seen = fleet.await(others, TIMEOUT, killed + " is unreachable, CRASHED",
+				(report) -> report.evidence(killed.address()).equals(Optional.of("CRASHED")));
+		Fleet.printMeasurement("killed, CRASHED for all others", seen, bound);
+		Duration removed = fleet.awaitCluster(others, TIMEOUT).plus(seen);
+		Fleet.printMeasurement("killed, removed by all others (crash-stable-after is 2 s)", removed, TIMEOUT);
+		assertLoggedEvents(others, killed, List.of("unreachable, CRASHED", "DOWN", "REMOVED"));
+		assertNoOtherMemberWasReported(others, killed);
+	}
+
+	@Test
+	void aFrozenNodeIsUnreachableUntilItContinues() {
+		ClusterProcess frozen = fleet.node(3);
+		List<ClusterProcess> others = fleet.without(frozen);
+		frozen.signal("STOP");
+		Duration bound = Duration.ofMillis(6500);
+		Duration seen = fleet.await(others, TIMEOUT, frozen + " is unreachable",
+				(report) -> report.evidence(frozen.address()).isPresent());
+		Fleet.printMeasurement("frozen, unreachable for all others", seen, bound);
+		frozen.signal("CONT");
+		Duration back = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+		Fleet.printMeasurement("continued, reachable for all and agreed", back, TIMEOUT);
+		assertLoggedEvents(others, frozen, List.of("unreachable, UNREACHABLE", "reachable again"));
+		assertNoOtherMemberWasReported(fleet.nodes(), frozen);
+	}
+
+	@Test
+	void aTerminatedNodeLeavesTheCluster() {
+		ClusterProcess leaving = fleet.node(0);
+		List<ClusterProcess> others = fleet.without(leaving);
+		Duration bound = Duration.ofSeconds(1);
+		leaving.signal("TERM");
+		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
+				(report) -> report.member(leaving.address()).isEmpty());
+		Fleet.printMeasurement("terminated, removed by all others", removed, bound);
+		assertExits(leaving);
+		fleet.awaitCluster(others, TIMEOUT);
+		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
+		assertNoOtherMemberWasReported(others, leaving);
+	}
+
+	@Test
+	void aNodeLeavesWhileAnotherOneIsFrozen() {
+		ClusterProcess frozen = fleet.node(1);
+		ClusterProcess leaving = fleet.node(4);
+		List<ClusterProcess> others = fleet.without(frozen, leaving);
+		frozen.signal("STOP");
+		fleet.await(fleet.without(frozen), TIMEOUT, frozen + " is unreachable",
+				(report) -> report.evidence(frozen.address()).isPresent());
+		Duration bound = Duration.ofSeconds(2);
+		leaving.signal("TERM");
+		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
+				(report) -> report.member(leaving.address()).isEmpty());
+		Fleet.printMeasurement("terminated while another one is frozen, removed by the three others", removed, bound);
+		assertExits(leaving);
+		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
+		frozen.signal("CONT");
+		fleet.awaitCluster(fleet.without(leaving), TIMEOUT);
+	}
+
+	private static void assertExits(ClusterProcess node) {
+		long start = System.nanoTime();
+		Optional<Integer> code = node.awaitExit(Duration.ofSeconds(5));
+		Fleet.printMeasurement("removed, its process ends", Duration.ofNanos(System.nanoTime() - start),
+				Duration.ofSeconds(5));
+		assertThat(code).as("exit code").isPresent().get().isIn(0, 143);
+	}
+
+	private void assertLoggedEvents(List<ClusterProcess> observers, ClusterProcess node, List<String> expected) {
+		for (ClusterProcess observer : observers) {
+			int start = this.logStart.get(observer);
+			Fleet.until(() -> observer.loggedEvents(node.address(), start).size() >= expected.size(), TIMEOUT,
+					() -> "events of " + node + " at " + observer + ": "
+							+ observer.loggedEvents(node.address(), start));
+			assertThat(observer.loggedEvents(node.address(), start)).as("events of %2$s at %1$s", observer, node)
+				.isEqualTo(expected);
+		}
+	}
+
+	private void assertNoOtherMemberWasReported(List<ClusterProcess> observers, ClusterProcess reported) {
+		for (ClusterProcess observer : observers) {
+			for (ClusterProcess other : fleet.without(reported)) {
+				assertThat(observer.loggedEvents(other.address(), this.logStart.get(observer)))
+					.as("events of %2$s at %1$s", observer, other)
+					.isEmpty();
+			}
+		}
+	}
+
+}

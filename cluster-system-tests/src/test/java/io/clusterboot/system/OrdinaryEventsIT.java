@@ -1,0 +1,188 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests common events in production: crashes, replacements, network failures and
+ * deployments. Healthy nodes must stay ready, there must be no second primary group, and
+ * no operator has to intervene.
+ */
+@Tag("long")
+class OrdinaryEventsIT {
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+	/**
+	 * Longer than it takes until the vote of a seed node that refuses connections
+	 * expires.
+	 */
+	private static final Duration OBSERVATION = Duration.ofSeconds(45);
+
+	private static final int CONCURRENT_STARTS = 2;
+
+	@Test
+	@Tag("network")
+	void twoReplicasHaveALeaderAgainAfterTheFirstOneHasCrashedAndWasReplaced() {
+		try (Network network = Network.create(3); Fleet fleet = fleet("replicas", 3)) {
+			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
+			List<ClusterProcess> replicas = fleet.nodes().subList(0, 2);
+			ClusterProcess replacement = fleet.node(2);
+			fleet.nodes().forEach((node) -> node.withSeeds(replicas));
+			String clusterId = start(fleet, replicas);
+			// The leader is usually the first seed node, whose vote decides a tie.
+			String leader = replicas.get(0).report().orElseThrow().leader();
+			ClusterProcess first = replicas.get(replicas.get(0).address().equals(leader) ? 0 : 1);
+			ClusterProcess second = fleet.without(first, replacement).get(0);
+			try (AvailabilityMonitor monitor = new AvailabilityMonitor(List.of(second), List.of(replacement))) {
+				long killed = System.nanoTime();
+				first.signal("KILL");
+				replacement.start();
+				fleet.await(List.of(second), TIMEOUT, "another leader",
+						(report) -> !report.leader().isEmpty() && !report.leader().equals(leader));
+				Fleet.printMeasurement("two replicas, the first one crashes, there is a leader again",
+						Duration.ofNanos(System.nanoTime() - killed), Duration.ofSeconds(45));
+				fleet.awaitCluster(List.of(second, replacement), TIMEOUT);
+				Fleet.printMeasurement("two replicas, the first one is replaced at another address, two again",
+						Duration.ofNanos(System.nanoTime() - killed), Duration.ofSeconds(45));
+				assertThat(clusterIds(List.of(second, replacement))).containsOnly(clusterId);
+			}
+		}
+	}
+
+	@Test
+	void newApplicationsJoinTheSeedNodesAfterAllApplicationsHaveCrashed() {
+		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("seed-0"),
+				ClusterProcess.lighthouse("seed-1"));
+		List<ClusterProcess> crashing = ClusterProcess.samples("crashing", 3);
+		List<ClusterProcess> replacements = ClusterProcess.samples("replacement", 3);
+		try (Fleet fleet = new Fleet(Stream.of(crashing, lighthouses, replacements).flatMap(List::stream).toList())) {
+			fleet.nodes().forEach((node) -> node.withSeeds(lighthouses));
+			String clusterId = start(fleet, concat(crashing, lighthouses));
+			try (AvailabilityMonitor monitor = new AvailabilityMonitor(lighthouses, replacements)) {
+				ClusterProcess.signal("KILL", crashing);
+				replacements.forEach(ClusterProcess::start);
+				Fleet.until(() -> replacements.stream().allMatch(ClusterProcess::isListening), TIMEOUT,
+						() -> "the new applications listen");
+				Duration whole = fleet.awaitCluster(concat(lighthouses, replacements), TIMEOUT);
+				Fleet.printMeasurement(
+						"all applications crash, new ones are a cluster with the seed nodes, after they listen", whole,
+						Duration.ofSeconds(5));
+				assertThat(clusterIds(fleet.without(crashing.toArray(ClusterProcess[]::new)))).containsOnly(clusterId);
+			}
+		}
+	}
+
+	@Test
+	@Tag("network")
+	void aNodeThatRestartsWhileItIsCutOffServesWithoutALeader() {
+		try (Network network = Network.create(3); Fleet fleet = fleet("cut-off", 3)) {
+			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
+			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
+			String clusterId = start(fleet, fleet.nodes());
+			ClusterProcess restarted = fleet.node(0);
+			List<ClusterProcess> majority = fleet.without(restarted);
+			try (AvailabilityMonitor monitor = new AvailabilityMonitor(majority, List.of(restarted))) {
+				network.loseBetween(1, List.of(restarted.host()), majority.stream().map(ClusterProcess::host).toList());
+				Duration removed = fleet.awaitCluster(majority, TIMEOUT);
+				Fleet.printMeasurement("one of three is cut off, the other two are a cluster without it", removed,
+						Duration.ofSeconds(30));
+				restarted.signal("KILL");
+				restarted.close();
+				restarted.start();
+				Fleet.until(() -> restarted.isReady(), TIMEOUT, () -> restarted + " is ready");
+				fleet.watch(fleet.nodes(), OBSERVATION,
+						(node, report) -> assertThat(report.isPrimary()).as("%s is in the primary group", node)
+							.isEqualTo(majority.contains(node)));
+				network.heal();
+				Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+				Fleet.printMeasurement("one of three was restarted while it was cut off, one cluster after the heal",
+						whole, Duration.ofSeconds(15));
+				assertThat(clusterIds(fleet.nodes())).containsOnly(clusterId);
+			}
+		}
+	}
+
+	@Test
+	void anotherNumberOfObserversIsInForceOnceAllNodesHaveIt() {
+		int observers = 7;
+		try (Fleet fleet = fleet("observers", 3)) {
+			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
+			String clusterId = start(fleet, fleet.nodes());
+			int before = fleet.node(0).report().orElseThrow().observers();
+			assertThat(before).isNotEqualTo(observers);
+			for (ClusterProcess node : fleet.nodes()) {
+				List<ClusterProcess> others = fleet.without(node);
+				try (AvailabilityMonitor monitor = new AvailabilityMonitor(others, List.of(node))) {
+					node.signal("TERM");
+					assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).isPresent();
+					node.with("--clusterboot.failure-detector.observers=" + observers).start();
+					Fleet.until(node::isListening, TIMEOUT, () -> node + " listens");
+					Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+					Fleet.printMeasurement("restarted with other settings, one cluster after it listens", whole,
+							Duration.ofSeconds(5));
+					if (node != fleet.node(2)) {
+						fleet.await(fleet.nodes(), TIMEOUT, "the configuration of " + node,
+								(report) -> report.observers() == before
+										&& report.wantedObservers(node.address()).equals(OptionalInt.of(observers)));
+					}
+				}
+			}
+			fleet.await(fleet.nodes(), TIMEOUT, "the new settings are in force",
+					(report) -> report.observers() == observers && fleet.nodes()
+						.stream()
+						.allMatch((node) -> report.wantedObservers(node.address()).isEmpty()));
+			assertThat(clusterIds(fleet.nodes())).containsOnly(clusterId);
+		}
+	}
+
+	@Test
+	void fourKeepTheirLeaderWhenEightNewcomersCrashAtOnce() {
+		// The newcomers have lower ports, so they are preferred as leaders.
+		List<ClusterProcess> newcomers = ClusterProcess.samples("newcomer", 8);
+		List<ClusterProcess> four = ClusterProcess.samples("resident", 4);
+		try (Fleet fleet = new Fleet(concat(newcomers, four))) {
+			fleet.nodes().forEach((node) -> node.withSeeds(four.subList(0, 3)).withJvm("-Xmx64m"));
+			String clusterId = start(fleet, four);
+			try (AvailabilityMonitor monitor = new AvailabilityMonitor(four, newcomers)) {
+				fleet.startAndAgree(CONCURRENT_STARTS);
+				ClusterProcess.signal("KILL", newcomers);
+				Duration whole = fleet.awaitCluster(four, TIMEOUT);
+				Fleet.printMeasurement("eight newcomers crash at once, the four others agree without them", whole,
+						Duration.ofSeconds(10));
+				assertThat(clusterIds(four)).containsOnly(clusterId);
+			}
+		}
+	}
+
+	private static String start(Fleet fleet, List<ClusterProcess> nodes) {
+		nodes.forEach(ClusterProcess::start);
+		fleet.awaitCluster(nodes, TIMEOUT);
+		Fleet.until(() -> nodes.stream().allMatch(ClusterProcess::isReady), TIMEOUT, () -> nodes + " are ready");
+		return nodes.get(0).report().orElseThrow().clusterId();
+	}
+
+	private static List<String> clusterIds(List<ClusterProcess> nodes) {
+		return nodes.stream().map((node) -> node.report().orElseThrow().clusterId()).toList();
+	}
+
+	private static Fleet fleet(String name, int size) {
+		return new Fleet(ClusterProcess.samples(name, size));
+	}
+
+	private static List<ClusterProcess> concat(List<ClusterProcess> some, List<ClusterProcess> others) {
+		List<ClusterProcess> all = new ArrayList<>(some);
+		all.addAll(others);
+		return all;
+	}
+
+}

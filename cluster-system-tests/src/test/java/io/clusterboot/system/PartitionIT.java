@@ -1,0 +1,221 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests members whose network fails and recovers.
+ */
+@Tag("network")
+class PartitionIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+	private static final Duration LOSS = Duration.ofSeconds(10);
+
+	/**
+	 * Longer than it takes until the vote of a seed node that refuses connections
+	 * expires.
+	 */
+	private static final Duration CUT = Duration.ofSeconds(45);
+
+	private static final Duration FLAP = Duration.ofSeconds(20);
+
+	/** Part of the log line of a node that was removed. */
+	private static final String REJOINING = "Rejoining in ";
+
+	static IntStream splits() {
+		return IntStream.rangeClosed(1, Integer.getInteger("split.repetitions", 1));
+	}
+
+	@ParameterizedTest
+	@MethodSource("splits")
+	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
+		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
+			fleet.startAndAgree();
+			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
+			List<ClusterProcess> three = fleet.nodes().subList(0, 3);
+			List<ClusterProcess> two = fleet.nodes().subList(3, 5);
+			Set<String> clusters = ConcurrentHashMap.newKeySet();
+
+			network.loseBetween(0.8, hosts(three), hosts(two));
+			fleet.watch(fleet.nodes(), LOSS, (node, report) -> clusters.add(report.clusterId()));
+			network.loseBetween(1, hosts(three), hosts(two));
+			Duration survived = fleet.awaitCluster(three, TIMEOUT);
+			Fleet.printMeasurement("split 3/2, the three have removed the two, after the cut", survived,
+					Duration.ofSeconds(30));
+			Duration lost = fleet.await(two, TIMEOUT, "no leader without a majority",
+					(report) -> !report.isPrimary() && report.leader().isEmpty());
+			Fleet.printMeasurement("split 3/2, the two have no leader, after that", lost, Duration.ofSeconds(1));
+			fleet.watch(fleet.nodes(), CUT, (node, report) -> {
+				clusters.add(report.clusterId());
+				assertThat(report.isPrimary()).as("%s is in the primary group", node).isEqualTo(three.contains(node));
+				assertThat(report.size()).as("members at %s", node).isEqualTo(three.contains(node) ? 3 : 5);
+				assertThat(node.readiness()).as("readiness of %s", node).hasValue(200);
+			});
+			network.loseBetween(0.8, hosts(three), hosts(two));
+			fleet.watch(fleet.nodes(), LOSS, (node, report) -> clusters.add(report.clusterId()));
+			List<Integer> logStart = two.stream().map((node) -> node.log().size()).toList();
+			network.heal();
+			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+			Fleet.printMeasurement("split 3/2, five again, after the heal", whole, Duration.ofSeconds(15));
+
+			clusters.remove("");
+			assertThat(clusters).as("clusters ever seen").containsExactly(clusterId);
+			// During the packet loss, one of the three may briefly be unreachable.
+			assertNoMemberWasRemoved(three, three);
+			for (ClusterProcess survivor : three) {
+				two.forEach((other) -> assertThat(survivor.loggedEvents(other.address(), 0))
+					.as("events of %2$s at %1$s", survivor, other)
+					.containsSubsequence("UP", "DOWN", "REMOVED", "UP"));
+			}
+			for (int i = 0; i < two.size(); i++) {
+				assertThat(two.get(i).log().stream().skip(logStart.get(i))).as("log of %s after the heal", two.get(i))
+					.filteredOn((line) -> line.contains(REJOINING))
+					.hasSizeLessThanOrEqualTo(1);
+			}
+		}
+	}
+
+	@Test
+	void aJobRunsOnOneSideOfASplitOnly() {
+		try (Network network = Network.create(5); Fleet fleet = fleet("job-split", network, 0, 1, 2)) {
+			fleet.nodes().forEach((node) -> node.with("--sample.report.cron=* * * * * *"));
+			fleet.startAndAgree();
+			JobRuns runs = new JobRuns(fleet);
+			ClusterProcess owner = runs.awaitAfter(Instant.now());
+			// two seed nodes remain with the majority
+			ClusterProcess other = fleet.node(fleet.node(4).equals(owner) ? 3 : 4);
+			List<ClusterProcess> two = List.of(owner, other);
+			List<ClusterProcess> three = fleet.nodes().stream().filter((node) -> !two.contains(node)).toList();
+			Instant cut = Instant.now();
+			network.loseBetween(1, hosts(two), hosts(three));
+			runs.awaitAfter(cut, three);
+			Fleet.printMeasurement("split 3/2, the job of the two continues at the three, after the cut",
+					Duration.between(cut, Instant.now()), Duration.ofSeconds(14));
+			fleet.watch(fleet.nodes(), Duration.ofSeconds(60), (node, report) -> {
+			});
+			Instant last = two.stream().flatMap((node) -> JobRuns.times(node).stream()).max(Instant::compareTo).get();
+			assertThat(three.stream().flatMap((node) -> JobRuns.times(node).stream())).as("runs at the three")
+				.allSatisfy((time) -> assertThat(time).isAfter(last));
+			network.heal();
+			fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+			runs.awaitAfter(Instant.now());
+			JobRuns.assertNoneRepeated(runs.byTime());
+		}
+	}
+
+	@Test
+	@Tag("long")
+	void halvesThatReconnectInTimeRemoveNoMember() {
+		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
+			// On a busy machine, the halves notice the failure at different times.
+			fleet.nodes().forEach((node) -> node.with("--clusterboot.downing.stable-after=60s"));
+			fleet.startAndAgree();
+			List<ClusterProcess> some = fleet.nodes().subList(0, 2);
+			List<ClusterProcess> others = fleet.nodes().subList(2, 4);
+			network.loseBetween(1, hosts(some), hosts(others));
+			fleet.await(fleet.nodes(), TIMEOUT, "the other half is unreachable", (report) -> report.unreachable() == 2);
+			network.heal();
+			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+			Fleet.printMeasurement("half/half cut of four, agreed again after the heal", whole, Duration.ofSeconds(3));
+			assertNoMemberWasRemoved(fleet.nodes(), fleet.nodes());
+		}
+	}
+
+	@Test
+	@Tag("long")
+	void aBadLinkBetweenTwoMembersIsOnlyReported() {
+		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
+			fleet.startAndAgree();
+			ClusterProcess one = fleet.node(0);
+			ClusterProcess other = fleet.node(1);
+			network.loseBetween(1, hosts(List.of(one)), hosts(List.of(other)));
+			Duration seen = fleet.await(fleet.nodes(), TIMEOUT, "a bad link",
+					(report) -> report.suspicion(one.address()).equals(Optional.of("LINK"))
+							&& report.suspicion(other.address()).equals(Optional.of("LINK")));
+			Fleet.printMeasurement("one bad link of three, LINK both ways for all", seen, Duration.ofSeconds(10));
+			// Longer than stable-after.
+			fleet.watch(fleet.nodes(), Duration.ofSeconds(15), (node, report) -> {
+				assertThat(report.unreachable()).as("unreachable at %s", node).isZero();
+				assertThat(report.size()).as("members at %s", node).isEqualTo(3);
+			});
+			network.heal();
+			Duration clear = fleet.await(fleet.nodes(), TIMEOUT, "no suspicion",
+					(report) -> report.suspicion(one.address()).isEmpty()
+							&& report.suspicion(other.address()).isEmpty());
+			Fleet.printMeasurement("one bad link of three, no suspicion left after the heal", clear,
+					Duration.ofSeconds(10));
+			fleet.nodes()
+				.forEach((node) -> fleet.nodes()
+					.forEach((of) -> assertThat(node.loggedEvents(of.address(), 0))
+						.as("events of %2$s at %1$s", node, of)
+						.isSubsetOf("JOINING", "UP")));
+		}
+	}
+
+	@Test
+	@Tag("long")
+	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
+		int cycles = Integer.getInteger("flapper.cycles", 4);
+		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {
+			fleet.startAndAgree();
+			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
+			ClusterProcess flapper = fleet.node(2);
+			List<ClusterProcess> others = fleet.without(flapper);
+			for (int cycle = 0; cycle < cycles; cycle++) {
+				network.lose(1, hosts(others), hosts(List.of(flapper)));
+				fleet.watch(others, FLAP, (node, report) -> assertThat(report.clusterId()).isEqualTo(clusterId));
+				network.heal();
+				fleet.watch(others, FLAP, (node, report) -> assertThat(report.clusterId()).isEqualTo(clusterId));
+			}
+			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+			Fleet.printMeasurement(
+					"no inbound packets at one of five, 20 s on and off, whole again after the last time", whole,
+					Duration.ofSeconds(15));
+			long removals = others.get(0)
+				.loggedEvents(flapper.address(), 0)
+				.stream()
+				.filter((event) -> event.equals("DOWN"))
+				.count();
+			System.out.printf("measured: the node was removed %d times in %d cycles%n", removals, cycles);
+			assertNoMemberWasRemoved(others, others);
+			assertThat(removals).isLessThanOrEqualTo(cycles);
+		}
+	}
+
+	private static void assertNoMemberWasRemoved(List<ClusterProcess> observers, List<ClusterProcess> nodes) {
+		for (ClusterProcess observer : observers) {
+			assertThat(observer.log()).noneMatch((line) -> line.contains(REJOINING));
+			nodes.forEach((node) -> assertThat(observer.loggedEvents(node.address(), 0))
+				.as("events of %2$s at %1$s", observer, node)
+				.doesNotContain("DOWN", "REMOVED"));
+		}
+	}
+
+	private static Fleet fleet(String name, Network network, int... seeds) {
+		Fleet fleet = new Fleet(IntStream.range(0, network.size())
+			.mapToObj((index) -> ClusterProcess.sample(name + "-" + index).on(network.host(index)))
+			.toList());
+		List<ClusterProcess> known = IntStream.of(seeds).mapToObj(fleet::node).toList();
+		fleet.nodes().forEach((node) -> node.withSeeds(known));
+		return fleet;
+	}
+
+	private static List<Host> hosts(List<ClusterProcess> nodes) {
+		return nodes.stream().map(ClusterProcess::host).toList();
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests a process that pauses, as in a long garbage collection or on a suspended machine.
+ * Every test starts with five members that agree.
+ */
+@Tag("long")
+class PauseIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	/**
+	 * Longer than failure detection plus the shorter pauses, and shorter than the longest
+	 * pause.
+	 */
+	private static final String STABLE_AFTER = "--clusterboot.downing.stable-after=25s";
+
+	private static Fleet fleet;
+
+	private static ClusterProcess paused;
+
+	private static List<ClusterProcess> others;
+
+	private Map<ClusterProcess, Integer> logStart;
+
+	private String incarnation;
+
+	@BeforeAll
+	static void create() {
+		fleet = new Fleet(ClusterProcess.samples("pause", 5));
+		fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)).with(STABLE_AFTER));
+		paused = fleet.node(1);
+		others = fleet.without(paused);
+	}
+
+	@AfterAll
+	static void close() {
+		if (fleet != null) {
+			fleet.close();
+		}
+	}
+
+	@BeforeEach
+	void startFiveMembers() {
+		fleet.startAndAgree();
+		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
+		this.incarnation = others.get(0).report().orElseThrow().incarnation(paused.address());
+	}
+
+	@Test
+	void aPauseOf2SecondsHasNoEffect() {
+		pause(Duration.ofSeconds(2));
+		fleet.watch(fleet.nodes(), Duration.ofSeconds(10), (node, report) -> {
+			assertThat(report.unreachable()).as("unreachable at %s", node).isZero();
+			assertThat(report.size()).as("members at %s", node).isEqualTo(5);
+		});
+		for (ClusterProcess node : fleet.nodes()) {
+			fleet.nodes().forEach((other) -> assertLogged(node, other, List.of()));
+		}
+	}
+
+	@Test
+	void aPauseOf15SecondsMakesOnlyThePausedNodeUnreachable() {
+		pause(Duration.ofSeconds(15));
+		Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+		Fleet.printMeasurement("stopped for 15 s, agreed after it went on", whole, Duration.ofSeconds(5));
+		for (ClusterProcess other : others) {
+			assertLogged(other, paused, List.of("unreachable, UNREACHABLE", "reachable again"));
+			fleet.nodes().forEach((node) -> assertLogged(paused, node, List.of()));
+		}
+		assertThat(others.get(0).report().orElseThrow().incarnation(paused.address())).isEqualTo(this.incarnation);
+	}
+
+	@Test
+	void aNodeThatPausedFor60SecondsWasRemovedAndRejoins() {
+		paused.signal("STOP");
+		long start = System.nanoTime();
+		Duration removed = fleet.awaitCluster(others, TIMEOUT);
+		Fleet.printMeasurement("stopped, removed by all others (stable-after is 25 s)", removed,
+				Duration.ofSeconds(35));
+		fleet.watch(others, Duration.ofSeconds(60).minusNanos(System.nanoTime() - start),
+				(node, report) -> assertThat(report.isComplete(4)).isTrue());
+		paused.signal("CONT");
+		Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+		Fleet.printMeasurement("stopped for 60 s, a member again after it went on", whole, Duration.ofSeconds(15));
+		assertThat(paused.log().stream().skip(this.logStart.get(paused)))
+			.anyMatch((line) -> line.contains("Removed from the cluster: "));
+		assertThat(others.get(0).report().orElseThrow().incarnation(paused.address())).isNotEqualTo(this.incarnation);
+		for (ClusterProcess other : others) {
+			assertThat(paused.loggedEvents(other.address(), this.logStart.get(paused)))
+				.as("events of %2$s at %1$s", paused, other)
+				.noneMatch((event) -> event.startsWith("unreachable"));
+			others.forEach((node) -> assertLogged(other, node, List.of()));
+		}
+	}
+
+	private static void pause(Duration time) {
+		paused.signal("STOP");
+		fleet.watch(others, time, (node, report) -> assertThat(report.size()).isEqualTo(5));
+		paused.signal("CONT");
+	}
+
+	private void assertLogged(ClusterProcess observer, ClusterProcess node, List<String> expected) {
+		assertThat(observer.loggedEvents(node.address(), this.logStart.get(observer)))
+			.as("events of %2$s at %1$s", observer, node)
+			.isEqualTo(expected);
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.clusterboot.system;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests each value of {@code clusterboot.on-removed}, with healthy nodes that an operator
+ * declares DOWN.
+ */
+class RemovalIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	private static Fleet fleet;
+
+	private static ClusterProcess operated;
+
+	private static ClusterProcess rejoining;
+
+	private static ClusterProcess closing;
+
+	private static ClusterProcess withoutCluster;
+
+	@BeforeAll
+	static void create() {
+		fleet = new Fleet(ClusterProcess.samples("removal", 4));
+		fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
+		operated = fleet.node(0);
+		rejoining = fleet.node(1);
+		closing = fleet.node(2).with("--clusterboot.on-removed=shutdown-application");
+		withoutCluster = fleet.node(3).with("--clusterboot.on-removed=stop-cluster");
+	}
+
+	@AfterAll
+	static void close() {
+		if (fleet != null) {
+			fleet.close();
+		}
+	}
+
+	@BeforeEach
+	void start() {
+		// With stop-cluster, a node joins again only after a restart.
+		if (withoutCluster.isAlive() && withoutCluster.report().orElseThrow().clusterId().isEmpty()) {
+			withoutCluster.close();
+		}
+		fleet.startAndAgree();
+	}
+
+	@Test
+	void rejoinsWithANewIncarnationAfterAnIncreasingDelay() {
+		String clusterId = operated.report().orElseThrow().clusterId();
+		for (int wait : List.of(1, 2)) {
+			String before = operated.report().orElseThrow().incarnation(rejoining.address());
+			operated.down(rejoining);
+			fleet.await(fleet.nodes(), TIMEOUT, "a new incarnation of " + rejoining,
+					(report) -> !report.incarnation(rejoining.address()).isEmpty() && Long
+						.parseUnsignedLong(report.incarnation(rejoining.address())) > Long.parseUnsignedLong(before));
+			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+			Fleet.printMeasurement("removed by an operator, one cluster again after the rejoin began", whole, TIMEOUT);
+			assertThat(operated.report().orElseThrow().clusterId()).isEqualTo(clusterId);
+			assertThat(rejoining.log()).anySatisfy((line) -> assertThat(line)
+				.endsWith("Removed from the cluster: this node was declared DOWN. Rejoining in " + wait + " s"));
+		}
+		assertThat(rejoining.log()).as("log of the rejoining node")
+			.noneMatch((line) -> line.contains(rejoining.address() + " formed"));
+	}
+
+	@Test
+	void shutsDownTheApplicationIfConfigured() {
+		operated.down(closing);
+		Optional<Integer> code = closing.awaitExit(TIMEOUT);
+		assertThat(code).hasValue(1);
+		assertThat(closing.log()).anySatisfy((line) -> assertThat(line).contains("ERROR")
+			.contains("Closing the application")
+			.contains("clusterboot.on-removed"));
+		fleet.awaitCluster(fleet.without(closing), TIMEOUT);
+	}
+
+	@Test
+	void continuesWithoutTheClusterIfConfigured() {
+		operated.down(withoutCluster);
+		List<ClusterProcess> others = fleet.without(withoutCluster);
+		fleet.await(List.of(withoutCluster), TIMEOUT, "no cluster", (report) -> report.clusterId().isEmpty());
+		fleet.awaitCluster(others, TIMEOUT);
+		JsonNode endpoint = withoutCluster.get("/actuator/cluster").orElseThrow();
+		assertThat(endpoint.path("members")).isEmpty();
+		assertThat(endpoint.path("blockedBy").toString()).contains("this node was declared DOWN");
+		assertThat(withoutCluster.answer("/")).map(HttpResponse::statusCode).contains(200);
+		assertThat(withoutCluster.answer("/actuator/health/liveness")).map(HttpResponse::statusCode).contains(200);
+		assertThat(withoutCluster.answer("/actuator/health/readiness")).map(HttpResponse::statusCode).contains(503);
+		assertThat(withoutCluster.answer("/actuator/health/cluster").orElseThrow().body()).contains("OUT_OF_SERVICE")
+			.contains("this node was declared DOWN");
+		assertThat(withoutCluster.log())
+			.anyMatch((line) -> line.contains("The application continues without a cluster"));
+		Fleet.until(() -> !withoutCluster.isListening(), TIMEOUT, () -> withoutCluster + " closes its cluster port");
+	}
+
+}

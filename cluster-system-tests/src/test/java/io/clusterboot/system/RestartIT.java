@@ -1,0 +1,49 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests a killed node that starts again at the same address.
+ */
+class RestartIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	@Test
+	void aKilledNodeRejoinsAtItsAddressBeforeItWasRemoved() {
+		Duration bound = Duration.ofSeconds(2);
+		List<ClusterProcess> nodes = ClusterProcess.samples("restart", 3);
+		try (Fleet fleet = new Fleet(nodes)) {
+			// Longer than the restart takes.
+			nodes.forEach((node) -> node.withSeeds(nodes).with("--clusterboot.downing.crash-stable-after=5m"));
+			fleet.startAndAgree();
+			ClusterProcess restarted = fleet.node(1);
+			List<ClusterProcess> others = fleet.without(restarted);
+			String oldIncarnation = others.get(0).report().orElseThrow().incarnation(restarted.address());
+			List<Integer> logStart = others.stream().map((node) -> node.log().size()).toList();
+			restarted.signal("KILL");
+			restarted.close();
+			restarted.start();
+			Fleet.until(restarted::isListening, TIMEOUT, () -> restarted + " listens");
+			Duration taken = fleet.awaitCluster(nodes, TIMEOUT);
+			Fleet.printMeasurement("started again at the same address, up for all, after it listens", taken, bound);
+			for (int i = 0; i < others.size(); i++) {
+				ClusterProcess other = others.get(i);
+				assertThat(other.report().orElseThrow().incarnation(restarted.address())).isNotEqualTo(oldIncarnation);
+				List<String> seen = other.loggedEvents(restarted.address(), logStart.get(i));
+				assertThat(seen).as("events of %s at %s", restarted, other)
+					.containsSubsequence("REMOVED", "UP")
+					.endsWith("UP");
+				assertThat(seen).doesNotContain("DOWN").containsOnlyOnce("REMOVED", "UP");
+				// A status that has changed again before the update arrives is skipped.
+				assertThat(seen).filteredOn("JOINING"::equals).hasSizeLessThanOrEqualTo(1);
+			}
+		}
+	}
+
+}

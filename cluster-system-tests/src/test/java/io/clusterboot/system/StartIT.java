@@ -1,0 +1,76 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests nodes that start at the same time.
+ */
+class StartIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(120);
+
+	private static final int ROUNDS = Integer.getInteger("start.rounds", 1);
+
+	@Test
+	void tenNodesThatStartTogetherFormOneCluster() {
+		Duration bound = Duration.ofSeconds(3);
+		try (Fleet fleet = new Fleet(samples("ten", 10))) {
+			fleet.nodes().forEach((node) -> node.withSeeds(List.of(fleet.node(0))));
+			for (int round = 0; round < ROUNDS; round++) {
+				fleet.nodes().forEach(ClusterProcess::start);
+				agree(fleet, "ten JVMs with one seed", bound);
+				fleet.nodes().forEach(ClusterProcess::close);
+			}
+		}
+	}
+
+	@Test
+	void fiveNodesFormOneClusterAfterAllWereKilled() {
+		Duration bound = Duration.ofSeconds(15);
+		try (Fleet fleet = new Fleet(samples("again", 5))) {
+			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)));
+			fleet.startAndAgree();
+			for (int round = 0; round < ROUNDS; round++) {
+				fleet.nodes().forEach((node) -> node.signal("KILL"));
+				fleet.nodes().forEach(ClusterProcess::close);
+				fleet.nodes().forEach(ClusterProcess::start);
+				agree(fleet, "five JVMs with three seeds, killed and started again", bound);
+			}
+		}
+	}
+
+	private static List<ClusterProcess> samples(String name, int count) {
+		return new ArrayList<>(ClusterProcess.samples(name, count));
+	}
+
+	/**
+	 * Waits until all nodes are one cluster. First reads only the logs, because requests
+	 * to the actuators would slow down the JVMs that have just started.
+	 */
+	private static void agree(Fleet fleet, String what, Duration bound) {
+		Duration start = Fleet.until(() -> fleet.nodes().stream().allMatch(ClusterProcess::isListening), TIMEOUT,
+				() -> "all nodes listen");
+		Fleet.printMeasurement(what + ": all listen", start, TIMEOUT);
+		long listening = System.nanoTime();
+		Fleet.until(() -> fleet.nodes().stream().allMatch((node) -> seesAllUp(node, fleet)), TIMEOUT,
+				() -> "all nodes see all nodes UP");
+		Duration up = Duration.ofNanos(System.nanoTime() - listening);
+		Fleet.printMeasurement(what + ", after the last one listens: all UP for all", up, bound);
+		fleet.awaitCluster(fleet.nodes(), TIMEOUT);
+		Duration agreed = Duration.ofNanos(System.nanoTime() - listening);
+		Fleet.printMeasurement(what + ", after the last one listens: agreed, as all actuators said", agreed, TIMEOUT);
+	}
+
+	private static boolean seesAllUp(ClusterProcess node, Fleet fleet) {
+		List<String> log = node.log();
+		return fleet.nodes()
+			.stream()
+			.allMatch((other) -> log.stream()
+				.anyMatch((line) -> line.endsWith(node.address() + " sees " + other.address() + " UP")));
+	}
+
+}

@@ -1,0 +1,4 @@
+/**
+ * Tests with nodes in separate processes, started from the jars.
+ */
+package io.clusterboot.system;

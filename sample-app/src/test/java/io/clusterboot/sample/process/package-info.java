@@ -1,4 +1,0 @@
-/**
- * Tests with nodes in separate processes, started from the jars.
- */
-package io.clusterboot.sample.process;
