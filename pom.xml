@@ -173,42 +173,6 @@
 					</configuration>
 					<executions>
 						<execution>
-							<id>default-compile</id>
-							<configuration>
-								<!-- Error Prone reads the compiler's internals, which only a compiler of its own process opens to it. -->
-								<fork>true</fork>
-								<executable>${java.home}/bin/javac</executable>
-								<compilerArgs>
-									<arg>-XDcompilePolicy=simple</arg>
-									<arg>--should-stop=ifError=FLOW</arg>
-									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-									<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-									<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-									<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-									<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-								</compilerArgs>
-								<annotationProcessorPaths>
-									<path>
-										<groupId>com.google.errorprone</groupId>
-										<artifactId>error_prone_core</artifactId>
-										<version>${error-prone.version}</version>
-									</path>
-									<path>
-										<groupId>com.uber.nullaway</groupId>
-										<artifactId>nullaway</artifactId>
-										<version>${nullaway.version}</version>
-									</path>
-								</annotationProcessorPaths>
-							</configuration>
-						</execution>
-						<execution>
 							<id>default-testCompile</id>
 							<configuration>
 								<proc>none</proc>
@@ -326,6 +290,57 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Error Prone checks all sources, and NullAway the main ones. They read the compiler's internals, which .mvn/jvm.config opens to them. -->
+			<id>lint</id>
+			<build>
+				<pluginManagement>
+					<plugins>
+						<plugin>
+							<groupId>org.apache.maven.plugins</groupId>
+							<artifactId>maven-compiler-plugin</artifactId>
+							<configuration>
+								<compilerArgs>
+									<arg>-XDcompilePolicy=simple</arg>
+									<arg>--should-stop=ifError=FLOW</arg>
+									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+								</compilerArgs>
+								<annotationProcessorPaths>
+									<path>
+										<groupId>com.google.errorprone</groupId>
+										<artifactId>error_prone_core</artifactId>
+										<version>${error-prone.version}</version>
+									</path>
+									<path>
+										<groupId>com.uber.nullaway</groupId>
+										<artifactId>nullaway</artifactId>
+										<version>${nullaway.version}</version>
+									</path>
+								</annotationProcessorPaths>
+							</configuration>
+							<executions>
+								<execution>
+									<id>default-compile</id>
+									<configuration>
+										<compilerArgs combine.children="append">
+											<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
+										</compilerArgs>
+									</configuration>
+								</execution>
+								<execution>
+									<id>default-testCompile</id>
+									<configuration>
+										<compilerArgs combine.children="append">
+											<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+										</compilerArgs>
+									</configuration>
+								</execution>
+							</executions>
+						</plugin>
+					</plugins>
+				</pluginManagement>
+			</build>
+		</profile>
 		<profile>
 			<!-- The versions that belong together; see docs/reference/versions.md. -->
 			<id>boot-4.2</id>

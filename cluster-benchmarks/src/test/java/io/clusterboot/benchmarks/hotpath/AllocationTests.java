@@ -54,6 +54,7 @@ class AllocationTests {
 	}
 
 	/** Returns the bytes that a call allocates after a warm-up. */
+	@SuppressWarnings("ReturnValueIgnored")
 	private static long bytes(Supplier<?> call) {
 		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 		for (int i = 0; i < ROUNDS; i++) {

@@ -51,6 +51,7 @@ class HostileMessageTests {
 		}, String.class));
 	}
 
+	@SuppressWarnings("InfiniteRecursion")
 	private static int endless(int depth) {
 		return endless(depth + 1) + 1;
 	}
