@@ -187,13 +187,12 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(JsonMapper.class)
-	@ConditionalOnBean(JsonMapper.class)
 	static class JsonConfiguration {
 
 		@Bean
 		@Order
-		MessageCodec clusterJsonCodec(JsonMapper mapper) {
-			return new JsonCodec(mapper);
+		MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper) {
+			return new JsonCodec(mapper.getIfAvailable());
 		}
 
 	}

@@ -1,19 +1,30 @@
 package io.clusterboot.spring.autoconfigure.messaging;
 
 import java.lang.reflect.Type;
+import java.util.function.Supplier;
 
 import io.clusterboot.messaging.MessageCodec;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link MessageCodec} that writes JSON with the {@link JsonMapper} of the application.
+ * Without one, it uses a mapper of its own, which is not a bean and so affects nothing
+ * else. It creates that mapper on first use, so that the start does not wait for it.
  */
 final class JsonCodec implements MessageCodec {
 
-	private final JsonMapper mapper;
+	private final Supplier<JsonMapper> mapper;
 
-	JsonCodec(JsonMapper mapper) {
-		this.mapper = mapper;
+	JsonCodec(@Nullable JsonMapper applicationMapper) {
+		this.mapper = new SingletonSupplier<>(applicationMapper, JsonCodec::createDefaultMapper)::obtain;
+	}
+
+	/** Finds modules, such as that for Kotlin, as Spring Boot does for its mapper. */
+	private static JsonMapper createDefaultMapper() {
+		return JsonMapper.builder().findAndAddModules().build();
 	}
 
 	@Override
@@ -23,12 +34,13 @@ final class JsonCodec implements MessageCodec {
 
 	@Override
 	public byte[] encode(Object payload) {
-		return this.mapper.writeValueAsBytes(payload);
+		return this.mapper.get().writeValueAsBytes(payload);
 	}
 
 	@Override
 	public Object decode(byte[] bytes, Type type) {
-		Object payload = this.mapper.readValue(bytes, this.mapper.constructType(type));
+		JsonMapper mapper = this.mapper.get();
+		Object payload = mapper.readValue(bytes, mapper.constructType(type));
 		if (payload == null) {
 			throw new IllegalArgumentException("The payload must not be null");
 		}
