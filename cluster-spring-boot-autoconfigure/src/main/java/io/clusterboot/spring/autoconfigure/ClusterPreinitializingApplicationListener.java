@@ -7,6 +7,7 @@ import io.clusterboot.internal.runtime.EngineWarmUp;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.grpc.NameResolverRegistry;
 
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.aot.AbstractAotProcessor;
@@ -18,9 +19,10 @@ import org.springframework.core.env.Environment;
  * thread while the application starts, so that the start does not wait for them. With
  * seed nodes, this includes the classes for joining. It runs once for each JVM.
  * <p>
- * It does nothing on a single processor, in a native image, while the build processes the
- * application ahead of time, with {@code clusterboot.enabled=false}, or if Spring Boot's
- * system property {@code spring.backgroundpreinitializer.ignore} is {@code true}.
+ * It does nothing on a single processor, in a native image, on Spring Boot 3, while the
+ * build processes the application ahead of time, with {@code clusterboot.enabled=false},
+ * or if Spring Boot's system property {@code spring.backgroundpreinitializer.ignore} is
+ * {@code true}.
  */
 final class ClusterPreinitializingApplicationListener
 		implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
@@ -71,7 +73,8 @@ final class ClusterPreinitializingApplicationListener
 
 	private static boolean isSupported() {
 		return Runtime.getRuntime().availableProcessors() > 1 && !NativeDetector.inNativeImage()
-				&& !Boolean.getBoolean(IGNORE_PROPERTY) && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
+				&& !Boolean.getBoolean(IGNORE_PROPERTY) && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
+				&& SpringBootVersionFilter.isSupported(SpringBootVersion.getVersion());
 	}
 
 	private static void preloadTransport() {
