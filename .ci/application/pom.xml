@@ -16,6 +16,8 @@
 	<properties>
 		<!-- Selects a profile, and a directory in src with further sources. -->
 		<variant>plain</variant>
+		<!-- The web framework of the variant jackson2. -->
+		<web>webmvc</web>
 	</properties>
 
 	<dependencies>
@@ -58,7 +60,7 @@
 			<dependencies>
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
-					<artifactId>spring-boot-starter-webmvc</artifactId>
+					<artifactId>spring-boot-starter-${web}</artifactId>
 					<exclusions>
 						<exclusion>
 							<groupId>org.springframework.boot</groupId>
