@@ -42,24 +42,18 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 	 * @throws InvalidAddressException if the text is not an address with a port
 	 */
 	public static NodeAddress parse(String text) {
-		String trimmed = text.trim();
-		int colon = trimmed.lastIndexOf(':');
-		if (colon <= 0 || colon == trimmed.length() - 1) {
-			throw new InvalidAddressException(text, "expected host:port");
-		}
-		String host = trimmed.substring(0, colon);
-		if (host.startsWith("[") && host.endsWith("]")) {
-			host = host.substring(1, host.length() - 1);
-		}
-		else if (host.indexOf(':') >= 0) {
-			throw new InvalidAddressException(text, "an IPv6 address must stand in brackets, as in [::1]:7946");
-		}
-		try {
-			return new NodeAddress(host, Integer.parseInt(trimmed.substring(colon + 1)));
-		}
-		catch (NumberFormatException ex) {
-			throw new InvalidAddressException(text, "the port must be a number");
-		}
+		return AddressSyntax.parse(text, null);
+	}
+
+	/**
+	 * Reads {@code host:port} or {@code host}; an IPv6 literal stands in brackets.
+	 * @param text the text to read
+	 * @param defaultPort the port if the text has none
+	 * @return the address
+	 * @throws InvalidAddressException if the text is not an address
+	 */
+	public static NodeAddress parse(String text, int defaultPort) {
+		return AddressSyntax.parse(text, defaultPort);
 	}
 
 	public NodeAddress withPort(int port) {
@@ -74,7 +68,7 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 		return this.host.equals("localhost") || this.host.startsWith("127.") || this.host.equals("::1");
 	}
 
-	private static boolean isHost(String host) {
+	static boolean isHost(String host) {
 		// runs for each id in each frame, therefore without a stream
 		for (int i = 0; i < host.length(); i++) {
 			char c = host.charAt(i);
