@@ -94,7 +94,8 @@ public final class ClusterSettings {
 					Duration.ofDays(1));
 		}
 		this.name = from.name;
-		this.address = from.address;
+		this.seedNodes = LoopbackSpelling.distinct(from.seedNodes, from.address.host());
+		this.address = LoopbackSpelling.asListed(from.address, this.seedNodes);
 		this.bindHost = from.bindHost.isEmpty() ? from.address.host() : from.bindHost;
 		this.bindPort = from.bindPort;
 		this.roles = Collections.unmodifiableSortedSet(new TreeSet<>(from.roles));
@@ -104,7 +105,6 @@ public final class ClusterSettings {
 		this.minMembersByRole = Map.copyOf(from.minMembersByRole);
 		this.weaklyUpAfter = from.weaklyUpAfter;
 		this.shutdownTimeout = from.shutdownTimeout;
-		this.seedNodes = List.copyOf(from.seedNodes);
 		this.contactPoints = List.copyOf(from.contactPoints);
 		this.formationTimeout = from.formationTimeout;
 		this.joinTimeout = from.joinTimeout;
@@ -347,7 +347,11 @@ public final class ClusterSettings {
 			return this;
 		}
 
-		/** Port 0 selects a free port. The default is 127.0.0.1:7946. */
+		/**
+		 * Port 0 selects a free port. The default is 127.0.0.1:7946. A seed node needs
+		 * the address under which it is listed, but {@code localhost} and
+		 * {@code 127.0.0.1} stand for each other.
+		 */
 		public Builder address(NodeAddress address) {
 			this.address = address;
 			return this;

@@ -1,0 +1,41 @@
+package io.clusterboot.settings;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.clusterboot.NodeAddress;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ClusterSettings}.
+ */
+class ClusterSettingsTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			127.0.0.1:1 | localhost:1 localhost:2             | localhost:1 | localhost:1 localhost:2
+			localhost:1 | 127.0.0.1:1                         | 127.0.0.1:1 | 127.0.0.1:1
+			127.0.0.1:2 | localhost:1 127.0.0.1:2             | 127.0.0.1:2 | localhost:1 127.0.0.1:2
+			127.0.0.1:3 | localhost:1                         | 127.0.0.1:3 | localhost:1
+			127.0.0.1:1 | localhost:1 127.0.0.1:1 LOCALHOST:1 | 127.0.0.1:1 | 127.0.0.1:1
+			localhost:1 | localhost:1 127.0.0.1:1             | localhost:1 | localhost:1
+			10.0.0.5:1  | localhost:1 a:1 a:1                 | 10.0.0.5:1  | localhost:1 a:1
+			""")
+	void localhostAndItsAddressAreOneNodeWithOneVote(String configured, String listed, String address, String voters) {
+		ClusterSettings settings = ClusterSettings.builder()
+			.address(NodeAddress.parse(configured))
+			.seedNodes(addresses(listed))
+			.build();
+		assertThat(settings.address()).hasToString(address);
+		assertThat(settings.groupSettings().seedNodes()).containsExactlyInAnyOrderElementsOf(addresses(voters));
+		assertThat(settings.toBuilder().build()).isEqualTo(settings);
+	}
+
+	private static List<NodeAddress> addresses(String text) {
+		return Stream.of(text.split(" ")).map(NodeAddress::parse).toList();
+	}
+
+}
