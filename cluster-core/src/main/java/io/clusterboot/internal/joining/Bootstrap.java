@@ -194,6 +194,10 @@ public final class Bootstrap {
 	public List<BootstrapAction> onResponse(NodeAddress from, Response response, long now) {
 		this.failures.clear(from);
 		this.silent.remove(from);
+		String alias = this.seeds.contains(from) ? SeedAlias.explain(from, response) : null;
+		if (alias != null) {
+			this.failures.put(from, alias);
+		}
 		if (response instanceof Response.Clustered clustered) {
 			return onGroupFound(from, clustered.summary(), now);
 		}

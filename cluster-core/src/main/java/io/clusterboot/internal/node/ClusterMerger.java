@@ -17,6 +17,7 @@ import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SeedAlias;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.settings.OnForeignCluster;
 
@@ -84,6 +85,9 @@ final class ClusterMerger {
 	 * sent queries.
 	 */
 	private final Map<NodeId, Long> unknownSince = new TreeMap<>();
+
+	/** The seed nodes that were reported as leading to a node with another address. */
+	private final Set<NodeAddress> reportedAliases = new TreeSet<>();
 
 	private List<ForeignCluster> foreignClusters = List.of();
 
@@ -214,6 +218,7 @@ final class ClusterMerger {
 			@Override
 			public void onResponse(Response response, long now) {
 				ClusterMerger.this.missingVoters.onQueryResult(other, State.VOTES_ELSEWHERE, now);
+				reportAlias(other, response);
 				if (response instanceof Response.Clustered clustered) {
 					onAnswer(other, own, clustered, now);
 				}
@@ -231,6 +236,14 @@ final class ClusterMerger {
 			}
 
 		});
+	}
+
+	private void reportAlias(NodeAddress seed, Response response) {
+		String alias = this.membership.settings.seedNodes().contains(seed) ? SeedAlias.explain(seed, response) : null;
+		if (alias != null && this.reportedAliases.add(seed)) {
+			this.membership.notice(Output.Severity.WARN, "alias " + seed,
+					"The seed node " + seed + " has no vote: " + alias);
+		}
 	}
 
 	private void onAnswer(NodeAddress contact, GroupSummary own, Response.Clustered answer, long now) {

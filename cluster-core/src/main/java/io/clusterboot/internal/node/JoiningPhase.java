@@ -103,7 +103,8 @@ final class JoiningPhase {
 		List<NodeAddress> seedNodes = this.settings.seedNodes();
 		String property = seedNodes.isEmpty() ? "clusterboot.contact-points" : "clusterboot.seed-nodes";
 		String role = (seedNodes.isEmpty() || seedNodes.contains(self().address())) ? ""
-				: ". This node is not a seed node, so it cannot form a cluster itself";
+				: ". This node is not a seed node, as its address " + self().address()
+						+ " is not in the list, so it cannot form a cluster itself";
 		long waited = now - this.startedAt;
 		this.output.accept(new Output.Notice((waited < REPORT_PAUSE_MS) ? Output.Severity.WARN : Output.Severity.ERROR,
 				"waiting", "Not in a cluster after " + waited / 1000 + " s: " + String.join("; ", blockedBy()) + role

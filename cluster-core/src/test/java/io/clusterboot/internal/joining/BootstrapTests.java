@@ -45,6 +45,18 @@ class BootstrapTests {
 	}
 
 	@Test
+	void aSeedNodeThatAnswersWithAnotherAddressIsNamedAsTheCause() {
+		Bootstrap node = Bootstraps.node(4, 1, 2);
+		node.start(0);
+		Bootstraps.starting(node, 2, 10);
+		node.onResponse(Some.address(1), new Response.Starting(Some.node(4), 0), 10);
+		assertThat(node.blockedBy()).singleElement()
+			.asString()
+			.startsWith("seed node " + Some.address(1) + ": it leads to a node whose address is " + Some.address(4))
+			.contains("clusterboot.host=" + Some.address(1).host(), "clusterboot.contact-points.dns-name");
+	}
+
+	@Test
 	void theOnlySeedNodeFormsAGroupAtOnce() {
 		assertThat(Bootstraps.node(1, 1).start(0)).isEqualTo(FORM);
 	}

@@ -102,6 +102,21 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 	}
 
 	@Test
+	void aSeedNodeThatLeadsToAnotherMemberHasNoVoteAndIsReportedOnce() {
+		start(Some.group(1, 1, 2, 9), OnForeignCluster.MERGE);
+		run(4000);
+		Response answer = new Response.Clustered(this.membership.summary(), Some.node(2), true);
+		assertThat(queries()).hasSizeGreaterThan(1);
+		queries().forEach((call) -> this.calls.onResponse(call.call(), answer, 4000));
+		assertThat(missingVoter().state()).isNotEqualTo(Voter.State.VOTES_HERE);
+		assertThat(this.outputs).filteredOn(Output.Notice.class::isInstance)
+			.singleElement()
+			.asString()
+			.contains("WARN", "The seed node " + MISSING + " has no vote: it leads to a node whose address is "
+					+ Some.address(2));
+	}
+
+	@Test
 	void aGroupThatIsNotPrimaryDissolvesIntoThePrimaryOne() {
 		start(Some.group(1, 1, 8, 9).withoutLeader(), OnForeignCluster.MERGE);
 		answer(new GroupSummary(FOREIGN, true, true, 2, Some.node(9)));
