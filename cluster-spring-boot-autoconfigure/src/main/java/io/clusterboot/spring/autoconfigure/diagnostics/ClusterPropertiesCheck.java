@@ -39,7 +39,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * {@link BeanFactoryPostProcessor} that finds mistakes in properties below
  * {@code clusterboot} that binding would ignore: names that do not exist, and durations
- * without a unit.
+ * without a unit. {@link NearMisses} warns about what is only likely to be a mistake.
  */
 @ImportRuntimeHints(ClusterPropertiesCheck.PropertiesRuntimeHints.class)
 final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
@@ -57,8 +57,11 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	private final Environment environment;
 
+	private final NearMisses nearMisses;
+
 	ClusterPropertiesCheck(Environment environment) {
 		this.environment = environment;
+		this.nearMisses = new NearMisses(environment);
 	}
 
 	@Override
@@ -75,6 +78,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 					.forEach((name) -> check(name, properties.getConfigurationProperty(name)));
 			}
 		}
+		this.nearMisses.check();
 	}
 
 	private void check(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
@@ -86,8 +90,11 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	}
 
 	private void checkVariable(String name, @Nullable Object value) {
-		String[] words = name.substring(VARIABLE_PREFIX.length()).toLowerCase(Locale.ROOT).split("_");
-		new Entry(name, text(value), true).check(PREFIX.toString(), List.of(words), PROPERTIES);
+		String rest = name.substring(VARIABLE_PREFIX.length());
+		List<String> words = List.of(rest.toLowerCase(Locale.ROOT).split("_"));
+		if (!new Entry(name, text(value), true).check(PREFIX.toString(), words, PROPERTIES)) {
+			this.nearMisses.onUnknownVariable(name, rest);
+		}
 	}
 
 	private String text(@Nullable Object value) {
@@ -128,14 +135,14 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		 * @param parent the part of the name before it
 		 * @param words the rest
 		 * @param types the records with the properties that may follow
+		 * @return whether the property exists
 		 */
-		private void check(String parent, List<String> words, List<Class<?>> types) {
+		private boolean check(String parent, List<String> words, List<Class<?>> types) {
 			for (int count = 1; count <= (this.variable ? words.size() : 1); count++) {
 				String candidate = String.join("-", words.subList(0, count));
 				RecordComponent property = find(candidate, types);
 				if (property != null) {
-					check(parent + "." + candidate, words.subList(count, words.size()), property);
-					return;
+					return check(parent + "." + candidate, words.subList(count, words.size()), property);
 				}
 			}
 			List<String> similar = similar(parent, String.join("-", this.variable ? words : words.subList(0, 1)),
@@ -144,9 +151,10 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 				throw new InvalidSettingException(this.name, "does not exist"
 						+ (similar.isEmpty() ? "" : ". Did you mean " + String.join(" or ", similar) + "?"));
 			}
+			return false;
 		}
 
-		private void check(String parent, List<String> words, RecordComponent property) {
+		private boolean check(String parent, List<String> words, RecordComponent property) {
 			Class<?> type = property.getType();
 			if ((type == Duration.class || type == VoteExpiry.class) && WITHOUT_UNIT.matcher(this.value).matches()) {
 				throw new InvalidSettingException(this.name,
@@ -154,17 +162,13 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			}
 			if (type == Map.class && !words.isEmpty()) {
 				Class<?> valueType = ResolvableType.forMethodReturnType(property.getAccessor()).resolveGeneric(1);
-				checkBelow(parent + "." + words.get(0), words.subList(1, words.size()), valueType);
+				return checkBelow(parent + "." + words.get(0), words.subList(1, words.size()), valueType);
 			}
-			else {
-				checkBelow(parent, words, type);
-			}
+			return checkBelow(parent, words, type);
 		}
 
-		private void checkBelow(String parent, List<String> words, @Nullable Class<?> type) {
-			if (type != null && type.isRecord() && !words.isEmpty()) {
-				check(parent, words, List.of(type));
-			}
+		private boolean checkBelow(String parent, List<String> words, @Nullable Class<?> type) {
+			return type == null || !type.isRecord() || words.isEmpty() || check(parent, words, List.of(type));
 		}
 
 		private static @Nullable RecordComponent find(String name, List<Class<?>> types) {

@@ -1,0 +1,113 @@
+package io.clusterboot.spring.autoconfigure.diagnostics;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Warns about configuration that is probably a mistake, but may be intended or belong to
+ * another program, so that it must not fail the start.
+ */
+final class NearMisses {
+
+	private static final Pattern PREFIX = Pattern.compile("(?i)(spring[._-])?cluster[._-]?boot[._]");
+
+	/** The variables that Kubernetes sets for each service. */
+	private static final Pattern SERVICE_VARIABLE = Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT.*|PORT_[0-9]+_.*)");
+
+	/** Separators and quotation marks of lists in other formats, and placeholders. */
+	private static final Pattern SEVERAL_ROLES = Pattern.compile("[;,|\\s\\[\\]\"']|\\$\\{");
+
+	/** How many letters of a variable must match the beginning of a property. */
+	private static final int STEM_LENGTH = 4;
+
+	private final Environment environment;
+
+	NearMisses(Environment environment) {
+		this.environment = environment;
+	}
+
+	/** Check a variable that has the right prefix, but is not a property. */
+	void onUnknownVariable(String variable, String rest) {
+		String stem = rest.substring(0, Math.min(rest.length(), STEM_LENGTH)).toLowerCase(Locale.ROOT);
+		List<String> similar = Stream.of(ClusterProperties.class.getRecordComponents())
+			.map((property) -> DataObjectPropertyName.toDashedForm(property.getName()))
+			.filter((property) -> !stem.isEmpty() && property.startsWith(stem))
+			.map((property) -> "clusterboot." + property)
+			.toList();
+		warnUnused(variable, similar.isEmpty() ? "It is not a property of Cluster Boot"
+				: "Did you mean " + String.join(" or ", similar) + "?");
+	}
+
+	/** Check the prefixes of all names, the roles and the name of the cluster. */
+	void check() {
+		sources().forEach((source) -> Stream.of(source.getPropertyNames())
+			.forEach((name) -> checkPrefix(name, source instanceof SystemEnvironmentPropertySource)));
+		Binder binder = Binder.get(this.environment);
+		for (String role : binder.bind("clusterboot.roles", Bindable.listOf(String.class)).orElse(List.of())) {
+			if (!role.isBlank() && SEVERAL_ROLES.matcher(role).find()) {
+				Loggers.MEMBERSHIP.warn("clusterboot.roles has the single role '{}'. For several roles, write "
+						+ "web,pricing, with commas and without brackets or quotation marks", printable(role));
+			}
+		}
+		String name = binder.bind("clusterboot.name", String.class).orElse("");
+		if (!name.equals(name.strip())) {
+			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
+					+ "whose name has the same spaces", printable(name));
+		}
+	}
+
+	/** Spring Boot ignores dashes in a property, but no underscore in a variable. */
+	private void checkPrefix(String name, boolean variable) {
+		Matcher prefix = PREFIX.matcher(name);
+		if (prefix.lookingAt() && !prefix.group().matches("(?i)cluster-?boot[._]")) {
+			String rest = name.substring(prefix.end());
+			warnUnused(name, "Did you mean " + (variable ? "CLUSTERBOOT_" : "clusterboot.") + printable(rest) + "?");
+		}
+	}
+
+	private void warnUnused(String name, String hint) {
+		boolean service = SERVICE_VARIABLE.matcher(name).matches()
+				|| values(name).anyMatch((value) -> value.startsWith("tcp://"));
+		if (!service && !isUsedInPlaceholder(name)) {
+			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}", printable(name), hint);
+		}
+	}
+
+	private boolean isUsedInPlaceholder(String name) {
+		Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(name) + "[:}]");
+		return sources()
+			.flatMap((source) -> Stream.of(source.getPropertyNames())
+				.map((other) -> String.valueOf(source.getProperty(other))))
+			.anyMatch((value) -> placeholder.matcher(value).find());
+	}
+
+	private Stream<String> values(String name) {
+		return sources().map((source) -> String.valueOf(source.getProperty(name)));
+	}
+
+	private Stream<EnumerablePropertySource<?>> sources() {
+		return (this.environment instanceof ConfigurableEnvironment configurable) ? configurable.getPropertySources()
+			.stream()
+			.filter(EnumerablePropertySource.class::isInstance)
+			.map((source) -> (EnumerablePropertySource<?>) source) : Stream.empty();
+	}
+
+	private static String printable(String text) {
+		return text.replaceAll("\\p{Cntrl}", " ");
+	}
+
+}
