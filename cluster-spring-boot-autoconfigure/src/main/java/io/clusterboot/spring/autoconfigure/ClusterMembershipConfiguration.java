@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Configuration of the {@link Cluster}. The node starts to listen before the web server
@@ -35,11 +36,32 @@ class ClusterMembershipConfiguration {
 	ClusterRuntime cluster(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
 			ConfigurableApplicationContext context) {
 		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases));
-		// a test or a servlet container does not end with the application
-		IntConsumer exit = (ApplicationLaunch.current() == ApplicationLaunch.MAIN) ? System::exit : (code) -> {
-		};
-		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit));
+		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
 		return cluster;
+	}
+
+	/** A test or a servlet container does not end with the application. */
+	private static IntConsumer exit() {
+		return (ApplicationLaunch.current() == ApplicationLaunch.MAIN) ? System::exit : (code) -> {
+		};
+	}
+
+	@Bean
+	SeedNameWatch clusterSeedNameWatch(ClusterSettings settings, ObjectProvider<OwnAddress> own,
+			ConfigurableApplicationContext context) {
+		OwnAddress name = own.stream()
+			.filter((address) -> address.isSeedEntryOf(settings) && !address.address().isLoopback())
+			.findAny()
+			.orElse(null);
+		IntConsumer exit = exit();
+		return new SeedNameWatch(name, new LocalMachine(), () -> MembershipTerminationHandler.close(context, exit));
+	}
+
+	@Bean
+	IsolationWarnings clusterIsolationWarnings(ClusterSettings settings, Environment environment) {
+		boolean deployed = ApplicationLaunch.current() != ApplicationLaunch.TEST
+				&& IsolationWarnings.isDeployed(environment);
+		return new IsolationWarnings(settings, new LocalMachine(), deployed);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link ConfigurationProperties Properties} for membership in a cluster.
@@ -24,15 +26,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param name Name of the cluster. Nodes with another name are rejected. Defaults to the
  * value of 'spring.application.name', or to 'cluster'.
  * @param host Host name or IP address at which other members reach this node. Defaults to
- * '127.0.0.1', or to the first private address of the machine if an SSL bundle or
- * 'clusterboot.security.insecure' is configured.
+ * the host of the seed node that leads to this machine and has the port of this node.
+ * Without one, defaults to '127.0.0.1', or to the first private address of the machine if
+ * an SSL bundle or 'clusterboot.security.insecure' is configured.
  * @param port Port at which other members reach this node. Use '0' to pick a free port.
  * @param bindHost Host name or IP address to listen on, for example '0.0.0.0'. Defaults
  * to the value of 'clusterboot.host'.
  * @param bindPort Port to listen on. Defaults to the value of 'clusterboot.port'.
  * @param seedNodes Addresses (host:port) of the nodes that this node contacts to join the
- * cluster. They also vote on the primary group, so the list must be the same on all
- * nodes. Without seed nodes and contact points, the node forms a cluster of its own.
+ * cluster. A missing port is the value of 'clusterboot.port'. Seed nodes also vote on the
+ * primary group, so the list must be the same on all nodes. Without seed nodes and
+ * contact points, the node forms a cluster of its own.
  * @param roles Roles of this node.
  * @param appVersion Version of the application, which is visible to other members.
  * Defaults to the value of 'spring.application.version'.
@@ -73,6 +77,14 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		@Nullable Duration joinTimeout, @DefaultValue("2s") Duration shutdownDelay,
 		@DefaultValue("10s") Duration shutdownTimeout, @DefaultValue("rejoin") OnRemoved onRemoved,
 		@DefaultValue("merge") OnForeignCluster onForeignCluster) {
+
+	/**
+	 * Creates the properties without the empty entries of lists.
+	 */
+	public ClusterProperties {
+		seedNodes = seedNodes.stream().filter(Objects::nonNull).toList();
+		roles = roles.stream().filter(StringUtils::hasText).toList();
+	}
 
 	/**
 	 * SSL properties.

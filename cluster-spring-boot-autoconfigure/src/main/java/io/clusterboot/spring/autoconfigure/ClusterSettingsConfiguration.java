@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
+import java.util.function.Predicate;
+
 import io.clusterboot.InvalidAddressException;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
@@ -7,11 +9,14 @@ import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.DowningSettings;
 import io.clusterboot.settings.FailureDetectorSettings;
 import io.clusterboot.settings.QuorumSettings;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -27,8 +32,13 @@ class ClusterSettingsConfiguration {
 
 	@Bean
 	@ConfigurationPropertiesBinding
-	static NodeAddressConverter clusterNodeAddressConverter() {
-		return new NodeAddressConverter();
+	static NodeAddressConverter clusterNodeAddressConverter(Environment environment) {
+		return new NodeAddressConverter(environment);
+	}
+
+	@Bean
+	static ConfigurationPropertiesBindHandlerAdvisor clusterEmptySeedNodesAdvisor(Environment environment) {
+		return (parent) -> new EmptySeedNodesBindHandler(parent, new NodeAddressConverter(environment));
 	}
 
 	@Bean
@@ -38,12 +48,32 @@ class ClusterSettingsConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean(ClusterSettings.class)
+	OwnAddress clusterOwnAddress(ClusterProperties properties, ObjectProvider<SslBundles> bundles) {
+		int port = properties.port();
+		if (port < 0 || port > 65535) {
+			throw new InvalidSettingException("clusterboot.port",
+					port + " is out of range, it must be between 0 and 65535");
+		}
+		if (StringUtils.hasText(properties.host())) {
+			return new OwnAddress(configuredAddress(properties.host(), port));
+		}
+		ClusterProperties.Ssl ssl = properties.ssl();
+		String siteAddress = (ssl.isActive() || properties.security().insecure()) ? NonLoopbackAddress.find() : null;
+		NodeAddress fallback = new NodeAddress((siteAddress != null) ? siteAddress : LOOPBACK, port);
+		Predicate<String> certified = (host) -> !ssl.isActive()
+				|| new ClusterTls(bundles.getObject(), ssl.bundle(), ssl.peerName()).material().covers(host);
+		return new OwnSeedSearch(new LocalMachine()).find(fallback, properties.seedNodes(), bindHost(properties),
+				certified);
+	}
+
+	@Bean
 	@ConditionalOnMissingBean
-	ClusterSettings clusterSettings(ClusterProperties properties, Environment environment,
+	ClusterSettings clusterSettings(ClusterProperties properties, OwnAddress own, Environment environment,
 			ObjectProvider<ClusterSettingsCustomizer> customizers) {
 		ClusterSettings.Builder builder = ClusterSettings.builder();
 		builder.name(name(properties, environment));
-		builder.address(address(properties));
+		builder.address(own.address());
 		builder.roles(properties.roles());
 		builder.metadata(properties.metadata());
 		builder.minMembers(properties.minMembers());
@@ -59,13 +89,16 @@ class ClusterSettingsConfiguration {
 		builder.quorum(quorum(properties.quorum()));
 		builder.downing(downing(properties.downing()));
 		PropertyMapper map = PropertyMapper.get();
-		map.from(properties.bindHost()).whenHasText().to(builder::bindHost);
+		map.from(bindHost(properties)).to(builder::bindHost);
 		map.from(properties.bindPort()).to(builder::bindPort);
 		map.from(properties.appVersion())
 			.orFrom(() -> environment.getProperty("spring.application.version"))
 			.to(builder::appVersion);
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return builder.build();
+		ClusterSettings settings = builder.build();
+		boolean defaultBindHost = bindHost(properties) == null && settings.bindHost().equals(own.address().host());
+		return (own.isSeedEntryOf(settings) && defaultBindHost)
+				? builder.bindHost(own.listenOn().get(0).getHostAddress()).build() : settings;
 	}
 
 	private String name(ClusterProperties properties, Environment environment) {
@@ -76,13 +109,12 @@ class ClusterSettingsConfiguration {
 		return StringUtils.hasText(applicationName) ? applicationName : "cluster";
 	}
 
-	private NodeAddress address(ClusterProperties properties) {
-		int port = properties.port();
-		if (port < 0 || port > 65535) {
-			throw new InvalidSettingException("clusterboot.port",
-					port + " is out of range, it must be between 0 and 65535");
+	private NodeAddress configuredAddress(String text, int port) {
+		String host = withoutBrackets(text);
+		if (host.matches("([^:]+|\\[.*]):[0-9]+")) {
+			throw new InvalidSettingException("clusterboot.host",
+					"'" + host + "' contains a port, which belongs in clusterboot.port");
 		}
-		String host = host(properties);
 		try {
 			return new NodeAddress(host, port);
 		}
@@ -91,15 +123,12 @@ class ClusterSettingsConfiguration {
 		}
 	}
 
-	private String host(ClusterProperties properties) {
-		if (StringUtils.hasText(properties.host())) {
-			return properties.host();
-		}
-		if (properties.ssl().isActive() || properties.security().insecure()) {
-			String siteAddress = NonLoopbackAddress.find();
-			return (siteAddress != null) ? siteAddress : LOOPBACK;
-		}
-		return LOOPBACK;
+	private @Nullable String bindHost(ClusterProperties properties) {
+		return StringUtils.hasText(properties.bindHost()) ? withoutBrackets(properties.bindHost()) : null;
+	}
+
+	private String withoutBrackets(String host) {
+		return host.trim().replaceFirst("^\\[(.*)]$", "$1");
 	}
 
 	private FailureDetectorSettings failureDetector(ClusterProperties.FailureDetector properties) {

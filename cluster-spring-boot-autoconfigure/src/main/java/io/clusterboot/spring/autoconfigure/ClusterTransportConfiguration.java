@@ -1,5 +1,9 @@
 package io.clusterboot.spring.autoconfigure;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessagingSettings;
@@ -18,6 +22,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -32,16 +37,21 @@ class ClusterTransportConfiguration {
 
 	@Bean
 	GrpcTransport clusterTransport(ClusterProperties properties, ClusterSettings settings, SslBundles bundles,
-			Environment environment, ObjectProvider<ClusterServerCustomizer> serverCustomizers,
+			Environment environment, ObjectProvider<OwnAddress> ownAddress,
+			ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
 		ClusterTls tls = properties.ssl().isActive()
 				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
+		OwnAddress seedEntry = ownAddress.stream().filter((own) -> own.isSeedEntryOf(settings)).findAny().orElse(null);
 		if (tls == null && !properties.security().insecure()) {
-			LoopbackAddressCheck.requireLoopback(settings);
+			LoopbackAddressCheck.requireLoopback(settings, seedEntry);
 		}
-		GrpcTransport transport = new GrpcTransport((tls != null) ? tls.material() : null,
-				(server) -> serverCustomizers.orderedStream().forEach((customizer) -> customizer.customize(server)),
-				(channel) -> channelCustomizers.orderedStream().forEach((customizer) -> customizer.customize(channel)),
+		List<InetAddress> further = (seedEntry != null && !StringUtils.hasText(properties.bindHost()))
+				? seedEntry.furtherAddresses(settings) : List.of();
+		GrpcTransport transport = new GrpcTransport((tls != null) ? tls.material() : null, (server) -> {
+			further.forEach((address) -> server.addListenAddress(new InetSocketAddress(address, settings.bindPort())));
+			serverCustomizers.orderedStream().forEach((customizer) -> customizer.customize(server));
+		}, (channel) -> channelCustomizers.orderedStream().forEach((customizer) -> customizer.customize(channel)),
 				maxPayloadBytes(environment));
 		if (tls != null) {
 			tls.onUpdate(transport::reload);

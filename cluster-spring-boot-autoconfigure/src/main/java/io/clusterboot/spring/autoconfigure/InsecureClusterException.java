@@ -20,7 +20,8 @@ public final class InsecureClusterException extends ClusterException {
 
 	/**
 	 * Return the property that holds the host.
-	 * @return {@code clusterboot.host} or {@code clusterboot.bind-host}
+	 * @return {@code clusterboot.host}, {@code clusterboot.bind-host} or
+	 * {@code clusterboot.seed-nodes}
 	 */
 	public String getProperty() {
 		return this.property;

@@ -5,6 +5,7 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 
 import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a node without TLS uses loopback addresses only. Otherwise any process that
@@ -18,10 +19,16 @@ final class LoopbackAddressCheck {
 	/**
 	 * Check the advertised host and the bind host.
 	 * @param settings the settings of the node
+	 * @param seedEntry the address of the node if it is from the seed nodes
 	 * @throws InsecureClusterException if one of them is not a loopback address
 	 */
-	static void requireLoopback(ClusterSettings settings) {
-		requireLoopback("clusterboot.host", settings.address().host());
+	static void requireLoopback(ClusterSettings settings, @Nullable OwnAddress seedEntry) {
+		if (seedEntry == null) {
+			requireLoopback("clusterboot.host", settings.address().host());
+		}
+		else if (!seedEntry.listenOn().stream().allMatch(InetAddress::isLoopbackAddress)) {
+			throw new InsecureClusterException("clusterboot.seed-nodes", settings.address().host());
+		}
 		requireLoopback("clusterboot.bind-host", settings.bindHost());
 	}
 

@@ -68,7 +68,9 @@ final class MembershipTerminationHandler implements Consumer<Output.Terminated> 
 			case STOP_CLUSTER -> {
 				Loggers.MEMBERSHIP.warn("The application continues without a cluster, as configured by "
 						+ "clusterboot.on-removed. Restart it to rejoin");
-				runOnce("cluster-stop", this.stopCluster);
+				if (this.handled.compareAndSet(false, true)) {
+					run("cluster-stop", this.stopCluster);
+				}
 			}
 			case REJOIN -> {
 				// only after an internal error, whose line says what to do
@@ -77,18 +79,23 @@ final class MembershipTerminationHandler implements Consumer<Output.Terminated> 
 	}
 
 	private void closeApplication() {
-		runOnce("cluster-shutdown", () -> this.exit.accept(SpringApplication.exit(this.context, () -> EXIT_CODE)));
+		if (this.handled.compareAndSet(false, true)) {
+			close(this.context, this.exit);
+		}
+	}
+
+	/** Closes an application, and ends its process with the code for a failure. */
+	static void close(ConfigurableApplicationContext context, IntConsumer exit) {
+		run("cluster-shutdown", () -> exit.accept(SpringApplication.exit(context, () -> EXIT_CODE)));
 	}
 
 	/**
 	 * Runs the action on a new thread, because closing waits for the calling thread.
 	 */
-	private void runOnce(String name, Runnable action) {
-		if (this.handled.compareAndSet(false, true)) {
-			Thread thread = new Thread(action, name);
-			thread.setDaemon(false);
-			thread.start();
-		}
+	private static void run(String name, Runnable action) {
+		Thread thread = new Thread(action, name);
+		thread.setDaemon(false);
+		thread.start();
 	}
 
 }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.clusterboot.InvalidAddressException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.OnForeignCluster;
@@ -152,9 +151,10 @@ class ClusterPropertiesTests {
 	}
 
 	@Test
-	void rejectsASeedNodeWithoutAPort() {
-		this.contextRunner.withPropertyValues("clusterboot.seed-nodes=10.0.0.5")
-			.run((context) -> assertThat(context).getFailure().hasRootCauseInstanceOf(InvalidAddressException.class));
+	void aSeedNodeWithoutAPortHasThePortOfThisNode() {
+		this.contextRunner.withPropertyValues("clusterboot.seed-nodes=10.0.0.5", "clusterboot.port=7000")
+			.run((context) -> assertThat(context.getBean(ClusterProperties.class).seedNodes())
+				.containsExactly(new NodeAddress("10.0.0.5", 7000)));
 	}
 
 	@ParameterizedTest

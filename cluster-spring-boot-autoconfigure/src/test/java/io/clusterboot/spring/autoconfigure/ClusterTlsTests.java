@@ -65,6 +65,16 @@ class ClusterTlsTests {
 	}
 
 	@Test
+	void coversTheHostsOfTheCertificateOrAnyHostWithAPeerName() {
+		this.contextRunner.withPropertyValues(certificates.bundle(keyStore)).run((context) -> {
+			SslBundles bundles = context.getBean(SslBundles.class);
+			assertThat(new ClusterTls(bundles, "cluster", null).material().covers("localhost")).isTrue();
+			assertThat(new ClusterTls(bundles, "cluster", null).material().covers("shop")).isFalse();
+			assertThat(new ClusterTls(bundles, "cluster", "localhost").material().covers("shop")).isTrue();
+		});
+	}
+
+	@Test
 	void allowsAddressesOtherThanLoopback() {
 		this.contextRunner.withPropertyValues(certificates.bundle(keyStore))
 			.withPropertyValues("clusterboot.host=10.0.0.5")

@@ -76,7 +76,7 @@ final class ReloadableTls {
 		return this.present.expiry;
 	}
 
-	private static X509Certificate[] ownChain(X509KeyManager keys) {
+	static X509Certificate[] ownChain(X509KeyManager keys) {
 		String alias = keys.chooseClientAlias(new String[] { "EC", "RSA", "EdDSA", "RSASSA-PSS" }, null, null);
 		X509Certificate[] chain = (alias != null) ? keys.getCertificateChain(alias) : null;
 		return (chain != null) ? chain : new X509Certificate[0];

@@ -4,6 +4,7 @@ import java.util.List;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509KeyManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,14 @@ public record TlsMaterial(List<KeyManager> keyManagers, List<TrustManager> trust
 
 	public TlsMaterial(List<KeyManager> keyManagers, List<TrustManager> trustManagers) {
 		this(keyManagers, trustManagers, null);
+	}
+
+	/** Returns whether other nodes accept the certificate of this node for a host. */
+	public boolean covers(String host) {
+		return this.peerName != null || this.keyManagers.stream()
+			.filter(X509KeyManager.class::isInstance)
+			.map((keys) -> ReloadableTls.ownChain((X509KeyManager) keys))
+			.anyMatch((chain) -> chain.length > 0 && CertificateNames.of(chain[0]).include(host));
 	}
 
 }

@@ -12,17 +12,18 @@ class InsecureClusterFailureAnalyzer extends AbstractFailureAnalyzer<InsecureClu
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InsecureClusterException cause) {
+		boolean listed = cause.getProperty().equals("clusterboot.seed-nodes");
 		String description = """
-				The cluster could not start. %s is '%s', which other machines can reach, but TLS is not configured. \
+				The cluster could not start. %s '%s', which other machines can reach, but TLS is not configured. \
 				Any process that can reach the port could join the cluster and remove members."""
-			.formatted(cause.getProperty(), cause.getHost());
+			.formatted(cause.getProperty() + (listed ? " lists this node as" : " is"), cause.getHost());
 		String action = """
 				Choose one of these options:
 
 				    - To use mutual TLS, configure an SSL bundle and set clusterboot.ssl.bundle to its name.
 				    - If you trust the network, set clusterboot.security.insecure=true.
-				    - If all members run on this machine, set %s to 127.0.0.1 or remove it."""
-			.formatted(cause.getProperty());
+				    - If all members run on this machine, %s."""
+			.formatted(listed ? "list them as localhost" : "set " + cause.getProperty() + " to 127.0.0.1 or remove it");
 		return new FailureAnalysis(description, action, cause);
 	}
 

@@ -35,12 +35,12 @@ class FailureAnalysisTests {
 	@Test
 	void invalidSeedNodeIsReportedWithPropertyAndOrigin(CapturedOutput output) {
 		failToStart(Application.class, "--clusterboot.seed-nodes[0]=10.0.0.5:7946",
-				"--clusterboot.seed-nodes[1]=10.0.0.6");
+				"--clusterboot.seed-nodes[1]=http://10.0.0.6");
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("Property: clusterboot.seed-nodes[1]")
-			.contains("Value: \"10.0.0.6\"")
+			.contains("Value: \"http://10.0.0.6\"")
 			.contains("Origin: \"clusterboot.seed-nodes[1]\" from property source \"commandLineArgs\"")
-			.contains("Reason: '10.0.0.6' is not a node address: expected host:port")
+			.contains("Reason: 'http://10.0.0.6' is not a node address: it is a URL")
 			.contains("Write the address as host:port");
 	}
 
