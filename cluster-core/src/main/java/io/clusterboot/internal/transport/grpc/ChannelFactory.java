@@ -82,7 +82,7 @@ final class ChannelFactory {
 	private static NettyChannelBuilder builder(NodeAddress address) {
 		byte[] literal = NetUtil.createByteArrayFromIpAddressString(address.host());
 		if (literal == null) {
-			return NettyChannelBuilder.forTarget("member:///" + address)
+			return NettyChannelBuilder.forTarget(HostResolver.TARGET_PREFIX + address)
 				.nameResolverFactory(new HostResolver.Factory(address));
 		}
 		return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()));

@@ -2,6 +2,7 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.util.List;
 import java.util.logging.Filter;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
@@ -9,8 +10,8 @@ import java.util.stream.Stream;
  * Prevents grpc from logging a stack trace for each connection that violates the
  * protocol, and for each unknown host name. Any port scan would fill the log, and this
  * package and the node report the same events in rate-limited lines. Only log lines from
- * the threads of this package are suppressed, so that the application can use grpc as
- * usual.
+ * the threads of this package and about its channels are suppressed, so that the
+ * application can use grpc as usual.
  */
 final class GrpcLogs {
 
@@ -30,12 +31,20 @@ final class GrpcLogs {
 	static synchronized void quieten() {
 		if (!quiet) {
 			quiet = true;
-			LOGGERS.forEach((logger) -> logger.setFilter(unlessOnOwnThread(logger.getFilter())));
+			LOGGERS.forEach((logger) -> logger.setFilter(unlessOwn(logger.getFilter())));
 		}
 	}
 
-	private static Filter unlessOnOwnThread(Filter before) {
-		return (line) -> !EventLoops.isCurrent() && (before == null || before.isLoggable(line));
+	private static Filter unlessOwn(Filter before) {
+		return (line) -> !EventLoops.isCurrent() && !isAboutOwnChannel(line)
+				&& (before == null || before.isLoggable(line));
+	}
+
+	/** A channel reports a failed lookup on whichever thread uses it at that moment. */
+	private static boolean isAboutOwnChannel(LogRecord line) {
+		Object[] parameters = line.getParameters();
+		return parameters != null && parameters.length > 0
+				&& String.valueOf(parameters[0]).contains("(" + HostResolver.TARGET_PREFIX);
 	}
 
 }

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostResolver extends NameResolver {
 
+	/** What precedes the address in the target of a channel. */
+	static final String TARGET_PREFIX = "member:///";
+
 	private final NodeAddress address;
 
 	private final Executor executor;

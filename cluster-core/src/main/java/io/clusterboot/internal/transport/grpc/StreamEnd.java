@@ -77,7 +77,8 @@ record StreamEnd(Disconnect reason, String detail) {
 
 	private static String text(Status status, @Nullable Throwable cause) {
 		String description = status.getDescription();
-		String message = (cause != null) ? cause.getMessage() : null;
+		// the message of an unknown host may be only its name
+		String message = (cause != null && !(cause instanceof UnknownHostException)) ? cause.getMessage() : null;
 		if (message == null) {
 			return (description != null) ? DecodingLimits.shortened(description) : status.getCode().toString();
 		}
