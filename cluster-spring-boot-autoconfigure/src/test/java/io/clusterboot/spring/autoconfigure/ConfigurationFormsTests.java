@@ -90,19 +90,20 @@ class ConfigurationFormsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					CLUSTERBOOT_SEEDS=a:1             | CLUSTERBOOT_SEEDS has no effect on the cluster. Did you mean clusterboot.seed-nodes?
-					CLUSTERBOOT_QUORUM_KIND=witness   | CLUSTERBOOT_QUORUM_KIND has no effect
-					CLUSTERBOOT_PEERS=a:1             | CLUSTERBOOT_PEERS has no effect on the cluster. It is not a property
-					CLUSTER_BOOT_SEED_NODES=a:1       | Did you mean CLUSTERBOOT_SEED_NODES?
-					SPRING_CLUSTERBOOT_SEEDNODES=a:1  | Did you mean CLUSTERBOOT_SEEDNODES?
-					spring.clusterboot.seed-nodes=a:1 | Did you mean clusterboot.seed-nodes?
-					cluster.boot.seed-nodes=a:1       | Did you mean clusterboot.seed-nodes?
-					clusterboot.roles=web;pricing     | has the single role 'web;pricing'
-					clusterboot.roles=web pricing     | has the single role 'web pricing'
-					clusterboot.roles=[web, pricing]  | has the single role '[web'
+							CLUSTERBOOT_SEEDS=a:1             | CLUSTERBOOT_SEEDS has no effect on the cluster. Did you mean clusterboot.seed-nodes?
+							CLUSTERBOOT_QUORUM_KIND=witness   | CLUSTERBOOT_QUORUM_KIND has no effect
+							CLUSTERBOOT_PEERS=a:1             | CLUSTERBOOT_PEERS has no effect on the cluster. It is not a property
+							CLUSTER_BOOT_SEED_NODES=a:1       | Did you mean CLUSTERBOOT_SEED_NODES?
+							SPRING_CLUSTERBOOT_SEEDNODES=a:1  | Did you mean CLUSTERBOOT_SEEDNODES?
+							spring.clusterboot.seed-nodes=a:1 | Did you mean clusterboot.seed-nodes?
+							cluster.boot.seed-nodes=a:1       | Did you mean clusterboot.seed-nodes?
+							clusterboot.roles=web;pricing     | has the single role 'web;pricing'
+							clusterboot.roles=web pricing     | has the single role 'web pricing'
+							clusterboot.roles=[web, pricing]  | has the single role '[web'
+							clusterboot.seed-nodes=localhost & clusterboot.port=7 | it is this node itself, on port 7
 					'clusterboot.name=shop '          | begins or ends with a space
-					clusterboot.seed-nodes=10.0.0.5:1 | Other machines cannot reach this node
-					""")
+							clusterboot.seed-nodes=10.0.0.5:1 | Other machines cannot reach this node
+							""")
 	void theStartWarnsWithTheCause(String form, String cause, CapturedOutput output) {
 		settings(form);
 		assertThat(output).contains(cause);

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -31,6 +32,8 @@ final class NearMisses {
 	/** Separators and quotation marks of lists in other formats, and placeholders. */
 	private static final Pattern SEVERAL_ROLES = Pattern.compile("[;,|\\s\\[\\]\"']|\\$\\{");
 
+	private static final Pattern LOOPBACK_WITHOUT_PORT = Pattern.compile("(?i)localhost|127\\.0\\.0\\.1|\\[::1]");
+
 	/** How many letters of a variable must match the beginning of a property. */
 	private static final int STEM_LENGTH = 4;
 
@@ -52,7 +55,10 @@ final class NearMisses {
 				: "Did you mean " + String.join(" or ", similar) + "?");
 	}
 
-	/** Check the prefixes of all names, the roles and the name of the cluster. */
+	/**
+	 * Check the prefixes of all names, the roles, the seed nodes and the name of the
+	 * cluster.
+	 */
 	void check() {
 		sources().forEach((source) -> Stream.of(source.getPropertyNames())
 			.forEach((name) -> checkPrefix(name, source instanceof SystemEnvironmentPropertySource)));
@@ -63,10 +69,28 @@ final class NearMisses {
 						+ "web,pricing, with commas and without brackets or quotation marks", printable(role));
 			}
 		}
+		checkMissingPorts(binder);
 		String name = binder.bind("clusterboot.name", String.class).orElse("");
 		if (!name.equals(name.strip())) {
 			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
 					+ "whose name has the same spaces", printable(name));
+		}
+	}
+
+	/**
+	 * Replicas on one machine have different ports, so each would complete the list
+	 * differently.
+	 */
+	private void checkMissingPorts(Binder binder) {
+		String defaultPort = String.valueOf(ClusterSettings.DEFAULT_PORT);
+		String port = binder.bind("clusterboot.port", String.class).orElse(defaultPort);
+		for (String seed : binder.bind("clusterboot.seed-nodes", Bindable.listOf(String.class)).orElse(List.of())) {
+			if (!port.equals(defaultPort) && LOOPBACK_WITHOUT_PORT.matcher(seed.strip()).matches()) {
+				Loggers.MEMBERSHIP.warn(
+						"The seed node {} has no port, so it is this node itself, on port {}. "
+								+ "To join other replicas on this machine, list them with their ports",
+						seed.strip(), printable(port));
+			}
 		}
 	}
 
