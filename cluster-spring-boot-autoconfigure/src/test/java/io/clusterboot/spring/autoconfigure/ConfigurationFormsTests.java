@@ -77,7 +77,7 @@ class ConfigurationFormsTests {
 			clusterboot.seed-nodes=${SEEDS}                    | the placeholder has no value
 			clusterboot.seed-nodes=a & clusterboot.port=0      | expected host:port
 			CLUSTERBOOT_SEED_NODES=["a:1","b:2"]               | quotation marks
-			CLUSTERBOOT_SEEDNODES_1=a:1                        | left unbound
+			CLUSTERBOOT_SEEDNODES_1=a:1                        | numbered from 0 without a gap
 			clusterboot.seeds=a:1                              | clusterboot.seeds: does not exist
 			clusterboot.host=127.0.0.1:1                       | belongs in clusterboot.port
 			clusterboot.host=[::1]:1                           | belongs in clusterboot.port

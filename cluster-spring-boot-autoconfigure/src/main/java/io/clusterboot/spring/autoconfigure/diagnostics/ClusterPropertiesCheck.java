@@ -24,7 +24,11 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.PropertyMatches;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -78,7 +82,19 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 					.forEach((name) -> check(name, properties.getConfigurationProperty(name)));
 			}
 		}
-		this.nearMisses.check();
+		this.nearMisses.check(list("clusterboot.seed-nodes"), list("clusterboot.roles"));
+	}
+
+	private List<String> list(String property) {
+		try {
+			return Binder.get(this.environment).bind(property, Bindable.listOf(String.class)).orElse(List.of());
+		}
+		catch (BindException ex) {
+			if (ex.getCause() instanceof UnboundConfigurationPropertiesException gap) {
+				throw new InvalidSettingException(property, "its items must be numbered from 0 without a gap. " + gap.getMessage());
+			}
+			throw ex;
+		}
 	}
 
 	private void check(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {

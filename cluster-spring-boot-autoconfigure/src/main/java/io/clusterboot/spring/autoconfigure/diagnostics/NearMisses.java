@@ -10,7 +10,6 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -59,17 +58,17 @@ final class NearMisses {
 	 * Check the prefixes of all names, the roles, the seed nodes and the name of the
 	 * cluster.
 	 */
-	void check() {
+	void check(List<String> seedNodes, List<String> roles) {
 		sources().forEach((source) -> Stream.of(source.getPropertyNames())
 			.forEach((name) -> checkPrefix(name, source instanceof SystemEnvironmentPropertySource)));
 		Binder binder = Binder.get(this.environment);
-		for (String role : binder.bind("clusterboot.roles", Bindable.listOf(String.class)).orElse(List.of())) {
+		for (String role : roles) {
 			if (!role.isBlank() && SEVERAL_ROLES.matcher(role).find()) {
 				Loggers.MEMBERSHIP.warn("clusterboot.roles has the single role '{}'. For several roles, write "
 						+ "web,pricing, with commas and without brackets or quotation marks", printable(role));
 			}
 		}
-		checkMissingPorts(binder);
+		checkMissingPorts(seedNodes, binder);
 		String name = binder.bind("clusterboot.name", String.class).orElse("");
 		if (!name.equals(name.strip())) {
 			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
@@ -81,10 +80,10 @@ final class NearMisses {
 	 * Replicas on one machine have different ports, so each would complete the list
 	 * differently.
 	 */
-	private void checkMissingPorts(Binder binder) {
+	private void checkMissingPorts(List<String> seedNodes, Binder binder) {
 		String defaultPort = String.valueOf(ClusterSettings.DEFAULT_PORT);
 		String port = binder.bind("clusterboot.port", String.class).orElse(defaultPort);
-		for (String seed : binder.bind("clusterboot.seed-nodes", Bindable.listOf(String.class)).orElse(List.of())) {
+		for (String seed : seedNodes) {
 			if (!port.equals(defaultPort) && LOOPBACK_WITHOUT_PORT.matcher(seed.strip()).matches()) {
 				Loggers.MEMBERSHIP.warn(
 						"The seed node {} has no port, so it is this node itself, on port {}. "
