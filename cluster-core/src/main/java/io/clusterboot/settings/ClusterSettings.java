@@ -94,7 +94,7 @@ public final class ClusterSettings {
 					Duration.ofDays(1));
 		}
 		this.name = from.name;
-		this.seedNodes = LoopbackSpelling.distinct(from.seedNodes, from.address.host());
+		this.seedNodes = LoopbackSpelling.distinct(from.seedNodes);
 		this.address = LoopbackSpelling.asListed(from.address, this.seedNodes);
 		this.bindHost = from.bindHost.isEmpty() ? from.address.host() : from.bindHost;
 		this.bindPort = from.bindPort;

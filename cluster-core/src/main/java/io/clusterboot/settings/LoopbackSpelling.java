@@ -18,14 +18,10 @@ final class LoopbackSpelling {
 	private LoopbackSpelling() {
 	}
 
-	/**
-	 * Lists each seed node once. Of two spellings, the IP address remains, unless the
-	 * host of this node is the name.
-	 */
-	static List<NodeAddress> distinct(List<NodeAddress> seedNodes, String ownHost) {
-		String dropped = ownHost.equals(NAME) ? LITERAL : NAME;
+	/** Lists each seed node once. Of two spellings, the IP address remains. */
+	static List<NodeAddress> distinct(List<NodeAddress> seedNodes) {
 		return seedNodes.stream()
-			.filter((seed) -> !(seed.host().equals(dropped) && seedNodes.contains(respell(seed))))
+			.filter((seed) -> !(seed.host().equals(NAME) && seedNodes.contains(respell(seed))))
 			.distinct()
 			.toList();
 	}

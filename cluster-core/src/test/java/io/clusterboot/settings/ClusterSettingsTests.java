@@ -21,7 +21,7 @@ class ClusterSettingsTests {
 			127.0.0.1:2 | localhost:1 127.0.0.1:2             | 127.0.0.1:2 | localhost:1 127.0.0.1:2
 			127.0.0.1:3 | localhost:1                         | 127.0.0.1:3 | localhost:1
 			127.0.0.1:1 | localhost:1 127.0.0.1:1 LOCALHOST:1 | 127.0.0.1:1 | 127.0.0.1:1
-			localhost:1 | localhost:1 127.0.0.1:1             | localhost:1 | localhost:1
+			localhost:1 | localhost:1 127.0.0.1:1             | 127.0.0.1:1 | 127.0.0.1:1
 			10.0.0.5:1  | localhost:1 a:1 a:1                 | 10.0.0.5:1  | localhost:1 a:1
 			""")
 	void localhostAndItsAddressAreOneNodeWithOneVote(String configured, String listed, String address, String voters) {
