@@ -32,6 +32,9 @@ final class AddressSyntax {
 			if (defaultPort == null) {
 				throw invalid(text, "expected host:port");
 			}
+			if (host.chars().allMatch(Character::isDigit)) {
+				throw invalid(text, "it is a port without a host. Write each address as host:port");
+			}
 			return new NodeAddress(host, defaultPort);
 		}
 		try {

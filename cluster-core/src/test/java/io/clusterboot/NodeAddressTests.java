@@ -44,6 +44,7 @@ class NodeAddressTests {
 			[10.0.0.5:1]           | brackets are only for an IPv6 address
 			::1:7946               | an IPv6 address must stand in brackets
 			fd00::5                | an IPv6 address must stand in brackets
+			7947                   | a port without a host
 			shop:1:2               | the host must be
 			:1                     | the host must be
 			shop:                  | the port must be a number
