@@ -42,6 +42,7 @@ class ConfigurationFormsTests {
 			"clusterboot.seed-nodes=,127.0.0.1:1,,127.0.0.1:2,",
 			"clusterboot.seed-nodes=127.0.0.1:1,127.0.0.1:2,127.0.0.1:1,localhost:2",
 			"clusterboot.seed-nodes[0]=127.0.0.1:1 & clusterboot.seed-nodes[1]= & clusterboot.seed-nodes[2]=127.0.0.1:2",
+			"clusterboot.seed-nodes[0].host=127.0.0.1 & clusterboot.seed-nodes[0].port=1 & clusterboot.seed-nodes[1]=127.0.0.1:2",
 			"cluster-boot.seed-nodes=127.0.0.1:1,127.0.0.1:2", "CLUSTERBOOT_SEEDNODES=127.0.0.1:1,127.0.0.1:2",
 			"CLUSTERBOOT_SEED_NODES=127.0.0.1:1,127.0.0.1:2",
 			"CLUSTERBOOT_SEEDNODES_0_=127.0.0.1:1 & CLUSTERBOOT_SEEDNODES_1_=127.0.0.1:2",
@@ -97,9 +98,9 @@ class ConfigurationFormsTests {
 							SPRING_CLUSTERBOOT_SEEDNODES=a:1  | Did you mean CLUSTERBOOT_SEEDNODES?
 							spring.clusterboot.seed-nodes=a:1 | Did you mean clusterboot.seed-nodes?
 							cluster.boot.seed-nodes=a:1       | Did you mean clusterboot.seed-nodes?
-							clusterboot.roles=web;pricing     | has the single role 'web;pricing'
-							clusterboot.roles=web pricing     | has the single role 'web pricing'
-							clusterboot.roles=[web, pricing]  | has the single role '[web'
+							clusterboot.roles=web;pricing     | has the role 'web;pricing'
+							clusterboot.roles=web pricing     | has the role 'web pricing'
+							clusterboot.roles=[web, pricing]  | has the role '[web'
 							clusterboot.seed-nodes=localhost & clusterboot.port=7 | it is this node itself, on port 7
 					'clusterboot.name=shop '          | begins or ends with a space
 							clusterboot.seed-nodes=10.0.0.5:1 | Other machines cannot reach this node

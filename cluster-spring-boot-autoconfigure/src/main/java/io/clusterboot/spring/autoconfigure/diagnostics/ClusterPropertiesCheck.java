@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
@@ -85,15 +86,21 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		this.nearMisses.check(list("clusterboot.seed-nodes"), list("clusterboot.roles"));
 	}
 
+	/**
+	 * Returns the items of a list as text; none if they are objects with host and port.
+	 */
 	private List<String> list(String property) {
 		try {
 			return Binder.get(this.environment).bind(property, Bindable.listOf(String.class)).orElse(List.of());
 		}
 		catch (BindException ex) {
-			if (ex.getCause() instanceof UnboundConfigurationPropertiesException gap) {
-				throw new InvalidSettingException(property, "its items must be numbered from 0 without a gap. " + gap.getMessage());
+			if (ex.getCause() instanceof UnboundConfigurationPropertiesException gap
+					&& gap.getUnboundProperties().stream().allMatch((item) -> item.getName().isLastElementIndexed())) {
+				throw new InvalidSettingException(property,
+						"its items must be numbered from 0 without a gap. " + gap.getMessage());
 			}
-			throw ex;
+			Loggers.MEMBERSHIP.debug("{} is not a list of texts", property, ex);
+			return List.of();
 		}
 	}
 

@@ -64,7 +64,7 @@ final class NearMisses {
 		Binder binder = Binder.get(this.environment);
 		for (String role : roles) {
 			if (!role.isBlank() && SEVERAL_ROLES.matcher(role).find()) {
-				Loggers.MEMBERSHIP.warn("clusterboot.roles has the single role '{}'. For several roles, write "
+				Loggers.MEMBERSHIP.warn("clusterboot.roles has the role '{}'. For several roles, write "
 						+ "web,pricing, with commas and without brackets or quotation marks", printable(role));
 			}
 		}

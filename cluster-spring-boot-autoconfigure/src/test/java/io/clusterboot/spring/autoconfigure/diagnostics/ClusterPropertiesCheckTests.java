@@ -30,7 +30,7 @@ class ClusterPropertiesCheckTests {
 	void everyFormOfANameIsAccepted() {
 		accepts("clusterboot.seedNodes");
 		accepts("clusterboot.seed_nodes");
-		accepts("clusterboot.seed-nodes[1]");
+		accepts("clusterboot.seed-nodes[0]");
 		accepts("clusterboot.metadata.zone.name");
 		accepts("clusterboot.min-members-by-role.pricing");
 		accepts("clusterboot.routers.quotes.tail-chopping.interval");
