@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
@@ -47,11 +48,11 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	SeedNameWatch clusterSeedNameWatch(ClusterSettings settings, ObjectProvider<OwnAddress> own,
+	SeedNameWatch clusterSeedNameWatch(ObjectProvider<ResolvedSettings> resolved,
 			ConfigurableApplicationContext context) {
-		OwnAddress name = own.stream()
-			.filter((address) -> address.isSeedEntryOf(settings) && !address.address().isLoopback())
-			.findAny()
+		OwnAddress name = Optional.ofNullable(resolved.getIfAvailable())
+			.map(ResolvedSettings::seedEntry)
+			.filter((entry) -> !entry.address().isLoopback())
 			.orElse(null);
 		IntConsumer exit = exit();
 		return new SeedNameWatch(name, new LocalMachine(), () -> MembershipTerminationHandler.close(context, exit));

@@ -49,31 +49,33 @@ class ClusterSettingsConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(ClusterSettings.class)
-	OwnAddress clusterOwnAddress(ClusterProperties properties, ObjectProvider<SslBundles> bundles) {
-		int port = properties.port();
-		if (port < 0 || port > 65535) {
-			throw new InvalidSettingException("clusterboot.port",
-					port + " is out of range, it must be between 0 and 65535");
-		}
-		if (StringUtils.hasText(properties.host())) {
-			return new OwnAddress(configuredAddress(properties.host(), port));
+	ResolvedSettings clusterResolvedSettings(ClusterProperties properties, Environment environment,
+			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<SslBundles> bundles) {
+		NodeAddress address = address(properties);
+		ClusterSettings settings = settings(properties, address, environment, customizers);
+		if (StringUtils.hasText(properties.host()) || !settings.address().equals(address)) {
+			return ResolvedSettings.unchanged(settings);
 		}
 		ClusterProperties.Ssl ssl = properties.ssl();
-		String siteAddress = (ssl.isActive() || properties.security().insecure()) ? NonLoopbackAddress.find() : null;
-		NodeAddress fallback = new NodeAddress((siteAddress != null) ? siteAddress : LOOPBACK, port);
 		Predicate<String> certified = (host) -> !ssl.isActive()
 				|| new ClusterTls(bundles.getObject(), ssl.bundle(), ssl.peerName()).material().covers(host);
-		return new OwnSeedSearch(new LocalMachine()).find(fallback, properties.seedNodes(), bindHost(properties),
-				certified);
+		boolean defaultBindHost = bindHost(properties) == null && settings.bindHost().equals(address.host());
+		OwnAddress own = new OwnSeedSearch(new LocalMachine()).find(address, settings.seedNodes(),
+				defaultBindHost ? null : settings.bindHost(), certified);
+		return ResolvedSettings.of(settings, own, defaultBindHost);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterSettings clusterSettings(ClusterProperties properties, OwnAddress own, Environment environment,
+	ClusterSettings clusterSettings(ResolvedSettings resolved) {
+		return resolved.settings();
+	}
+
+	private ClusterSettings settings(ClusterProperties properties, NodeAddress address, Environment environment,
 			ObjectProvider<ClusterSettingsCustomizer> customizers) {
 		ClusterSettings.Builder builder = ClusterSettings.builder();
 		builder.name(name(properties, environment));
-		builder.address(own.address());
+		builder.address(address);
 		builder.roles(properties.roles());
 		builder.metadata(properties.metadata());
 		builder.minMembers(properties.minMembers());
@@ -95,10 +97,7 @@ class ClusterSettingsConfiguration {
 			.orFrom(() -> environment.getProperty("spring.application.version"))
 			.to(builder::appVersion);
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		ClusterSettings settings = builder.build();
-		boolean defaultBindHost = bindHost(properties) == null && settings.bindHost().equals(own.address().host());
-		return (own.isSeedEntryOf(settings) && defaultBindHost)
-				? builder.bindHost(own.listenOn().get(0).getHostAddress()).build() : settings;
+		return builder.build();
 	}
 
 	private String name(ClusterProperties properties, Environment environment) {
@@ -107,6 +106,20 @@ class ClusterSettingsConfiguration {
 		}
 		String applicationName = environment.getProperty("spring.application.name");
 		return StringUtils.hasText(applicationName) ? applicationName : "cluster";
+	}
+
+	private NodeAddress address(ClusterProperties properties) {
+		int port = properties.port();
+		if (port < 0 || port > 65535) {
+			throw new InvalidSettingException("clusterboot.port",
+					port + " is out of range, it must be between 0 and 65535");
+		}
+		if (StringUtils.hasText(properties.host())) {
+			return configuredAddress(properties.host(), port);
+		}
+		boolean open = properties.ssl().isActive() || properties.security().insecure();
+		String siteAddress = open ? NonLoopbackAddress.find() : null;
+		return new NodeAddress((siteAddress != null) ? siteAddress : LOOPBACK, port);
 	}
 
 	private NodeAddress configuredAddress(String text, int port) {

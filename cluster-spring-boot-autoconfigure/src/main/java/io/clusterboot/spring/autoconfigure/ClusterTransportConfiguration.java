@@ -1,8 +1,6 @@
 package io.clusterboot.spring.autoconfigure;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
@@ -22,7 +20,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -37,19 +34,18 @@ class ClusterTransportConfiguration {
 
 	@Bean
 	GrpcTransport clusterTransport(ClusterProperties properties, ClusterSettings settings, SslBundles bundles,
-			Environment environment, ObjectProvider<OwnAddress> ownAddress,
+			Environment environment, ObjectProvider<ResolvedSettings> resolvedSettings,
 			ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
 		ClusterTls tls = properties.ssl().isActive()
 				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
-		OwnAddress seedEntry = ownAddress.stream().filter((own) -> own.isSeedEntryOf(settings)).findAny().orElse(null);
+		ResolvedSettings resolved = resolvedSettings.getIfAvailable(() -> ResolvedSettings.unchanged(settings));
 		if (tls == null && !properties.security().insecure()) {
-			LoopbackAddressCheck.requireLoopback(settings, seedEntry);
+			LoopbackAddressCheck.requireLoopback(settings, resolved.seedEntry());
 		}
-		List<InetAddress> further = (seedEntry != null && !StringUtils.hasText(properties.bindHost()))
-				? seedEntry.furtherAddresses(settings) : List.of();
 		GrpcTransport transport = new GrpcTransport((tls != null) ? tls.material() : null, (server) -> {
-			further.forEach((address) -> server.addListenAddress(new InetSocketAddress(address, settings.bindPort())));
+			resolved.furtherAddresses()
+				.forEach((address) -> server.addListenAddress(new InetSocketAddress(address, settings.bindPort())));
 			serverCustomizers.orderedStream().forEach((customizer) -> customizer.customize(server));
 		}, (channel) -> channelCustomizers.orderedStream().forEach((customizer) -> customizer.customize(channel)),
 				maxPayloadBytes(environment));

@@ -11,8 +11,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.settings.ClusterSettings;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.cloud.CloudPlatform;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
  * Warns about a node that its replicas cannot reach. Each of them is then a cluster of
  * its own and runs each job.
  */
-final class IsolationWarnings {
+final class IsolationWarnings implements SmartInitializingSingleton {
 
 	/** Files that Docker and Podman create in a container. */
 	private static final List<String> CONTAINER_FILES = List.of("/.dockerenv", "/run/.containerenv");
@@ -54,8 +54,8 @@ final class IsolationWarnings {
 				|| CONTAINER_FILES.stream().anyMatch((file) -> Files.exists(Path.of(file)));
 	}
 
-	@EventListener(ContextRefreshedEvent.class)
-	void checkSeedNodes() {
+	@Override
+	public void afterSingletonsInstantiated() {
 		List<NodeAddress> seeds = this.settings.seedNodes().stream().filter((seed) -> !seed.isLoopback()).toList();
 		if (seeds.isEmpty() || !isOnLoopback()) {
 			return;
@@ -88,6 +88,13 @@ final class IsolationWarnings {
 					+ "cannot find it at {}. Each replica then runs each job. For several replicas, configure "
 					+ "clusterboot.seed-nodes or clusterboot.contact-points with addresses other than loopback, and "
 					+ "clusterboot.ssl.bundle or clusterboot.security.insecure", this.settings.address());
+		}
+		else if (this.settings.seedNodes().equals(List.of(this.settings.address()))
+				&& this.settings.address().host().equals(this.machine.name())) {
+			Loggers.MEMBERSHIP
+				.warn("The only seed node {} is the host name of this container. If replicas have the same "
+						+ "host name, each of them is a cluster of its own and runs each job. For a scaled service, "
+						+ "use clusterboot.contact-points.dns-name", this.settings.address());
 		}
 	}
 

@@ -4,10 +4,9 @@ import java.net.InetAddress;
 import java.util.List;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.settings.ClusterSettings;
 
 /**
- * The address of this node before customizers are applied.
+ * The address of a node without a configured host.
  *
  * @param address the address at which other nodes reach this node
  * @param listenOn if the address was taken from the seed nodes, the IP addresses to
@@ -17,17 +16,6 @@ record OwnAddress(NodeAddress address, List<InetAddress> listenOn) {
 
 	OwnAddress(NodeAddress address) {
 		this(address, List.of());
-	}
-
-	/** Whether the node runs under this address, and it is from the seed nodes. */
-	boolean isSeedEntryOf(ClusterSettings settings) {
-		return !this.listenOn.isEmpty() && this.address.equals(settings.address());
-	}
-
-	/** The addresses to listen on in addition to a bind host that is the first one. */
-	List<InetAddress> furtherAddresses(ClusterSettings settings) {
-		boolean first = this.listenOn.get(0).getHostAddress().equals(settings.bindHost());
-		return first ? this.listenOn.subList(1, this.listenOn.size()) : List.of();
 	}
 
 }

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,8 +66,13 @@ final class OwnSeedSearch {
 		InetAddress usual = addressesOf(fallback.host()).get(0);
 		List<OwnAddress> matches = new ArrayList<>();
 		for (ResolvedSeed seed : seeds) {
-			if (!leadsTo(fallback, seed) || belongsToAnotherProcess(seed, bound, usual)) {
+			// several processes may use one port on different addresses of a machine
+			if (!leadsTo(fallback, seed) || (!bound.isEmpty() && Collections.disjoint(bound, listenOn(seed, usual)))) {
 				continue;
+			}
+			if (fallback.isLoopback() && !seed.isLoopbackEverywhere() && hasRemote(seeds)) {
+				// on loopback, each machine would form a cluster of its own
+				throw new InsecureClusterException("clusterboot.seed-nodes", seed.entry().host());
 			}
 			String obstacle = findObstacle(seed, seeds, fallback, certified);
 			if (obstacle != null) {
@@ -145,25 +151,12 @@ final class OwnSeedSearch {
 		return Stream.concat(outside, seed.local().stream()).toList();
 	}
 
-	/**
-	 * Several processes may use one port on different addresses of a machine. A loopback
-	 * address on only one side does not distinguish them: it is that of a sidecar, or of
-	 * the name of the machine.
-	 */
-	private static boolean belongsToAnotherProcess(ResolvedSeed seed, List<InetAddress> bound, InetAddress usual) {
-		if (bound.isEmpty() || bound.stream().anyMatch(seed.local()::contains)) {
-			return false;
-		}
-		return bound.get(0).isLoopbackAddress() == seed.isLoopback() || !listenOn(seed, usual).contains(usual);
-	}
-
 	private static @Nullable String findObstacle(ResolvedSeed seed, List<ResolvedSeed> seeds, NodeAddress fallback,
 			Predicate<String> certified) {
 		if (seed.destination() == Destination.SEVERAL_MACHINES) {
 			return leadsToSeveralMachines(seed);
 		}
-		if (seed.isLoopbackEverywhere() && !fallback.isLoopback()
-				&& seeds.stream().anyMatch((other) -> other.local().isEmpty() && !other.isLoopback())) {
+		if (seed.isLoopbackEverywhere() && !fallback.isLoopback() && hasRemote(seeds)) {
 			return "the seed nodes on other machines do not reach it there. List each seed node under a name or an "
 					+ "address at which all nodes reach it";
 		}
@@ -172,6 +165,10 @@ final class OwnSeedSearch {
 					+ "or set clusterboot.ssl.peer-name";
 		}
 		return null;
+	}
+
+	private static boolean hasRemote(List<ResolvedSeed> seeds) {
+		return seeds.stream().anyMatch((seed) -> seed.local().isEmpty() && !seed.isLoopback());
 	}
 
 	static String leadsToSeveralMachines(ResolvedSeed seed) {

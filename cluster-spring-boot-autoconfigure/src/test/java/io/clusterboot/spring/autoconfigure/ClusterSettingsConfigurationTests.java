@@ -124,6 +124,20 @@ class ClusterSettingsConfigurationTests {
 	}
 
 	@Test
+	void findsItselfAmongTheSeedNodesThatCustomizersLeave() {
+		ApplicationContextRunner runner = this.contextRunner.withPropertyValues("clusterboot.security.insecure=true");
+		runner
+			.withBean(ClusterSettingsCustomizer.class,
+					() -> (settings) -> settings.seedNodes(FakeMachine.seeds("localhost")))
+			.run((context) -> assertThat(context.getBean(ClusterSettings.class).address())
+				.hasToString("localhost:7946"));
+		runner.withPropertyValues("clusterboot.seed-nodes=localhost")
+			.withBean(ClusterSettingsCustomizer.class, () -> (settings) -> settings.seedNodes(List.of()))
+			.run((context) -> assertThat(context.getBean(ClusterSettings.class).address().host())
+				.isNotEqualTo("localhost"));
+	}
+
+	@Test
 	void insecureNodeUsesTheAddressOfTheMachine() {
 		String expected = (NonLoopbackAddress.find() != null) ? NonLoopbackAddress.find() : "127.0.0.1";
 		this.contextRunner.withPropertyValues("clusterboot.security.insecure=true")

@@ -39,7 +39,7 @@ class IsolationWarningsTests {
 	void warnsAboutALoopbackNodeWithRemoteSeedNodes(String host, String bindHost, String seeds, boolean warns,
 			CapturedOutput output) {
 		ClusterSettings settings = settings(host, seeds).bindHost(bindHost).build();
-		new IsolationWarnings(settings, this.machine, false).checkSeedNodes();
+		new IsolationWarnings(settings, this.machine, false).afterSingletonsInstantiated();
 		assertThat(output.getAll().contains("Other machines cannot reach this node")).isEqualTo(warns);
 	}
 
@@ -57,6 +57,15 @@ class IsolationWarningsTests {
 			boolean warns, CapturedOutput output) {
 		new IsolationWarnings(settings(host, seeds).build(), this.machine, deployed).checkAlone(members);
 		assertThat(output.getAll().contains("This node is alone in a container")).isEqualTo(warns);
+	}
+
+	@Test
+	void warnsIfTheOnlySeedNodeIsAHostNameThatReplicasMayShare(CapturedOutput output) {
+		ClusterSettings settings = settings("shop", "shop").build();
+		new IsolationWarnings(settings, this.machine, true).checkAlone(1);
+		assertThat(output).doesNotContain("The only seed node");
+		new IsolationWarnings(settings, this.machine.named("shop"), true).checkAlone(1);
+		assertThat(output).contains("The only seed node shop:7946 is the host name of this container");
 	}
 
 	@Test

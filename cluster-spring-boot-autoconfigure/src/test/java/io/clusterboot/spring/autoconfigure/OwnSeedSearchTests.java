@@ -63,8 +63,7 @@ class OwnSeedSearchTests {
 			10.0.0.1     | a overlay                | 172.18.0.3 | overlay      | 172.18.0.3
 			127.0.0.1    | 127.0.0.2 127.0.0.3      | 127.0.0.3  | 127.0.0.3    | 127.0.0.3
 			10.0.0.1     | a b                      | 0.0.0.0    | a            | 10.0.0.1
-			10.0.0.1     | a b                      | 127.0.0.1  | a            | 10.0.0.1
-			10.0.0.1     | debian b                 | 172.18.0.3 | debian       | 10.0.0.1 127.0.1.1
+			10.0.0.1     | debian b                 | 10.0.0.1   | debian       | 10.0.0.1 127.0.1.1
 			""")
 	void takesTheEntryThatLeadsToThisNode(String usual, String seeds, String bindHost, String host, String listenOn,
 			CapturedOutput output) {
@@ -79,6 +78,8 @@ class OwnSeedSearchTests {
 			10.0.0.1     | b missing others        |            |
 			10.0.0.1     | a:7947 b                |            |
 			10.0.0.1     | a b                     | 172.18.0.3 |
+			10.0.0.1     | a b                     | 127.0.0.1  |
+			10.0.0.1     | debian b                | 172.18.0.3 |
 			127.0.0.1    | 127.0.0.2 127.0.0.3     |            |
 			10.0.0.1     | 127.0.0.1 10.0.0.2      |            | other machines do not reach it there
 			10.0.0.1     | localhost.localdomain b |            | other machines do not reach it there
@@ -109,6 +110,13 @@ class OwnSeedSearchTests {
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> find("scaled"))
 			.withMessageContainingAll("clusterboot.seed-nodes", "[10.0.0.1, 10.0.0.2]",
 					"clusterboot.contact-points.dns-name=scaled");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a b", "debian b", "debian missing" })
+	void aSeedNodeOfSeveralMachinesDoesNotStartOnLoopback(String seeds) {
+		assertThatExceptionOfType(InsecureClusterException.class).isThrownBy(() -> this.search
+			.find(NodeAddress.parse("127.0.0.1:7946"), FakeMachine.seeds(seeds), null, (name) -> true));
 	}
 
 	@Test

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SelfSeedCustomizer}.
+ * Tests for {@link SelfSeedPostProcessor}.
  */
-class SelfSeedCustomizerTests {
+class SelfSeedPostProcessorTests {
 
 	private static final NodeAddress SELF = NodeAddress.parse("10.0.0.5:7946");
 
@@ -39,8 +39,7 @@ class SelfSeedCustomizerTests {
 
 	private List<NodeAddress> seeds(NodeAddress self, NodeAddress... configured) {
 		ClusterSettings.Builder builder = ClusterSettings.builder().address(self).seedNodes(List.of(configured));
-		new SelfSeedCustomizer().customize(builder);
-		return builder.build().seedNodes();
+		return SelfSeedPostProcessor.withSelf(builder.build()).seedNodes();
 	}
 
 }
