@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,7 +55,7 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private Process process;
 
-	private ClusterProcess(String name, Path jar, List<String> jvmOptions) {
+	ClusterProcess(String name, Path jar, List<String> jvmOptions) {
 		this.name = name;
 		this.jar = jar;
 		this.jvmOptions = new ArrayList<>(jvmOptions);
@@ -64,7 +63,7 @@ public final class ClusterProcess implements AutoCloseable {
 
 	/** Creates a node of the sample application. The name is used for its log. */
 	public static ClusterProcess sample(String name) {
-		return new ClusterProcess(name, jar("sample-app"), List.of("-Xmx128m"));
+		return Application.SAMPLE.extracted(name);
 	}
 
 	/** Creates several nodes of the sample application. */
@@ -74,13 +73,7 @@ public final class ClusterProcess implements AutoCloseable {
 
 	/** Creates a lighthouse with a heap of 64 MiB. The name is used for its log. */
 	public static ClusterProcess lighthouse(String name) {
-		return new ClusterProcess(name, jar("lighthouse"), List.of("-Xmx64m"));
-	}
-
-	private static Path jar(String module) {
-		Path jar = Path.of(System.getProperty("cluster.jars", ".."), module, "target", module + ".jar");
-		Assumptions.assumeTrue(Files.exists(jar), () -> jar + " does not exist. Run 'mvn verify' for all modules");
-		return jar;
+		return Application.LIGHTHOUSE.extracted(name);
 	}
 
 	/** Adds arguments for the next starts. */
@@ -250,7 +243,7 @@ public final class ClusterProcess implements AutoCloseable {
 		command(Stream.concat(Stream.of("kill", "-" + signal), pids).toArray(String[]::new));
 	}
 
-	private static String command(String... command) {
+	static String command(String... command) {
 		try {
 			Process running = new ProcessBuilder(command).redirectErrorStream(true).start();
 			String output = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -22,7 +22,7 @@ class LighthouseIT {
 		List<ClusterProcess> nodes = new ArrayList<>(ClusterProcess.samples("guest", 3));
 		List<ClusterProcess> samples = List.copyOf(nodes);
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("lighthouse-0"),
-				ClusterProcess.lighthouse("lighthouse-1"));
+				Application.LIGHTHOUSE.packed("lighthouse-1"));
 		nodes.addAll(lighthouses);
 		try (Fleet fleet = new Fleet(nodes)) {
 			nodes.forEach((node) -> node.withSeeds(lighthouses));

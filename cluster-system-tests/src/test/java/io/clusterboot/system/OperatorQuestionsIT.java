@@ -5,7 +5,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -207,7 +205,6 @@ class OperatorQuestionsIT {
 	}
 
 	private static String ctl(int exitCode, String node, String... arguments) throws Exception {
-		Assumptions.assumeTrue(Files.exists(Path.of("../clusterctl/target/clusterctl.jar")), "Build all modules");
 		ProcessBuilder command = new ProcessBuilder("../clusterctl/clusterctl", "--node", node)
 			.redirectErrorStream(true);
 		command.command().addAll(List.of(arguments));

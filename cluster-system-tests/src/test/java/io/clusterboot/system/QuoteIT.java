@@ -3,6 +3,7 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -10,7 +11,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that quotes are available when a member that serves them crashes.
+ * Tests that quotes are available when a member that serves them crashes. The nodes start
+ * from the executable jar.
  */
 class QuoteIT {
 
@@ -18,7 +20,9 @@ class QuoteIT {
 
 	@Test
 	void anotherMemberServesTheQuotesOfAKilledNode() {
-		List<ClusterProcess> nodes = ClusterProcess.samples("quote", 3);
+		List<ClusterProcess> nodes = Stream.of("quote-0", "quote-1", "quote-2")
+			.map(Application.SAMPLE::packed)
+			.toList();
 		try (Fleet fleet = new Fleet(nodes)) {
 			nodes.forEach((node) -> node.withSeeds(nodes));
 			ClusterProcess asked = fleet.node(0).with("--clusterboot.roles=web");

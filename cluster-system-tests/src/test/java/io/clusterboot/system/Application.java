@@ -1,0 +1,86 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An application that the build has packaged, and the ways to start it.
+ */
+enum Application {
+
+	SAMPLE("sample-app", "-Xmx128m"), LIGHTHOUSE("lighthouse", "-Xmx64m");
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+	private final String module;
+
+	private final String heap;
+
+	private boolean isExtracted;
+
+	Application(String module, String heap) {
+		this.module = module;
+		this.heap = heap;
+	}
+
+	/** Creates a node that starts from the executable jar. */
+	ClusterProcess packed(String name) {
+		return new ClusterProcess(name, jar(), List.of(this.heap));
+	}
+
+	/**
+	 * Creates a node that starts from the extracted jar with a class archive, which takes
+	 * half the time. The first call prepares both.
+	 */
+	synchronized ClusterProcess extracted(String name) {
+		Path directory = Path.of("target", "extracted", this.module).toAbsolutePath();
+		Path jar = directory.resolve(this.module + ".jar");
+		Path archive = directory.resolve("classes.jsa");
+		if (!this.isExtracted) {
+			extractTo(directory);
+			archiveClasses(jar, archive);
+			this.isExtracted = true;
+		}
+		return new ClusterProcess(name, jar, List.of(this.heap, "-XX:SharedArchiveFile=" + archive));
+	}
+
+	private void extractTo(Path directory) {
+		try {
+			FileSystemUtils.deleteRecursively(directory);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		ClusterProcess.command(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Djarmode=tools",
+				"-jar", jar().toString(), "extract", "--destination", directory.toString());
+	}
+
+	/** Runs a cluster of one node, which writes the classes that it used when it ends. */
+	private void archiveClasses(Path jar, Path archive) {
+		ClusterProcess node = new ClusterProcess("archive-" + this.module, jar,
+				List.of("-XX:ArchiveClassesAtExit=" + archive));
+		try (Fleet fleet = new Fleet(List.of(node))) {
+			node.withSeeds(fleet.nodes()).with("--clusterboot.shutdown-delay=0s");
+			fleet.startAndAgree();
+			node.signal("TERM");
+			assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).isPresent();
+		}
+	}
+
+	private Path jar() {
+		Path jar = Path.of(System.getProperty("cluster.jars", ".."), this.module, "target", this.module + ".jar");
+		if (!Files.exists(jar)) {
+			throw new IllegalStateException(jar + " does not exist. Build it with: mvn package -DskipTests");
+		}
+		return jar;
+	}
+
+}
