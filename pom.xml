@@ -270,7 +270,6 @@
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>0.0.47</version>
 				<executions>
 					<execution>
 						<!-- Before any source is generated: only written ones are looked at. -->

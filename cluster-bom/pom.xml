@@ -81,6 +81,12 @@
 					<artifactId>spring-boot-maven-plugin</artifactId>
 					<version>4.1.3</version>
 				</plugin>
+				<plugin>
+					<!-- So does `mvn spring-javaformat:apply`. -->
+					<groupId>io.spring.javaformat</groupId>
+					<artifactId>spring-javaformat-maven-plugin</artifactId>
+					<version>0.0.47</version>
+				</plugin>
 			</plugins>
 		</pluginManagement>
 	</build>
