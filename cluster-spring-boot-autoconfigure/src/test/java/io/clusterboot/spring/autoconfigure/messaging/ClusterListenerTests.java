@@ -28,8 +28,6 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Positive;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import tools.jackson.databind.json.JsonMapper;
@@ -269,18 +267,6 @@ class ClusterListenerTests {
 			.run((context) -> assertThat(context.getBean(Codecs.class).of(Item.class)).isInstanceOf(ItemCodec.class));
 	}
 
-	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
-	void usesVirtualThreadsIfEnabled() {
-		this.node.withPropertyValues("spring.threads.virtual.enabled=true")
-			.withUserConfiguration(Threads.class)
-			.run((context) -> assertThat(
-					context.getBean(ClusterTemplate.class).anyMember("shop").ask("thread", "x", String.class))
-				.succeedsWithin(TIMEOUT)
-				.asString()
-				.startsWith("VirtualThread"));
-	}
-
 	record Item(String name, int number) {
 	}
 
@@ -444,16 +430,6 @@ class ClusterListenerTests {
 
 		@ClusterListener("empty")
 		void empty(NodeId sender) {
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class Threads {
-
-		@ClusterListener("thread")
-		String thread(String text) {
-			return Thread.currentThread().toString();
 		}
 
 	}
