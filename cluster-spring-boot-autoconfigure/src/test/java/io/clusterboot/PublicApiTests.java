@@ -36,7 +36,7 @@ class PublicApiTests {
 	/** Methods that every record or enum has. */
 	private static final Set<String> IMPLIED = Set.of("equals", "hashCode", "toString", "values", "valueOf");
 
-	private final List<Class<?>> types = new ClassFileImporter()
+	private static final List<Class<?>> TYPES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages("io.clusterboot")
 		.stream()
@@ -48,7 +48,7 @@ class PublicApiTests {
 
 	@Test
 	void publicApiMatchesTheListing() throws IOException {
-		String actual = this.types.stream().map(PublicApiTests::describe).collect(Collectors.joining("\n"));
+		String actual = TYPES.stream().map(PublicApiTests::describe).collect(Collectors.joining("\n"));
 		Files.createDirectories(ACTUAL.getParent());
 		Files.writeString(ACTUAL, actual);
 		assertThat(actual).as("The public API has changed. If that is intended, update the listing and commit it:\n\n"
@@ -58,7 +58,7 @@ class PublicApiTests {
 
 	@Test
 	void noSignatureNamesAnInternalType() {
-		assertThat(this.types).allSatisfy((type) -> assertThat(signatures(type)).noneMatch(PublicApiTests::isInternal));
+		assertThat(TYPES).allSatisfy((type) -> assertThat(signatures(type)).noneMatch(PublicApiTests::isInternal));
 	}
 
 	private static Stream<String> signatures(Class<?> type) {
@@ -71,7 +71,7 @@ class PublicApiTests {
 
 	@Test
 	void exceptionsExtendClusterException() {
-		assertThat(this.types).filteredOn(Throwable.class::isAssignableFrom)
+		assertThat(TYPES).filteredOn(Throwable.class::isAssignableFrom)
 			.isNotEmpty()
 			.allMatch(ClusterException.class::isAssignableFrom);
 	}

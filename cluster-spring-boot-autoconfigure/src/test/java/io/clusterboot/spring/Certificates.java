@@ -70,6 +70,8 @@ public final class Certificates {
 	private static void keytool(String... arguments) {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+		// for a quick start
+		command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
 		command.addAll(Arrays.asList(arguments));
 		if (arguments[0].equals("-genkeypair")) {
 			command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));

@@ -83,6 +83,8 @@ public final class Authority {
 	private void keytool(String store, String... arguments) {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+		// for a quick start
+		command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
 		command.addAll(List.of("-genkeypair", "-keystore", store(store).toString(), "-storepass", PASSWORD,
 				"-storetype", "PKCS12", "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "30"));
 		command.addAll(List.of(arguments));
