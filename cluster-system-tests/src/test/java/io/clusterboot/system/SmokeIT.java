@@ -1,0 +1,46 @@
+package io.clusterboot.system;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the executable jars of the sample, the lighthouse and clusterctl work
+ * together.
+ */
+class SmokeIT {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	@Test
+	void theSampleJoinsALighthouseAndDoesItsWork() {
+		ClusterProcess lighthouse = Application.LIGHTHOUSE.packed("smoke-lighthouse");
+		ClusterProcess sample = Application.SAMPLE.packed("smoke-sample").with("--sample.report.cron=* * * * * *");
+		try (Fleet fleet = new Fleet(List.of(lighthouse, sample))) {
+			fleet.nodes().forEach((node) -> node.withSeeds(List.of(lighthouse)));
+			fleet.startAndAgree();
+
+			Fleet.until(() -> sample.get("/quotes/ACME")
+				.filter((quote) -> quote.path("servedBy").asString().equals(sample.address()))
+				.isPresent(), TIMEOUT, () -> "a quote of " + sample);
+			Fleet.until(() -> sample.answer("/actuator/cluster/dashboard")
+				.map(HttpResponse::body)
+				.filter((page) -> page.contains("id=\"nodes\""))
+				.isPresent(), TIMEOUT, () -> "the dashboard of " + sample);
+			assertThat(new JobRuns(fleet).awaitAfter(Instant.EPOCH)).isEqualTo(sample);
+			assertThat(clusterctl(sample, "members")).contains(lighthouse.address(), sample.address());
+		}
+	}
+
+	private static String clusterctl(ClusterProcess node, String command) {
+		return ClusterProcess.command(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
+				"../clusterctl/target/clusterctl.jar", "--node", node.url(), command);
+	}
+
+}
