@@ -60,9 +60,10 @@
 		<nullaway.version>0.12.12</nullaway.version>
 		<protoc.version>4.36.2</protoc.version>
 
-		<!-- Which tests of real processes run, by tag: see CONTRIBUTING.md. -->
-		<it.groups/>
-		<it.excludedGroups>long</it.excludedGroups>
+		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
+		<excludedGroups>slow,long</excludedGroups>
+		<!-- For a start that costs little; the best code pays only after minutes. -->
+		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 	</properties>
 
 	<dependencyManagement>
@@ -185,6 +186,10 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
+						<systemPropertyVariables>
+							<!-- One file for each process, in modules that set forkCount. -->
+							<jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+						</systemPropertyVariables>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
 				</plugin>
@@ -194,8 +199,6 @@
 					<artifactId>maven-failsafe-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<groups>${it.groups}</groups>
-						<excludedGroups>${it.excludedGroups}</excludedGroups>
 						<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
@@ -289,6 +292,38 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- The tests that a plain build leaves out, except for the long ones. -->
+			<id>slow</id>
+			<properties>
+				<groups>slow</groups>
+				<excludedGroups>long</excludedGroups>
+			</properties>
+		</profile>
+		<profile>
+			<!-- A test that -Dtest names runs whatever its tags are. -->
+			<id>named-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups>none</excludedGroups>
+			</properties>
+		</profile>
+		<profile>
+			<!-- The same for -Dit.test. -->
+			<id>named-process-tests</id>
+			<activation>
+				<property>
+					<name>it.test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups>none</excludedGroups>
+			</properties>
+		</profile>
 		<profile>
 			<!-- Error Prone checks all sources, and NullAway the main ones. They read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>

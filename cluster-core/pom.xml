@@ -14,8 +14,9 @@
 	<properties>
 		<!-- For each fuzz test; CONTRIBUTING.md tells how to run them for longer. -->
 		<fuzz.duration>5s</fuzz.duration>
-		<!-- For a start that costs little; the best code pays only after minutes. -->
-		<fuzz.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</fuzz.jvm>
+		<fuzz.jvm>${argLine}</fuzz.jvm>
+		<!-- Many tests wait for timeouts. -->
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>
@@ -157,7 +158,7 @@
 					<execution>
 						<id>default-test</id>
 						<configuration>
-							<excludedGroups>jazzer</excludedGroups>
+							<excludedGroups>jazzer,${excludedGroups}</excludedGroups>
 						</configuration>
 					</execution>
 					<execution>

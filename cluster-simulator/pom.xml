@@ -11,6 +11,12 @@
 	<name>Cluster Simulator</name>
 	<description>Whole clusters of the real protocol under virtual time, with everything that can go wrong</description>
 
+	<properties>
+		<!-- Simulations run long enough for the optimising compiler, and use virtual time, so they cannot disturb each other. -->
+		<argLine>-XX:+UseParallelGC</argLine>
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>

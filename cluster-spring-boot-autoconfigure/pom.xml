@@ -11,6 +11,11 @@
 	<name>Cluster Spring Boot Autoconfigure</name>
 	<description>Spring Boot auto-configuration for membership in a cluster and messages between members</description>
 
+	<properties>
+		<!-- Many tests wait for elections and leases. -->
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>

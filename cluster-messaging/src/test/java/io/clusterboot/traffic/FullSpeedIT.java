@@ -58,6 +58,7 @@ class FullSpeedIT {
 	}
 
 	@Test
+	@Tag("slow")
 	void smallMessagesAtFullSpeedMakeNoMemberUnreachable() {
 		start(100);
 		flow(8);
@@ -66,6 +67,7 @@ class FullSpeedIT {
 
 	@Test
 	@Tag("long")
+	@Tag("turn-1")
 	void aPausedReceiverFillsOnlyItsQueueAndDoesNotAffectOtherMembers() {
 		start(LARGE);
 		flow(8);

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a round-robin router while some of them are killed or terminated. The sender, its
  * connections and the receivers record each message.
  */
+@Tag("slow")
 class RoutedTrafficIT {
 
 	private static final int RECEIVERS = 9;

@@ -15,6 +15,7 @@ import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.standalone.ClusterNode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -163,6 +164,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theHolderIsInterruptedBeforeAnotherMemberGetsALockWithAnExpiredLease() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
@@ -200,6 +202,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLockWhoseLeaseIsOverdueIsNotReportedAsLostAtOnce() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start();

@@ -13,6 +13,7 @@ import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.scenario.Scenario;
 import io.clusterboot.simulator.scenario.Scenarios;
 import io.clusterboot.simulator.schedule.Schedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dsimulator.scale=100 -Dsimulator.first-seed=1000000}. The message of a failure
  * contains the command that reproduces it.
  */
+@Tag("slow")
 class BudgetedSeedsTests {
 
 	/** The factor for the number of seeds. */

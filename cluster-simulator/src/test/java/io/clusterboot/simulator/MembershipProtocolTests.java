@@ -17,6 +17,7 @@ import io.clusterboot.internal.node.Output;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -189,6 +190,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 4, 10, 30, 100 })
+	@Tag("slow")
 	void aShortSplitDownsNoMember(int size) {
 		SimulatedCluster cluster = formed(29, size);
 		cluster.network().cutBothWays(cluster.nodes(0, size / 2), cluster.nodes(size / 2, size));
@@ -201,6 +203,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 2, 4, 6 })
+	@Tag("slow")
 	void noneOfThreeSidesOfALargeClusterActs(long seed) {
 		SimulatedCluster cluster = formed(seed, 100);
 		// each side has one of the three seed nodes

@@ -11,6 +11,7 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ class RandomFaultTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void formsOneClusterAgainAfterRandomFaults() {
 		long first = Long.getLong("random-fault-from", 0);
 		for (long seed = first; seed < first + Long.getLong("random-fault-seeds", 150); seed++) {

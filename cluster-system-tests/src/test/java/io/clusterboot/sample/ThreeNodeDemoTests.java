@@ -21,6 +21,7 @@ import io.clusterboot.system.Chromium;
 import io.clusterboot.system.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +34,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the three nodes of the demo, and their page in a browser.
  */
+@Tag("slow")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

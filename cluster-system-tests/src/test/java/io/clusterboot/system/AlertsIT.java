@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +28,7 @@ import static org.awaitility.Awaitility.await;
  * Provokes each alert in real processes, which a real Prometheus scrapes. A minute of the
  * rules lasts four seconds.
  */
+@Tag("slow")
 class AlertsIT {
 
 	private static final Path MONITORING = Path.of("../deploy/monitoring");

@@ -3,6 +3,7 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests nodes that start with the beans that the build has generated ahead of time.
  */
+@Tag("slow")
 class AotIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

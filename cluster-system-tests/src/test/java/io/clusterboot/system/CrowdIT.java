@@ -22,24 +22,28 @@ class CrowdIT {
 
 	private static final int CONCURRENT_STARTS = 2;
 
+	private static final int SIZE = Integer.getInteger("crowd.size", 20);
+
 	@Test
-	void tenOfTwentyMembersThatCrashTogetherAreRemoved() {
-		try (Fleet fleet = fleet("crowd", 20)) {
+	@Tag("turn-3")
+	void halfOfTheMembersCrashTogetherAndAreRemoved() {
+		try (Fleet fleet = fleet("crowd", SIZE)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);
 			// The survivors include all seed nodes.
-			List<ClusterProcess> survivors = fleet.nodes().subList(0, 10);
-			List<ClusterProcess> killed = fleet.nodes().subList(10, 20);
+			List<ClusterProcess> survivors = fleet.nodes().subList(0, SIZE / 2);
+			List<ClusterProcess> killed = fleet.nodes().subList(SIZE / 2, SIZE);
 			Map<ClusterProcess, Integer> logStart = survivors.stream()
 				.collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
 			ClusterProcess.signal("KILL", killed);
-			Duration seen = fleet.await(survivors, TIMEOUT, "all ten are unreachable or removed",
+			Duration seen = fleet.await(survivors, TIMEOUT, "the killed nodes are unreachable or removed",
 					(report) -> killed.stream()
 						.allMatch((node) -> report.evidence(node.address()).isPresent()
 								|| report.member(node.address()).isEmpty()));
-			Fleet.printMeasurement("ten of twenty killed, unreachable for all others", seen, Duration.ofSeconds(1));
+			Fleet.printMeasurement("half of " + SIZE + " killed, unreachable for all others", seen,
+					Duration.ofSeconds(1));
 			Duration removed = fleet.awaitCluster(survivors, TIMEOUT).plus(seen);
-			Fleet.printMeasurement("ten of twenty killed, removed by all others (crash-stable-after is 2 s)", removed,
-					Duration.ofSeconds(10));
+			Fleet.printMeasurement("half of " + SIZE + " killed, removed by all others (crash-stable-after is 2 s)",
+					removed, Duration.ofSeconds(10));
 			for (ClusterProcess survivor : survivors) {
 				survivors.forEach((other) -> assertThat(survivor.loggedEvents(other.address(), logStart.get(survivor)))
 					.as("events of %2$s at %1$s", survivor, other)
@@ -53,6 +57,7 @@ class CrowdIT {
 	}
 
 	@Test
+	@Tag("turn-4")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
 		try (Fleet fleet = fleet("rolling", 10)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);

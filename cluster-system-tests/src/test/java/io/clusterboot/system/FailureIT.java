@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what the other members notice when a node is killed, frozen or terminated. Every
  * test starts with five members that agree.
  */
+@Tag("slow")
 class FailureIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two nodes with different seed nodes form two clusters of the same name. A third node,
  * which has both as seed nodes, joins one cluster and finds the other one.
  */
+@Tag("slow")
 class ForeignClusterIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the job of the sample once a second, in five processes that are restarted, killed
  * and frozen. No run may be repeated.
  */
+@Tag("slow")
 class JobIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -82,8 +83,9 @@ class JobIT {
 
 	@Test
 	@Tag("long")
+	@Tag("turn-3")
 	void aFrozenMemberNeverRepeatsARun() {
-		for (int i = 0; i < 20; i++) {
+		for (int i = 0; i < Integer.getInteger("job.freezes", 20); i++) {
 			freeze(List.of(4, 12, 20).get(i % 3));
 		}
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests applications whose seed nodes are lighthouses.
  */
+@Tag("slow")
 class LighthouseIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -22,7 +24,7 @@ class LighthouseIT {
 		List<ClusterProcess> nodes = new ArrayList<>(ClusterProcess.samples("guest", 3));
 		List<ClusterProcess> samples = List.copyOf(nodes);
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("lighthouse-0"),
-				Application.LIGHTHOUSE.packed("lighthouse-1"));
+				ClusterProcess.lighthouse("lighthouse-1"));
 		nodes.addAll(lighthouses);
 		try (Fleet fleet = new Fleet(nodes)) {
 			nodes.forEach((node) -> node.withSeeds(lighthouses));

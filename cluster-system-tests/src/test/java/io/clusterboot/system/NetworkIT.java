@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the {@link Network} of the other tests, with datagrams between processes.
  */
 @Tag("network")
+@Tag("slow")
 class NetworkIT {
 
 	private static final int PORT = 4000;

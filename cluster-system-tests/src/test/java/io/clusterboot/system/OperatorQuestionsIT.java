@@ -26,6 +26,7 @@ import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import static org.awaitility.Awaitility.await;
  * Provokes the questions of an operator, and asks the endpoint, the dashboard and
  * clusterctl.
  */
+@Tag("slow")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

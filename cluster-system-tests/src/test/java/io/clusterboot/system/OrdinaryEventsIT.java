@@ -32,6 +32,7 @@ class OrdinaryEventsIT {
 
 	@Test
 	@Tag("network")
+	@Tag("turn-7")
 	void twoReplicasHaveALeaderAgainAfterTheFirstOneHasCrashedAndWasReplaced() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("replicas", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -60,6 +61,7 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
+	@Tag("turn-8")
 	void newApplicationsJoinTheSeedNodesAfterAllApplicationsHaveCrashed() {
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("seed-0"),
 				ClusterProcess.lighthouse("seed-1"));
@@ -84,6 +86,7 @@ class OrdinaryEventsIT {
 
 	@Test
 	@Tag("network")
+	@Tag("turn-7")
 	void aNodeThatRestartsWhileItIsCutOffServesWithoutALeader() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("cut-off", 3)) {
 			IntStream.range(0, 3).forEach((index) -> fleet.node(index).on(network.host(index)));
@@ -113,6 +116,7 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
+	@Tag("turn-8")
 	void anotherNumberOfObserversIsInForceOnceAllNodesHaveIt() {
 		int observers = 7;
 		try (Fleet fleet = fleet("observers", 3)) {
@@ -146,6 +150,7 @@ class OrdinaryEventsIT {
 	}
 
 	@Test
+	@Tag("turn-8")
 	void fourKeepTheirLeaderWhenEightNewcomersCrashAtOnce() {
 		// The newcomers have lower ports, so they are preferred as leaders.
 		List<ClusterProcess> newcomers = ClusterProcess.samples("newcomer", 8);

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests members whose network fails and recovers.
  */
 @Tag("network")
+@Tag("slow")
 class PartitionIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -119,6 +120,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
+	@Tag("turn-4")
 	void halvesThatReconnectInTimeRemoveNoMember() {
 		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
 			// On a busy machine, the halves notice the failure at different times.
@@ -137,6 +139,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
+	@Tag("turn-5")
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
 			fleet.startAndAgree();
@@ -168,6 +171,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
+	@Tag("turn-5")
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
 		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {

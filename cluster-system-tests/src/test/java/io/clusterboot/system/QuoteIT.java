@@ -3,26 +3,24 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that quotes are available when a member that serves them crashes. The nodes start
- * from the executable jar.
+ * Tests that quotes are available when a member that serves them crashes.
  */
+@Tag("slow")
 class QuoteIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	@Test
 	void anotherMemberServesTheQuotesOfAKilledNode() {
-		List<ClusterProcess> nodes = Stream.of("quote-0", "quote-1", "quote-2")
-			.map(Application.SAMPLE::packed)
-			.toList();
+		List<ClusterProcess> nodes = ClusterProcess.samples("quote", 3);
 		try (Fleet fleet = new Fleet(nodes)) {
 			nodes.forEach((node) -> node.withSeeds(nodes));
 			ClusterProcess asked = fleet.node(0).with("--clusterboot.roles=web");

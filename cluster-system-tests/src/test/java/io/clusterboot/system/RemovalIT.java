@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests each value of {@code clusterboot.on-removed}, with healthy nodes that an operator
  * declares DOWN.
  */
+@Tag("slow")
 class RemovalIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

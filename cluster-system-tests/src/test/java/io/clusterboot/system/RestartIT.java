@@ -3,6 +3,7 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests a killed node that starts again at the same address.
  */
+@Tag("slow")
 class RestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

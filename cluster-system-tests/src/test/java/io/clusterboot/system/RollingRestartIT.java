@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * call to another member.
  */
 @Tag("long")
+@Tag("turn-6")
 class RollingRestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("network")
 @Tag("long")
+@Tag("turn-1")
 class SlowReceiverIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests nodes that start at the same time.
  */
+@Tag("slow")
 class StartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(120);

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +22,7 @@ class MembershipCommandTests {
 	private final StringWriter err = new StringWriter();
 
 	@Test
+	@Tag("slow")
 	void printsALineForEachMeasure() {
 		assertThat(execute("--system", "clusterboot", "--nodes", "3", "--measures", "formation,leave,crash", "--here"))
 			.isZero();

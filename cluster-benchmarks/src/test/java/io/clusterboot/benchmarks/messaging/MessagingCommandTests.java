@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.util.List;
 
 import io.clusterboot.benchmarks.messaging.MessagingCommand.System;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the command measures each system. The tests do not check the results.
  */
+@Tag("slow")
 class MessagingCommandTests {
 
 	@ParameterizedTest

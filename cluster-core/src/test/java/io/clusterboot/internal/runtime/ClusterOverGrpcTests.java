@@ -26,6 +26,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -192,6 +193,7 @@ class ClusterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBlockedListenerMakesNoMemberUnreachable() {
 		CountDownLatch release = new CountDownLatch(1);
 		ClusterRuntime slow = this.cluster.add();

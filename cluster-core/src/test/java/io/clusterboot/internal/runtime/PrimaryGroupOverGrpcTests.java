@@ -20,6 +20,7 @@ import io.clusterboot.Voter;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.FailureDetectorSettings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,6 +49,7 @@ class PrimaryGroupOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withAWitnessTheSurvivorLeadsAndStaysTheLeaderWhenTheOtherNodeReturns() throws IOException {
 		this.cluster.sharing(new InMemoryLeaseStore());
 		form(2);
@@ -77,6 +79,7 @@ class PrimaryGroupOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSeedNodeWhoseVoteExpiredVotesAgainWhenItReturns() throws IOException {
 		form(2);
 		survivesCrashOfTheFirst();
@@ -90,6 +93,7 @@ class PrimaryGroupOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSettingThatIsRolledOutTakesEffectOnceAllMembersWantIt() throws IOException {
 		form(3);
 		for (int restarted = 1; restarted <= 3; restarted++) {

@@ -20,6 +20,7 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -150,6 +151,7 @@ class HostileMessageTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rejectsAPeerThatIsNotAMember() {
 		ConversationHello ours = hello();
 		NodeId unknown = new NodeId(new NodeAddress("127.0.0.1", 1), 1);

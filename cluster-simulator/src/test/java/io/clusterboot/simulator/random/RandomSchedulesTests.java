@@ -13,6 +13,7 @@ import io.clusterboot.simulator.schedule.ScheduleWriter;
 import io.clusterboot.simulator.schedule.Selector;
 import io.clusterboot.simulator.schedule.StateExpectation;
 import io.clusterboot.simulator.schedule.TimedFault;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,7 @@ class RandomSchedulesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void everyScheduleCanBeWrittenAndReadAgain() {
 		for (long seed = 1; seed <= 200; seed++) {
 			assertThat(ScheduleReader.read(ScheduleWriter.write(safety(seed)))).isEqualTo(safety(seed));

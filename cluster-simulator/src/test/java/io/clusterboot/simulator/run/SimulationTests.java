@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -251,6 +252,7 @@ class SimulationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void measuresTheSameBytesWhenEncodingIsLimitedToTheMeasurement() {
 		String yaml = "name: x\nduration: 12s\nmeasure-from: 9s\nmeasure-until: 12s\nnodes: ";
 		double all = Simulation.run(ScheduleReader.read(yaml + "200"), 1).bytesPerNodePerSecond();

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import io.clusterboot.simulator.run.Result;
 import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.schedule.Schedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,9 +26,24 @@ class ScenariosTests {
 	/** The length of long scenarios in this test, in virtual minutes. */
 	private static final Map<String, Integer> SHORTER = Map.of("churn", 10);
 
+	/** The scenarios that take more than a second even with their smallest size. */
+	private static final List<String> EXPENSIVE = List.of("bootstrap-storm", "scale-up-and-crash", "starvation",
+			"split-for-an-hour", "egress-loss", "ingress-loss", "loss-50-percent", "churn", "scale", "random-seedless");
+
 	@ParameterizedTest
-	@MethodSource("names")
+	@MethodSource("cheapNames")
 	void passesWithTheSmallestNumberOfNodes(String name) {
+		assertPasses(name);
+	}
+
+	@ParameterizedTest
+	@FieldSource("EXPENSIVE")
+	@Tag("slow")
+	void expensiveScenarioPassesWithTheSmallestNumberOfNodes(String name) {
+		assertPasses(name);
+	}
+
+	private static void assertPasses(String name) {
 		Scenario scenario = Scenarios.find(name).orElseThrow();
 		int nodes = Stream.concat(Stream.of(scenario.nodes()), scenario.sizes().stream())
 			.min(Integer::compare)
@@ -34,6 +51,10 @@ class ScenariosTests {
 		Schedule schedule = scenario.schedule(1, nodes, SHORTER.getOrDefault(name, 0) * 60_000L);
 		Result result = Simulation.run(schedule, 1);
 		assertThat(result.violations()).as("%s with %s nodes, seed 1", name, nodes).isEmpty();
+	}
+
+	private static List<String> cheapNames() {
+		return names().stream().filter((name) -> !EXPENSIVE.contains(name)).toList();
 	}
 
 	private static List<String> names() {

@@ -24,6 +24,7 @@ import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.spring.Certificates;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +150,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyNodesWithACertificateOfTheSameAuthorityJoin(@TempDir Path directory) {
 		Certificates certificates = new Certificates(directory, "authority");
 		String[] one = certificates.bundle(certificates.keyStore("one"));

@@ -6,6 +6,7 @@ import java.util.List;
 import io.clusterboot.ClusterState;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.Ownership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -43,6 +44,7 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anotherMemberLeadsAfterACrash() {
 		TestMember leader = this.cluster.leader();
 		this.cluster.crash(leader);
@@ -56,6 +58,7 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theMemberOfTheTestLeadsOnlyWhileItIsAlone() {
 		this.cluster.others().forEach(this.cluster::crash);
 		this.cluster.awaitUp();
@@ -73,6 +76,7 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyOneSideOfAPartitionHasALeader() {
 		TestMember alone = this.cluster.leader();
 		List<TestMember> others = this.cluster.members().stream().filter((member) -> member != alone).toList();
@@ -85,6 +89,7 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theCheckpointOfAMemberThatIsCutOffIsNotConfirmed() throws Exception {
 		TestMember member = this.cluster.self();
 		try (KeyClaim claim = member.getBean(Ownership.class).claim("report", mock())) {
@@ -95,6 +100,7 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPausedLeaderDoesNotNoticeThatAnotherOneLeads() {
 		TestMember paused = this.cluster.leader();
 		ClusterState before = paused.cluster().state();

@@ -19,6 +19,7 @@ import io.clusterboot.ownership.Ownership;
 import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.system.Chromium;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,6 +41,7 @@ import static org.mockito.BDDMockito.given;
 @SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+@Tag("slow")
 class ClusterPageTests {
 
 	@RegisterExtension

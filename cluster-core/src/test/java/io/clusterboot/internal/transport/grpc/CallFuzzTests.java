@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.clusterboot.ClusterId;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fuzz tests for {@link CallCodec} with arbitrary requests and responses: see
  * CONTRIBUTING.md.
  */
+@Tag("slow")
 class CallFuzzTests {
 
 	/**

@@ -28,6 +28,7 @@ import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.v1.Wire;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests HTTP/2 attacks on a real server that has a link to a real node. Each attack ends,
  * while probes on the link are answered, memory does not grow, and few lines are logged.
  */
+@Tag("slow")
 class FloodTests {
 
 	private static final Digest DIGEST = new Digest(Fingerprint.ZERO, Fingerprint.ZERO, Fingerprint.ZERO);

@@ -8,6 +8,7 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.Frame;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Fuzz tests for {@link FrameCodec} with arbitrary frames: see CONTRIBUTING.md.
  */
+@Tag("slow")
 class FrameFuzzTests {
 
 	static final List<NodeId> NODES = List.of(new NodeId(new NodeAddress("127.0.0.1", 7001), 5),

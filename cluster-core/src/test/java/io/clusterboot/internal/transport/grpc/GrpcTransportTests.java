@@ -25,6 +25,7 @@ import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -215,6 +216,7 @@ class GrpcTransportTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aProcessThatAcceptsButNeverAnswersIsUnreachable() throws IOException {
 		try (ServerSocket stopped = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			NodeAddress address = new NodeAddress("127.0.0.1", stopped.getLocalPort());

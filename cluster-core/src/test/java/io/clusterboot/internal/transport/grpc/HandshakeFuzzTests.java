@@ -10,6 +10,7 @@ import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.v1.Wire;
 import io.clusterboot.settings.ClusterSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * node: see CONTRIBUTING.md. The node throws no exception, only members change its state,
  * and all messages that it sends can be decoded.
  */
+@Tag("slow")
 class HandshakeFuzzTests {
 
 	private static final int MOST_STEPS = 100;

@@ -26,6 +26,7 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -122,6 +123,7 @@ class HostileClientTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void silentConnectionsAreClosed() throws IOException {
 		List<Socket> silent = new ArrayList<>();
 		for (int i = 0; i < 500; i++) {
@@ -136,6 +138,7 @@ class HostileClientTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFrameThatIsTooLargeClosesTheStreamWithAStatus() throws Exception {
 		ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", this.peer.address().port())
 			.usePlaintext()
@@ -156,6 +159,7 @@ class HostileClientTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStreamWithoutAHelloIsClosedWithAStatus() throws Exception {
 		ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", this.peer.address().port())
 			.usePlaintext()

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.v1.Wire;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Fuzz tests for {@link MessageBatchDecoder} with arbitrary batches: see CONTRIBUTING.md.
  */
+@Tag("slow")
 class MessageBatchFuzzTests {
 
 	/**

@@ -17,6 +17,7 @@ import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.NodeMonitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class MutualTlsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void silentPartialAndPlainConnectionsAreRefused() throws Exception {
 		byte[] halfAHello = { 0x16, 0x03, 0x01, 0x02, 0x00, 0x01 };
 		try (RawHttp2 silent = RawHttp2.connect(this.server.address());

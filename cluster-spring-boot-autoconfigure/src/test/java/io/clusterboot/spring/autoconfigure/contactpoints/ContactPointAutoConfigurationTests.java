@@ -18,6 +18,7 @@ import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -61,6 +62,7 @@ class ContactPointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeWaitsForItsNameAndOthersJoinItWhenTheAnswerChanges() throws Exception {
 		serve();
 		node(2).run((first) -> {
@@ -82,6 +84,7 @@ class ContactPointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void twoClustersMergeWhenTheirNodesAppearInTheAnswer() throws Exception {
 		serve("--host-record=shop.test,127.0.0.9");
 		node(2).run((first) -> node(3).run((second) -> {
@@ -96,6 +99,7 @@ class ContactPointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void srvRecordsProvideThePorts() throws Exception {
 		serve("--srv-host=_cluster._tcp.shop.test,a.test,7001", "--srv-host=_cluster._tcp.shop.test,b.test,7002",
 				"--host-record=a.test,127.0.0.2", "--host-record=b.test,::1");

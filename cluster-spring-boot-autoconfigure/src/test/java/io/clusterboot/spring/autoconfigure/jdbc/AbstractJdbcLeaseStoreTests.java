@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ abstract class AbstractJdbcLeaseStoreTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void oneOfSeveralConcurrentThreadsAcquiresTheLease() throws Exception {
 		for (int round = 0; round < 25; round++) {
 			assertThat(contend("shop " + round)).as("new, round %d", round).isEqualTo(1);
@@ -182,6 +184,7 @@ abstract class AbstractJdbcLeaseStoreTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void oneOfSeveralConcurrentProcessesAcquiresEachLease(@TempDir Path directory) throws Exception {
 		int leases = 200;
 		List<Process> processes = new ArrayList<>();

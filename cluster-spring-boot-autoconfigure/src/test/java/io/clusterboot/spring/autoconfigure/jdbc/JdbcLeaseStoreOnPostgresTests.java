@@ -8,6 +8,7 @@ import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.dao.DataAccessException;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Tests for {@link JdbcLeaseStore} on a PostgreSQL server. They are skipped if PostgreSQL
  * is not installed.
  */
+@Tag("slow")
 class JdbcLeaseStoreOnPostgresTests extends AbstractJdbcLeaseStoreTests {
 
 	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);

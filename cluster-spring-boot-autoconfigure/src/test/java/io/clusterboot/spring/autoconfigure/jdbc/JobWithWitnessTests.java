@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.Cluster;
 import io.clusterboot.Voter;
 import io.clusterboot.spring.OnOneMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Tests a job of two processes whose witness is a PostgreSQL server. Skipped if
  * PostgreSQL is not installed.
  */
+@Tag("slow")
 class JobWithWitnessTests {
 
 	private static final String RUN = "run ";

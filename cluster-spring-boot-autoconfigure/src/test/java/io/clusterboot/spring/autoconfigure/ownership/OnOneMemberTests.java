@@ -27,6 +27,7 @@ import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfigu
 import io.clusterboot.spring.autoconfigure.metrics.ClusterOwnershipMetricsAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ class OnOneMemberTests {
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
+	@Tag("slow")
 	void aScheduledMethodRunsOnOneMemberWithoutAGapWhileMembersLeave() {
 		SECONDS.clear();
 		int[] ports = IntStream.generate(TestSocketUtils::findAvailableTcpPort).distinct().limit(2).sorted().toArray();

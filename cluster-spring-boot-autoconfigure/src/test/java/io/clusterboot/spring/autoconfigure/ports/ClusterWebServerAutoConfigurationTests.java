@@ -11,6 +11,7 @@ import io.clusterboot.spring.Certificates;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class ClusterWebServerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void publishesWhetherTheServerUsesTls(@TempDir Path directory) {
 		Certificates certificates = new Certificates(directory, "authority");
 		this.server.withPropertyValues(certificates.bundle(certificates.keyStore("one")))

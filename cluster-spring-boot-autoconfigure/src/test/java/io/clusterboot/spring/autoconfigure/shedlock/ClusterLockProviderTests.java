@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.shedlock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
@@ -17,6 +18,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -72,6 +74,13 @@ class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegration
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	@Test
+	@Tag("slow")
+	@Override
+	public void fuzzTestShouldPass() throws ExecutionException, InterruptedException {
+		super.fuzzTestShouldPass();
 	}
 
 	@Test
