@@ -12,8 +12,7 @@
 	<description>Whole clusters of the real protocol under virtual time, with everything that can go wrong</description>
 
 	<properties>
-		<!-- Simulations run long enough for the optimising compiler, and use virtual time, so they cannot disturb each other. -->
-		<argLine>-XX:+UseParallelGC</argLine>
+		<!-- Simulations use virtual time, so they cannot disturb each other. -->
 		<forkCount>2</forkCount>
 	</properties>
 
@@ -82,4 +81,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- These simulations run long enough for the optimising compiler to pay. -->
+				<argLine>-XX:+UseParallelGC</argLine>
+			</properties>
+		</profile>
+	</profiles>
 </project>
