@@ -84,6 +84,14 @@
 	<build>
 		<plugins>
 			<plugin>
+				<!-- Many tests wait for members. The tests with processes still run one at a time. -->
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<forkCount>2</forkCount>
+				</configuration>
+			</plugin>
+			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
 			</plugin>

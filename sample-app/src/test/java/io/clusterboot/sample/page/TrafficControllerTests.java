@@ -44,7 +44,7 @@ class TrafficControllerTests {
 
 	private static ConfigurableApplicationContext start(String seedNodes) {
 		return SpringApplication.run(SampleApplication.class, "--server.port=0", "--clusterboot.port=0",
-				"--clusterboot.seed-nodes=" + seedNodes);
+				"--clusterboot.shutdown-delay=0s", "--clusterboot.seed-nodes=" + seedNodes);
 	}
 
 	private static String address(ConfigurableApplicationContext context) {

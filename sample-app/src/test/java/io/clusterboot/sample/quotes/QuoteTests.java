@@ -42,7 +42,8 @@ class QuoteTests {
 
 	private static ConfigurableApplicationContext start(String roles) {
 		ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class, "--server.port=0",
-				"--clusterboot.port=0", "--clusterboot.seed-nodes=", "--clusterboot.roles=" + roles);
+				"--clusterboot.port=0", "--clusterboot.shutdown-delay=0s", "--clusterboot.seed-nodes=",
+				"--clusterboot.roles=" + roles);
 		await().atMost(Duration.ofSeconds(20)).until(() -> !context.getBean(Cluster.class).state().members().isEmpty());
 		return context;
 	}

@@ -17,6 +17,7 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -75,6 +76,7 @@ class ClusterGrpcClientAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void channelUsesTheClusterOfItsApplication() {
 		this.contextRunner.withBean(FakeCluster.class)
 			.run((first) -> this.client.run((caller) -> this.server.withPropertyValues(seed(caller))

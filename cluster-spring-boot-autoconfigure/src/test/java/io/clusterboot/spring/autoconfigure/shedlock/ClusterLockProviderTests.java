@@ -3,22 +3,14 @@ package io.clusterboot.spring.autoconfigure.shedlock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
-import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -30,58 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Runs the contract tests of ShedLock with {@link ClusterLockProvider}.
+ * Tests for {@link ClusterLockProvider}.
  */
-class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegrationTest {
-
-	private static ConfigurableApplicationContext context;
-
-	@BeforeAll
-	static void start() {
-		context = SpringApplication.run(Application.class, "--clusterboot.port=0",
-				"--spring.main.web-application-type=none");
-		await().until(() -> context.getBean(Cluster.class).isLeader());
-	}
-
-	@AfterAll
-	static void stop() {
-		context.close();
-	}
-
-	@Override
-	protected ExtensibleLockProvider getLockProvider() {
-		return (ExtensibleLockProvider) context.getBean(LockProvider.class);
-	}
-
-	@Override
-	protected void assertUnlocked(String lockName) {
-		assertThat(tryLock(lockName)).isPresent();
-	}
-
-	@Override
-	protected void assertLocked(String lockName) {
-		assertThat(tryLock(lockName)).isEmpty();
-	}
-
-	private static Optional<LockClaim> tryLock(String lockName) {
-		try {
-			LockClaim lock = context.getBean(DefaultClusterLocks.class).acquire("shedlock:" + lockName, Duration.ZERO);
-			if (lock != null) {
-				lock.release();
-			}
-			return Optional.ofNullable(lock);
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
-	}
-
-	@Test
-	@Tag("slow")
-	@Override
-	public void fuzzTestShouldPass() throws ExecutionException, InterruptedException {
-		super.fuzzTestShouldPass();
-	}
+class ClusterLockProviderTests {
 
 	@Test
 	void aLostLockIsNotExtended() {

@@ -1,0 +1,70 @@
+package io.clusterboot.spring.autoconfigure.shedlock;
+
+import java.time.Duration;
+import java.util.Optional;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.ownership.LockClaim;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Runs the contract tests of ShedLock with {@link ClusterLockProvider}.
+ */
+@Tag("slow")
+class ClusterLockProviderContractTests extends AbstractExtensibleLockProviderIntegrationTest {
+
+	private static ConfigurableApplicationContext context;
+
+	@BeforeAll
+	static void start() {
+		context = SpringApplication.run(ClusterLockProviderTests.Application.class, "--clusterboot.port=0",
+				"--spring.main.web-application-type=none");
+		await().until(() -> context.getBean(Cluster.class).isLeader());
+	}
+
+	@AfterAll
+	static void stop() {
+		context.close();
+	}
+
+	@Override
+	protected ExtensibleLockProvider getLockProvider() {
+		return (ExtensibleLockProvider) context.getBean(LockProvider.class);
+	}
+
+	@Override
+	protected void assertUnlocked(String lockName) {
+		assertThat(tryLock(lockName)).isPresent();
+	}
+
+	@Override
+	protected void assertLocked(String lockName) {
+		assertThat(tryLock(lockName)).isEmpty();
+	}
+
+	private static Optional<LockClaim> tryLock(String lockName) {
+		try {
+			LockClaim lock = context.getBean(DefaultClusterLocks.class).acquire("shedlock:" + lockName, Duration.ZERO);
+			if (lock != null) {
+				lock.release();
+			}
+			return Optional.ofNullable(lock);
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+}
