@@ -51,6 +51,8 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private String advertisedHost = "";
 
+	private boolean hostIsSet = true;
+
 	private int starts;
 
 	private Process process;
@@ -105,6 +107,12 @@ public final class ClusterProcess implements AutoCloseable {
 		return this;
 	}
 
+	/** Leaves it to the node to find its host among the seed nodes. */
+	public ClusterProcess withoutHost() {
+		this.hostIsSet = false;
+		return this;
+	}
+
 	/** Sets the seed nodes for the next starts. */
 	public ClusterProcess withSeeds(List<ClusterProcess> seeds) {
 		return with(
@@ -119,9 +127,11 @@ public final class ClusterProcess implements AutoCloseable {
 		command.addAll(this.jvmOptions);
 		command.addAll(List.of("-jar", this.jar.toString()));
 		command.addAll(List.of("--server.address=" + this.host, "--server.port=" + this.httpPort,
-				"--clusterboot.host=" + advertisedHost(), "--clusterboot.bind-host=" + this.host,
 				"--clusterboot.port=" + this.clusterPort, "--clusterboot.name=processes",
 				"--spring.main.banner-mode=off", "--management.endpoint.cluster.access=unrestricted"));
+		if (this.hostIsSet) {
+			command.addAll(List.of("--clusterboot.host=" + advertisedHost(), "--clusterboot.bind-host=" + this.host));
+		}
 		if (this.host != Host.LOOPBACK) {
 			command.add("--clusterboot.security.insecure=true");
 		}
