@@ -37,7 +37,7 @@
 	<properties>
 		<maven.compiler.release>17</maven.compiler.release>
 
-		<!-- Users of the starter get the versions of Spring Boot's bill of materials; none of them is raised here. This is the oldest line that is supported; the profile boot-4.2 has the next one. -->
+		<!-- Users of the starter get the versions of Spring Boot's bill of materials; none of them is raised here. The profile boot-4.2 has the next line, and .ci/boot-versions tests all supported ones. -->
 		<spring-boot.version>4.1.3</spring-boot.version>
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
