@@ -271,19 +271,6 @@
 				</executions>
 			</plugin>
 			<plugin>
-				<groupId>io.spring.javaformat</groupId>
-				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<executions>
-					<execution>
-						<!-- Before any source is generated: only written ones are looked at. -->
-						<phase>validate</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
 				<version>${spring-boot.version}</version>
@@ -325,7 +312,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Error Prone checks all sources, and NullAway the main ones. They read the compiler's internals, which .mvn/jvm.config opens to them. -->
+			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. The last two read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
 			<build>
 				<pluginManagement>
@@ -373,6 +360,21 @@
 						</plugin>
 					</plugins>
 				</pluginManagement>
+				<plugins>
+					<plugin>
+						<groupId>io.spring.javaformat</groupId>
+						<artifactId>spring-javaformat-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<!-- Before any source is generated: only written ones are looked at. -->
+								<phase>validate</phase>
+								<goals>
+									<goal>validate</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
 			</build>
 		</profile>
 		<profile>
