@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class ClusterctlTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tailPrintsEachEntryOnceAndOutlivesAnOutage() {
 		String first = "{ \"time\": \"2026-01-02T03:04:05Z\", \"message\": \"first\" }";
 		this.answers.clear();

@@ -43,6 +43,7 @@ class PrimaryGroupOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void ofTwoNodesTheSurvivorLeadsAfterTheLeaderHasCrashed() throws IOException {
 		form(2);
 		survivesCrashOfTheFirst();

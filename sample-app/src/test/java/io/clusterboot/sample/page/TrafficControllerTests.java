@@ -6,6 +6,7 @@ import java.util.List;
 import io.clusterboot.Cluster;
 import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.sample.page.TrafficController.Traffic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -35,6 +36,7 @@ class TrafficControllerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void returnsNothingOutsideACluster() {
 		try (ConfigurableApplicationContext context = start("")) {
 			context.getBean(Cluster.class).leave().join();
