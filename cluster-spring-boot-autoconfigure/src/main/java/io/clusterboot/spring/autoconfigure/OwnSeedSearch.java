@@ -13,6 +13,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.autoconfigure.ResolvedSeed.Destination;
+import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +46,8 @@ final class OwnSeedSearch {
 
 	/**
 	 * Find the address.
-	 * @param fallback the address if no entry leads to this node. It is loopback unless
-	 * other machines may reach the node
+	 * @param fallback the IP address if no entry leads to this node. It is loopback
+	 * unless other machines may reach the node
 	 * @param seedNodes the seed nodes
 	 * @param bindHost the configured host to listen on; null if there is none
 	 * @param certified whether other nodes accept this node under a host
@@ -63,7 +64,7 @@ final class OwnSeedSearch {
 		if (seeds.stream().allMatch((seed) -> seed.destination() == Destination.SEVERAL_MACHINES)) {
 			throw new InvalidSettingException("clusterboot.seed-nodes", leadsToSeveralMachines(seeds.get(0)));
 		}
-		InetAddress usual = addressesOf(fallback.host()).get(0);
+		InetAddress usual = NetUtil.createInetAddressFromIpAddressString(fallback.host());
 		List<OwnAddress> matches = new ArrayList<>();
 		for (ResolvedSeed seed : seeds) {
 			// several processes may use one port on different addresses of a machine
