@@ -40,14 +40,14 @@ final class MessageBatchDecoder {
 		try {
 			CodedInputStream in = CodedInputStream.newInstance(bytes);
 			in.pushLimit(bytes.length);
-			return read(in);
+			return read(in, bytes);
 		}
 		catch (IOException ex) {
 			throw new MalformedFrameException("Not a frame of messages", ex);
 		}
 	}
 
-	private List<Envelope> read(CodedInputStream in) throws IOException, MalformedFrameException {
+	private List<Envelope> read(CodedInputStream in, byte[] bytes) throws IOException, MalformedFrameException {
 		this.names.clear();
 		List<Envelope> envelopes = new ArrayList<>();
 		int tag = in.readTag();
@@ -60,7 +60,7 @@ final class MessageBatchDecoder {
 				case Wire.MessageBatch.ENVELOPES_FIELD_NUMBER << 3 | LENGTH -> {
 					DecodingLimits.atMost(envelopes.size(), ENVELOPES - 1, "The number of messages");
 					int limit = in.pushLimit(in.readRawVarint32());
-					envelopes.add(envelope(in));
+					envelopes.add(envelope(in, bytes));
 					in.popLimit(limit);
 				}
 				case Wire.MessageBatch.HELLO_FIELD_NUMBER << 3 | LENGTH,
@@ -76,7 +76,7 @@ final class MessageBatchDecoder {
 		return envelopes;
 	}
 
-	private Envelope envelope(CodedInputStream in) throws IOException, MalformedFrameException {
+	private Envelope envelope(CodedInputStream in, byte[] bytes) throws IOException, MalformedFrameException {
 		int kind = 0;
 		int handler = 0;
 		int type = 0;
@@ -89,7 +89,7 @@ final class MessageBatchDecoder {
 				case Wire.Envelope.KIND_FIELD_NUMBER << 3 | VARINT -> kind = in.readEnum();
 				case Wire.Envelope.HANDLER_FIELD_NUMBER << 3 | VARINT -> handler = in.readUInt32();
 				case Wire.Envelope.TYPE_FIELD_NUMBER << 3 | VARINT -> type = in.readUInt32();
-				case Wire.Envelope.CORRELATION_FIELD_NUMBER << 3 | VARINT -> correlation = in.readUInt64();
+				case Wire.Envelope.CORRELATION_FIELD_NUMBER << 3 | VARINT -> correlation = uint64(in, bytes);
 				case Wire.Envelope.PAYLOAD_FIELD_NUMBER << 3 | LENGTH -> payload = in.readByteArray();
 				case Wire.Envelope.HEADERS_FIELD_NUMBER << 3 | LENGTH -> {
 					headers = headers.isEmpty() ? new HashMap<>() : headers;
@@ -102,6 +102,17 @@ final class MessageBatchDecoder {
 		}
 		DecodingLimits.atMost(kind, KINDS.length - 1, "The kind of a message");
 		return new Envelope(KINDS[kind], name(handler), name(type), correlation, headers, payload);
+	}
+
+	/**
+	 * The stream stops after ten bytes of such a number, even if the number continues.
+	 */
+	private static long uint64(CodedInputStream in, byte[] bytes) throws IOException, MalformedFrameException {
+		long number = in.readUInt64();
+		if (bytes[in.getTotalBytesRead() - 1] < 0) {
+			throw new MalformedFrameException("A number with more than ten bytes");
+		}
+		return number;
 	}
 
 	private static void header(CodedInputStream in, Map<String, String> headers)
