@@ -1,6 +1,10 @@
 package io.clusterboot.system;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +25,7 @@ class SeedNamesIT {
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	@Test
-	void namesAndAddressesFormOneClusterAndANameKeepsItsVoteOnAnotherHost() {
+	void namesAndAddressesFormOneClusterAndANameKeepsItsVoteOnAnotherHost() throws IOException {
 		try (Network network = Network.create(4)) {
 			HostsFile names = new HostsFile("seed-names");
 			names.put("debian", network.host(0));
@@ -41,6 +45,8 @@ class SeedNamesIT {
 			try (Fleet fleet = new Fleet(nodes)) {
 				fleet.startAndAgree();
 				awaitAllVotes(fleet);
+				String port = ":" + debian.address().substring("debian:".length());
+				assertThat(listeningSockets(network.host(0))).contains("127.0.1.1" + port, network.host(0) + port);
 				lighthouse.signal("KILL");
 				assertThat(lighthouse.awaitExit(TIMEOUT)).isPresent();
 				names.put("lighthouse", network.host(3));
@@ -65,6 +71,15 @@ class SeedNamesIT {
 				assertEndsWithTheRemedy(node, "Closing the application");
 				assertEndsWithTheRemedy(node.start(), "APPLICATION FAILED TO START");
 			}
+		}
+	}
+
+	/** Returns the sockets without the brackets of IPv4 addresses on IPv6 sockets. */
+	private static String listeningSockets(Host host) throws IOException {
+		List<String> command = new ArrayList<>(host.commandPrefix());
+		command.addAll(List.of("ss", "--listening", "--tcp", "--numeric"));
+		try (InputStream output = new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
+			return new String(output.readAllBytes(), StandardCharsets.UTF_8).replace("]", "");
 		}
 	}
 
