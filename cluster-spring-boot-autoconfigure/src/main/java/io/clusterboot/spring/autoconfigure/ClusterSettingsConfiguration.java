@@ -60,9 +60,14 @@ class ClusterSettingsConfiguration {
 		Predicate<String> certified = (host) -> !ssl.isActive()
 				|| new ClusterTls(bundles.getObject(), ssl.bundle(), ssl.peerName()).material().covers(host);
 		boolean defaultBindHost = bindHost(properties) == null && settings.bindHost().equals(address.host());
-		OwnAddress own = new OwnSeedSearch(new LocalMachine()).find(address, settings.seedNodes(),
-				defaultBindHost ? null : settings.bindHost(), certified);
-		return ResolvedSettings.of(settings, own, defaultBindHost);
+		try {
+			OwnAddress own = new OwnSeedSearch(new LocalMachine()).find(address, settings.seedNodes(),
+					defaultBindHost ? null : settings.bindHost(), certified);
+			return ResolvedSettings.of(settings, own, defaultBindHost);
+		}
+		catch (LoopbackSeedException ex) {
+			throw new InsecureClusterException("clusterboot.seed-nodes", ex.host());
+		}
 	}
 
 	@Bean

@@ -73,7 +73,7 @@ final class OwnSeedSearch {
 			}
 			if (fallback.isLoopback() && !seed.isLoopbackEverywhere() && hasRemote(seeds)) {
 				// on loopback, each machine would form a cluster of its own
-				throw new InsecureClusterException("clusterboot.seed-nodes", seed.entry().host());
+				throw new LoopbackSeedException(seed.entry().host());
 			}
 			String obstacle = findObstacle(seed, seeds, fallback, certified);
 			if (obstacle != null) {

@@ -115,7 +115,7 @@ class OwnSeedSearchTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a b", "debian b", "debian missing" })
 	void aSeedNodeOfSeveralMachinesDoesNotStartOnLoopback(String seeds) {
-		assertThatExceptionOfType(InsecureClusterException.class).isThrownBy(() -> this.search
+		assertThatExceptionOfType(LoopbackSeedException.class).isThrownBy(() -> this.search
 			.find(NodeAddress.parse("127.0.0.1:7946"), FakeMachine.seeds(seeds), null, (name) -> true));
 	}
 

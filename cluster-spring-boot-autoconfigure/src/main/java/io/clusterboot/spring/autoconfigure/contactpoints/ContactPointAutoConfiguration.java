@@ -30,7 +30,8 @@ public final class ContactPointAutoConfiguration {
 	@ConditionalOnProperty("clusterboot.contact-points.dns-name")
 	@ConditionalOnMissingBean(name = "clusterDnsContactPoints")
 	ContactPointProvider clusterDnsContactPoints(ContactPointProperties properties, ClusterProperties cluster) {
-		return new DnsContactPoints(properties, cluster.port());
+		return new DnsContactPoints(String.valueOf(properties.dnsName()), properties.dnsServer(),
+				() -> properties.determinePort(cluster.port()));
 	}
 
 	/** Runs first, because other customizers may read the settings. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.IntSupplier;
 
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
@@ -35,15 +36,21 @@ final class DnsContactPoints implements ContactPointProvider {
 
 	private final int port;
 
-	DnsContactPoints(ContactPointProperties properties, int ownPort) {
-		this.name = String.valueOf(properties.dnsName());
+	/**
+	 * Creates the contact points of a name.
+	 * @param name the name; that of SRV records starts with an underscore
+	 * @param server the name server; null for those of the operating system
+	 * @param port supplies the port of the nodes, unless SRV records contain it
+	 */
+	DnsContactPoints(String name, @Nullable NodeAddress server, IntSupplier port) {
+		this.name = name;
 		if (!this.name.matches("[\\w.-]+")) {
 			throw new InvalidSettingException("clusterboot.contact-points.dns-name",
 					"'" + this.name + "' is not a DNS name. A port belongs in clusterboot.contact-points.port");
 		}
-		this.server = properties.dnsServer();
+		this.server = server;
 		this.service = this.name.startsWith("_");
-		this.port = this.service ? 0 : properties.determinePort(ownPort);
+		this.port = this.service ? 0 : port.getAsInt();
 	}
 
 	@Override

@@ -12,7 +12,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
-import io.clusterboot.spring.autoconfigure.ports.ClusterWebServerAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ports.PortPublisher;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -77,12 +77,12 @@ final class ClusterServiceInstances {
 		Map<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put(ADDRESS, member.address().toString());
 		return new DefaultServiceInstance(member.address().toString(), service, member.address().host(), port(member),
-				Boolean.parseBoolean(member.metadata().get(ClusterWebServerAutoConfiguration.SECURE)), metadata);
+				Boolean.parseBoolean(member.metadata().get(PortPublisher.HTTP_SECURE)), metadata);
 	}
 
 	private static int port(Member member) {
 		try {
-			int port = Integer.parseInt(member.metadata().getOrDefault(ClusterWebServerAutoConfiguration.PORT, ""));
+			int port = Integer.parseInt(member.metadata().getOrDefault(PortPublisher.HTTP_PORT, ""));
 			return (port <= MAX_PORT) ? port : 0;
 		}
 		catch (NumberFormatException ex) {

@@ -1,8 +1,11 @@
 package io.clusterboot.spring.autoconfigure.kubernetes;
 
+import java.net.URI;
+
 import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
@@ -44,7 +47,7 @@ public final class ClusterKubernetesAutoConfiguration {
 			throw new InvalidSettingException("clusterboot.contact-points.label-selector",
 					"is empty, which would select all pods of the namespace");
 		}
-		return new PodContactPoints(new KubernetesApi(kubernetes, environment), selector,
+		return new PodContactPoints(api(kubernetes, environment), selector,
 				properties.determinePort(cluster.port()));
 	}
 
@@ -52,7 +55,15 @@ public final class ClusterKubernetesAutoConfiguration {
 	@ConditionalOnBooleanProperty("clusterboot.kubernetes.lease")
 	@ConditionalOnMissingBean(LeaseStore.class)
 	KubernetesLeaseStore clusterLeaseStore(KubernetesProperties kubernetes, Environment environment) {
-		return new KubernetesLeaseStore(new KubernetesApi(kubernetes, environment), System::nanoTime);
+		return new KubernetesLeaseStore(api(kubernetes, environment), System::nanoTime);
+	}
+
+	private static KubernetesApi api(KubernetesProperties properties, Environment environment) {
+		NodeAddress service = new NodeAddress(
+				environment.getProperty("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc"),
+				environment.getProperty("KUBERNETES_SERVICE_PORT", Integer.class, 443));
+		URI server = (properties.apiServer() != null) ? properties.apiServer() : URI.create("https://" + service);
+		return new KubernetesApi(server, properties.namespace(), properties.serviceAccountDirectory());
 	}
 
 	/** Only the leader uses the Lease, so a missing permission could stay unnoticed. */

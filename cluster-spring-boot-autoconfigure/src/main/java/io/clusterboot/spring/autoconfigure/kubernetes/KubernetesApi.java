@@ -17,7 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.clusterboot.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.json.JsonParser;
@@ -26,7 +25,6 @@ import org.springframework.boot.json.JsonWriter;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
-import org.springframework.core.env.Environment;
 
 /** Calls the Kubernetes API with the service account of the pod. */
 final class KubernetesApi {
@@ -37,9 +35,11 @@ final class KubernetesApi {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-	private final KubernetesProperties properties;
-
 	private final URI server;
+
+	private final @Nullable String namespace;
+
+	private final String serviceAccountDirectory;
 
 	private final JsonParser parser = JsonParserFactory.getJsonParser();
 
@@ -48,12 +48,16 @@ final class KubernetesApi {
 	/** The authorities that the client trusts, as PEM. */
 	private String authorities = "";
 
-	KubernetesApi(KubernetesProperties properties, Environment environment) {
-		this.properties = properties;
-		NodeAddress service = new NodeAddress(
-				environment.getProperty("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc"),
-				environment.getProperty("KUBERNETES_SERVICE_PORT", Integer.class, 443));
-		this.server = (properties.apiServer() != null) ? properties.apiServer() : URI.create("https://" + service);
+	/**
+	 * Creates a client.
+	 * @param server the URL of the API server
+	 * @param namespace the namespace; null for that of the service account
+	 * @param serviceAccountDirectory the directory with the files of the service account
+	 */
+	KubernetesApi(URI server, @Nullable String namespace, String serviceAccountDirectory) {
+		this.server = server;
+		this.namespace = namespace;
+		this.serviceAccountDirectory = serviceAccountDirectory;
 	}
 
 	/**
@@ -65,7 +69,7 @@ final class KubernetesApi {
 	 * @throws IllegalStateException if the request fails in another way
 	 */
 	@Nullable Map<String, Object> send(String method, String path, @Nullable Map<String, ?> body, int expectedFailure) {
-		String namespace = (this.properties.namespace() != null) ? this.properties.namespace() : read("namespace");
+		String namespace = (this.namespace != null) ? this.namespace : read("namespace");
 		HttpRequest request = HttpRequest.newBuilder(this.server.resolve(path.replace("{namespace}", namespace)))
 			.method(method,
 					(body != null) ? BodyPublishers.ofString(JsonWriter.standard().writeToString(body))
@@ -124,7 +128,7 @@ final class KubernetesApi {
 
 	/** Reads a file for each request, because Kubernetes rotates its content. */
 	private String read(String name) {
-		Path file = Path.of(this.properties.serviceAccountDirectory(), name);
+		Path file = Path.of(this.serviceAccountDirectory, name);
 		try {
 			return Files.readString(file).strip();
 		}

@@ -70,13 +70,13 @@ final class ClusterClientFactory implements DisposableBean {
 				.retries(exchange.idempotent() ? RETRIES : 0)
 				.build();
 		}
-		ClusterRouterProperties.Router properties = this.routerFactory.findProperties(name);
-		if (properties == null) {
+		RouterSettings configured = this.routerFactory.findSettings(name, service.handlerName());
+		if (configured == null) {
 			throw new IllegalStateException("The router '" + name + "' of @ClusterExchange " + service.serviceName()
 					+ " does not exist. Either set clusterboot.routers." + name
 					+ ".strategy, or use the attribute 'strategy' in place of 'router'");
 		}
-		return properties.settings(name, service.handlerName());
+		return configured;
 	}
 
 	private synchronized Router createRouter(RouterSettings settings) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -40,7 +41,7 @@ final class ClusterListenerAnnotationBeanPostProcessor
 
 	private final ObjectProvider<Messenger> messenger;
 
-	private final ObjectProvider<ClusterMessagingProperties> properties;
+	private final IntSupplier defaultConcurrency;
 
 	private final ObjectProvider<Validator> validator;
 
@@ -54,9 +55,9 @@ final class ClusterListenerAnnotationBeanPostProcessor
 	private StringValueResolver resolver = (value) -> value;
 
 	ClusterListenerAnnotationBeanPostProcessor(ObjectProvider<Messenger> messenger,
-			ObjectProvider<ClusterMessagingProperties> properties, ObjectProvider<Validator> validator) {
+			IntSupplier defaultConcurrency, ObjectProvider<Validator> validator) {
 		this.messenger = messenger;
-		this.properties = properties;
+		this.defaultConcurrency = defaultConcurrency;
 		this.validator = validator;
 	}
 
@@ -125,7 +126,7 @@ final class ClusterListenerAnnotationBeanPostProcessor
 	@Override
 	public synchronized void afterSingletonsInstantiated() {
 		this.registered = true;
-		int concurrency = this.properties.getObject().listener().concurrency();
+		int concurrency = this.defaultConcurrency.getAsInt();
 		Messenger target = this.messenger.getObject();
 		this.listenersByName.forEach((name, listeners) -> target.handle(handler(name, listeners, concurrency)));
 	}

@@ -99,7 +99,8 @@ public final class ClusterMessagingAutoConfiguration {
 	@Bean
 	DefaultClusterRouterFactory clusterRouterFactory(Cluster cluster, Messenger messenger,
 			ClusterMessagingProperties properties, ClusterRouterProperties routerProperties, MessageThreads threads) {
-		return new DefaultClusterRouterFactory(cluster, messenger, threads, properties.askTimeout(), routerProperties);
+		return new DefaultClusterRouterFactory(cluster, messenger, threads.executor(), properties.askTimeout(),
+				routerProperties::findSettings);
 	}
 
 	@Bean
@@ -111,7 +112,8 @@ public final class ClusterMessagingAutoConfiguration {
 	@Bean
 	ClusterServiceExporter clusterServiceExporter(ListableBeanFactory beans, Cluster cluster, Messenger messenger,
 			Codecs codecs, ClusterMessagingProperties properties) {
-		return new ClusterServiceExporter(beans, cluster, messenger, codecs, properties);
+		return new ClusterServiceExporter(beans, cluster, messenger, codecs, properties.service().concurrency(),
+				properties.settings().maxPayloadBytes());
 	}
 
 	@Bean
@@ -144,7 +146,8 @@ public final class ClusterMessagingAutoConfiguration {
 	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor(
 			ObjectProvider<Messenger> messenger, ObjectProvider<ClusterMessagingProperties> properties,
 			ObjectProvider<Validator> validator) {
-		return new ClusterListenerAnnotationBeanPostProcessor(messenger, properties, validator);
+		return new ClusterListenerAnnotationBeanPostProcessor(messenger,
+				() -> properties.getObject().listener().concurrency(), validator);
 	}
 
 	/** Messages can arrive before anything else uses the bean of a listener. */

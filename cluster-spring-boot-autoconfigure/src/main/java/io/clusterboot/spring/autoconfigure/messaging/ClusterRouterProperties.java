@@ -21,6 +21,14 @@ import org.springframework.util.StringUtils;
 @ConfigurationProperties("clusterboot")
 public record ClusterRouterProperties(@DefaultValue Map<String, Router> routers) {
 
+	@Nullable RouterSettings findSettings(String name, @Nullable String handler) {
+		Router router = this.routers.get(name);
+		if (router == null) {
+			return null;
+		}
+		return (handler != null) ? router.settings(name, handler) : router.settings(name);
+	}
+
 	/**
 	 * Router properties.
 	 *

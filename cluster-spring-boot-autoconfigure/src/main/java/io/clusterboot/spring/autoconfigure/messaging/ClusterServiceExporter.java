@@ -34,17 +34,20 @@ final class ClusterServiceExporter implements SmartInitializingSingleton, Dispos
 
 	private final Codecs codecs;
 
-	private final ClusterMessagingProperties properties;
+	private final int concurrency;
+
+	private final int maxPayloadBytes;
 
 	private @Nullable FluxServer fluxServer;
 
 	ClusterServiceExporter(ListableBeanFactory beans, Cluster cluster, Messenger messenger, Codecs codecs,
-			ClusterMessagingProperties properties) {
+			int concurrency, int maxPayloadBytes) {
 		this.beans = beans;
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.codecs = codecs;
-		this.properties = properties;
+		this.concurrency = concurrency;
+		this.maxPayloadBytes = maxPayloadBytes;
 	}
 
 	@Override
@@ -80,7 +83,7 @@ final class ClusterServiceExporter implements SmartInitializingSingleton, Dispos
 			HandlerRegistration registration = service.returnsFlux() ? fluxRegistration(service, bean)
 					: HandlerRegistration.of(service.handlerName(),
 							(message) -> service.encodeReturnValue(service.invoke(bean, message)), Arguments.class);
-			this.messenger.handle(registration.withConcurrency(this.properties.service().concurrency()));
+			this.messenger.handle(registration.withConcurrency(this.concurrency));
 		});
 	}
 
@@ -95,7 +98,7 @@ final class ClusterServiceExporter implements SmartInitializingSingleton, Dispos
 	private FluxServer fluxServer() {
 		FluxServer server = this.fluxServer;
 		if (server == null) {
-			server = new FluxServer(this.cluster, this.properties.settings().maxPayloadBytes() / 2);
+			server = new FluxServer(this.cluster, this.maxPayloadBytes / 2);
 			this.fluxServer = server;
 		}
 		return server;

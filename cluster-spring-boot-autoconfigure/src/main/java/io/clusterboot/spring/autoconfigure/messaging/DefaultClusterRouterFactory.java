@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.messaging;
 
 import java.time.Duration;
+import java.util.concurrent.Executor;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.messaging.Messenger;
@@ -10,7 +11,6 @@ import io.clusterboot.routing.WorkerFactory;
 import io.clusterboot.routing.WorkerPool;
 import io.clusterboot.spring.ClusterRouter;
 import io.clusterboot.spring.ClusterRouterFactory;
-import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration.MessageThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,19 +23,19 @@ final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 
 	private final Messenger messenger;
 
-	private final MessageThreads threads;
+	private final Executor executor;
 
 	private final Duration askTimeout;
 
-	private final ClusterRouterProperties properties;
+	private final ConfiguredRouters routers;
 
-	DefaultClusterRouterFactory(Cluster cluster, Messenger messenger, MessageThreads threads, Duration askTimeout,
-			ClusterRouterProperties properties) {
+	DefaultClusterRouterFactory(Cluster cluster, Messenger messenger, Executor executor, Duration askTimeout,
+			ConfiguredRouters routers) {
 		this.cluster = cluster;
 		this.messenger = messenger;
-		this.threads = threads;
+		this.executor = executor;
 		this.askTimeout = askTimeout;
-		this.properties = properties;
+		this.routers = routers;
 	}
 
 	@Override
@@ -50,7 +50,7 @@ final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 
 	@Override
 	public WorkerPool createPool(RouterSettings settings, WorkerFactory workers, Class<?>... types) {
-		return new WorkerPool(this.cluster, this.messenger::handle, settings, workers, this.threads.executor(), types);
+		return new WorkerPool(this.cluster, this.messenger::handle, settings, workers, this.executor, types);
 	}
 
 	/** Creates a router from {@code clusterboot.routers}. */
@@ -59,21 +59,21 @@ final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 	}
 
 	private RouterSettings settings(String name) {
-		ClusterRouterProperties.Router router = findProperties(name);
-		if (router == null) {
+		RouterSettings settings = this.routers.find(name, null);
+		if (settings == null) {
 			throw new IllegalArgumentException(
 					"The router '" + name + "' does not exist. Set clusterboot.routers." + name + ".strategy");
 		}
-		return router.settings(name);
+		return settings;
 	}
 
-	ClusterRouterProperties.@Nullable Router findProperties(String name) {
-		return this.properties.routers().get(name);
+	@Nullable RouterSettings findSettings(String name, String handler) {
+		return this.routers.find(name, handler);
 	}
 
 	/** Creates a router that the caller must close. */
 	Router createRouter(RouterSettings settings) {
-		return new Router(this.cluster, this.messenger, settings, this.threads.executor());
+		return new Router(this.cluster, this.messenger, settings, this.executor);
 	}
 
 }

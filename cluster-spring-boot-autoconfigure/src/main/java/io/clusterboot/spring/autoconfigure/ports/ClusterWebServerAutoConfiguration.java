@@ -28,10 +28,10 @@ import org.springframework.context.annotation.Bean;
 public final class ClusterWebServerAutoConfiguration {
 
 	/** The metadata key for the port of the web server of a member. */
-	public static final String PORT = "http-port";
+	public static final String PORT = PortPublisher.HTTP_PORT;
 
 	/** The metadata key that is {@code true} if the web server of a member uses TLS. */
-	public static final String SECURE = "http-secure";
+	public static final String SECURE = PortPublisher.HTTP_SECURE;
 
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterWebServerPortPublisher")

@@ -15,7 +15,13 @@ import io.clusterboot.internal.logging.Loggers;
  * the server. The metadata is published again with each new incarnation. A port that the
  * application has configured itself is kept. Safe for use by many threads.
  */
-final class PortPublisher {
+public final class PortPublisher {
+
+	/** The metadata key for the port of the web server. */
+	public static final String HTTP_PORT = "http-port";
+
+	/** The metadata key that is {@code true} if the web server uses TLS. */
+	public static final String HTTP_SECURE = "http-secure";
 
 	private final Cluster cluster;
 

@@ -31,8 +31,7 @@ final class ShutdownDelay implements ApplicationListener<ContextClosedEvent>, Or
 
 	private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
-	private static final Set<String> PORT_KEYS = Set.of(ClusterWebServerAutoConfiguration.PORT,
-			ClusterNameResolverProvider.PORT);
+	private static final Set<String> PORT_KEYS = Set.of(PortPublisher.HTTP_PORT, ClusterNameResolverProvider.PORT);
 
 	private static final Set<MemberStatus> SERVING_STATUSES = Set.of(MemberStatus.UP, MemberStatus.WEAKLY_UP);
 

@@ -103,8 +103,8 @@ class ContactPointAutoConfigurationTests {
 	void srvRecordsProvideThePorts() throws Exception {
 		serve("--srv-host=_cluster._tcp.shop.test,a.test,7001", "--srv-host=_cluster._tcp.shop.test,b.test,7002",
 				"--host-record=a.test,127.0.0.2", "--host-record=b.test,::1");
-		DnsContactPoints provider = new DnsContactPoints(new ContactPointProperties(true, "_cluster._tcp.shop.test",
-				new NodeAddress("127.0.0.1", this.dnsPort), null, null), 0);
+		DnsContactPoints provider = new DnsContactPoints("_cluster._tcp.shop.test",
+				new NodeAddress("127.0.0.1", this.dnsPort), () -> 0);
 		await().ignoreExceptions()
 			.untilAsserted(() -> assertThat(provider.findContactPoints()).map(NodeAddress::toString)
 				.containsExactlyInAnyOrder("127.0.0.2:7001", "[::1]:7002"));

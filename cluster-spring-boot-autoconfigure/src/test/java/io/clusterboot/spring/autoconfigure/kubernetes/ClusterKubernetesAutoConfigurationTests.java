@@ -28,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -157,8 +156,7 @@ class ClusterKubernetesAutoConfigurationTests {
 	}
 
 	private KubernetesApi api() {
-		return new KubernetesApi(new KubernetesProperties(true, url(), null, this.account.toString()),
-				new MockEnvironment());
+		return new KubernetesApi(url(), null, this.account.toString());
 	}
 
 	private URI url() {
