@@ -4,13 +4,13 @@ import io.clusterboot.ClusterException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if the table of the {@link JdbcLeaseStore} cannot be used or created.
+ * Thrown if the {@link LeaseTable} cannot be used or created.
  */
 class LeaseTableException extends ClusterException {
 
 	LeaseTableException(@Nullable String reason, Throwable cause) {
 		super("The table clusterboot_lease cannot be used or created (" + reason + "). Create it with: "
-				+ JdbcLeaseStore.CREATE_TABLE, cause);
+				+ LeaseTable.CREATE_TABLE, cause);
 	}
 
 }

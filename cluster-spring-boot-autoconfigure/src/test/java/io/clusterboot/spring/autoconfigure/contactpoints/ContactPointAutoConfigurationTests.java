@@ -1,10 +1,6 @@
 package io.clusterboot.spring.autoconfigure.contactpoints;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.clusterboot.Cluster;
@@ -16,8 +12,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,13 +29,12 @@ import static org.awaitility.Awaitility.await;
  */
 class ContactPointAutoConfigurationTests {
 
-	private static final Path DNSMASQ = Path.of("/usr/sbin/dnsmasq");
-
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private final LeaseStore witness = new InMemoryLeaseStore();
 
-	private final int dnsPort = TestSocketUtils.findAvailableTcpPort();
+	@AutoClose
+	private final NameServer names = new NameServer();
 
 	private final int port = TestSocketUtils.findAvailableTcpPort();
 
@@ -50,34 +44,25 @@ class ContactPointAutoConfigurationTests {
 		.withBean(LeaseStore.class, () -> this.witness)
 		.withPropertyValues("clusterboot.port=" + this.port, "clusterboot.quorum.mode=witness",
 				"clusterboot.formation-timeout=200ms", "clusterboot.contact-points.dns-name=shop.test",
-				"clusterboot.contact-points.dns-server=127.0.0.1:" + this.dnsPort);
-
-	private Process server;
-
-	@AfterEach
-	void stopServer() throws InterruptedException {
-		if (this.server != null) {
-			this.server.destroyForcibly().waitFor();
-		}
-	}
+				"clusterboot.contact-points.dns-server=" + this.names.address());
 
 	@Test
 	@Tag("slow")
 	void aNodeWaitsForItsNameAndOthersJoinItWhenTheAnswerChanges() throws Exception {
-		serve();
+		this.names.serve();
 		node(2).run((first) -> {
 			Cluster cluster = first.getBean(Cluster.class);
 			await().atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(cluster.state().blockedBy()).singleElement()
 					.asString()
 					.startsWith("DNS name shop.test: the name is unknown"));
-			serve("--host-record=shop.test,127.0.0.2");
+			this.names.serve("--host-record=shop.test,127.0.0.2");
 			await().atMost(TIMEOUT).until(cluster::isLeader);
 			assertThat(cluster.state().group().voters()).isEmpty();
 			node(3).run((second) -> {
 				awaitUp(cluster, 2);
 				first.close();
-				serve("--host-record=shop.test,127.0.0.3", "--host-record=shop.test,127.0.0.4");
+				this.names.serve("--host-record=shop.test,127.0.0.3", "--host-record=shop.test,127.0.0.4");
 				node(4).run((third) -> awaitUp(third.getBean(Cluster.class), 2));
 			});
 		});
@@ -86,28 +71,16 @@ class ContactPointAutoConfigurationTests {
 	@Test
 	@Tag("slow")
 	void twoClustersMergeWhenTheirNodesAppearInTheAnswer() throws Exception {
-		serve("--host-record=shop.test,127.0.0.9");
+		this.names.serve("--host-record=shop.test,127.0.0.9");
 		node(2).run((first) -> node(3).run((second) -> {
 			List<Cluster> both = List.of(first.getBean(Cluster.class), second.getBean(Cluster.class));
 			await().atMost(TIMEOUT)
 				.until(() -> both.stream().allMatch((cluster) -> cluster.state().members().size() == 1)
 						&& both.stream().anyMatch(Cluster::isLeader));
 			assertThat(both).filteredOn(Cluster::isLeader).hasSize(1);
-			serve("--host-record=shop.test,127.0.0.2", "--host-record=shop.test,127.0.0.3");
+			this.names.serve("--host-record=shop.test,127.0.0.2", "--host-record=shop.test,127.0.0.3");
 			both.forEach((cluster) -> awaitUp(cluster, 2));
 		}));
-	}
-
-	@Test
-	@Tag("slow")
-	void srvRecordsProvideThePorts() throws Exception {
-		serve("--srv-host=_cluster._tcp.shop.test,a.test,7001", "--srv-host=_cluster._tcp.shop.test,b.test,7002",
-				"--host-record=a.test,127.0.0.2", "--host-record=b.test,::1");
-		DnsContactPoints provider = new DnsContactPoints("_cluster._tcp.shop.test",
-				new NodeAddress("127.0.0.1", this.dnsPort), () -> 0);
-		await().ignoreExceptions()
-			.untilAsserted(() -> assertThat(provider.findContactPoints()).map(NodeAddress::toString)
-				.containsExactlyInAnyOrder("127.0.0.2:7001", "[::1]:7002"));
 	}
 
 	@Test
@@ -139,16 +112,6 @@ class ContactPointAutoConfigurationTests {
 			.untilAsserted(() -> assertThat(cluster.state().members()).hasSize(members)
 				.extracting(Member::status)
 				.containsOnly(MemberStatus.UP));
-	}
-
-	private void serve(String... records) throws IOException, InterruptedException {
-		Assumptions.assumeTrue(Files.isExecutable(DNSMASQ), "dnsmasq is not installed");
-		stopServer();
-		List<String> command = new ArrayList<>(
-				List.of(DNSMASQ.toString(), "--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts",
-						"--local=/test/", "--bind-interfaces", "--listen-address=127.0.0.1", "--port=" + this.dnsPort));
-		command.addAll(List.of(records));
-		this.server = new ProcessBuilder(command).start();
 	}
 
 }

@@ -23,7 +23,7 @@ final class LeaseContender {
 	 */
 	public static void main(String[] args) {
 		NodeId owner = new NodeId(new NodeAddress(args[2], 1), 1);
-		JdbcLeaseStore leases = new JdbcLeaseStore(new DriverManagerDataSource(args[0], args[1], ""));
+		LeaseTable leases = new LeaseTable(new DriverManagerDataSource(args[0], args[1], ""));
 		for (int i = 0; i < Integer.parseInt(args[3]); i++) {
 			if (leases.acquire("contended " + i, owner, Duration.ofHours(1)).isPresent()) {
 				System.out.println("acquired " + i);

@@ -20,11 +20,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Tests for {@link JdbcLeaseStore} on a PostgreSQL server. They are skipped if PostgreSQL
+ * Tests for {@link LeaseTable} on a PostgreSQL server. They are skipped if PostgreSQL
  * is not installed.
  */
 @Tag("slow")
-class JdbcLeaseStoreOnPostgresTests extends AbstractJdbcLeaseStoreTests {
+class LeaseTableOnPostgresTests extends AbstractLeaseTableTests {
 
 	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);
 
@@ -58,12 +58,12 @@ class JdbcLeaseStoreOnPostgresTests extends AbstractJdbcLeaseStoreTests {
 		JdbcTemplate administrator = new JdbcTemplate(new DriverManagerDataSource(url(), user(), ""));
 		administrator.execute("CREATE ROLE application LOGIN");
 		administrator.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
-		JdbcLeaseStore leases = new JdbcLeaseStore(new DriverManagerDataSource(url(), "application", ""));
+		LeaseTable leases = new LeaseTable(new DriverManagerDataSource(url(), "application", ""));
 		assertThatExceptionOfType(LeaseTableException.class)
 			.isThrownBy(() -> leases.acquire("shop", OWNER, Duration.ofMinutes(2)))
 			.withMessageContaining("permission denied")
-			.withMessageContaining("Create it with: " + JdbcLeaseStore.CREATE_TABLE);
-		administrator.execute(JdbcLeaseStore.CREATE_TABLE);
+			.withMessageContaining("Create it with: " + LeaseTable.CREATE_TABLE);
+		administrator.execute(LeaseTable.CREATE_TABLE);
 		administrator.execute("GRANT SELECT, UPDATE ON clusterboot_lease TO application");
 		assertThatExceptionOfType(DataAccessException.class).isThrownBy(leases::verify)
 			.havingRootCause()

@@ -18,9 +18,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link JdbcLeaseStore} on an H2 server.
+ * Tests for {@link LeaseTable} on an H2 server.
  */
-class JdbcLeaseStoreOnH2Tests extends AbstractJdbcLeaseStoreTests {
+class LeaseTableOnH2Tests extends AbstractLeaseTableTests {
 
 	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);
 
@@ -49,7 +49,7 @@ class JdbcLeaseStoreOnH2Tests extends AbstractJdbcLeaseStoreTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "jdbc:h2:mem:embedded", "jdbc:h2:file:./target/embedded" })
 	void rejectsAnEmbeddedDatabase(String url) {
-		JdbcLeaseStore leases = new JdbcLeaseStore(new DriverManagerDataSource(url, "sa", ""));
+		LeaseTable leases = new LeaseTable(new DriverManagerDataSource(url, "sa", ""));
 		assertThatExceptionOfType(IllegalStateException.class)
 			.isThrownBy(() -> leases.acquire("shop", OWNER, Duration.ofMinutes(2)))
 			.withMessageContaining("embedded in this process")
@@ -58,7 +58,7 @@ class JdbcLeaseStoreOnH2Tests extends AbstractJdbcLeaseStoreTests {
 
 	@Test
 	void failsIfTheDatabaseDoesNotRespond() {
-		JdbcLeaseStore leases = new JdbcLeaseStore(new DriverManagerDataSource("jdbc:h2:tcp://127.0.0.1:1/none"));
+		LeaseTable leases = new LeaseTable(new DriverManagerDataSource("jdbc:h2:tcp://127.0.0.1:1/none"));
 		assertThatExceptionOfType(DataAccessException.class)
 			.isThrownBy(() -> leases.acquire("shop", OWNER, Duration.ofMinutes(2)));
 	}

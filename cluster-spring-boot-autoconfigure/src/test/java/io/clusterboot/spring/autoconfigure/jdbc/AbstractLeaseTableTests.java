@@ -27,9 +27,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link JdbcLeaseStore} that run on each supported database.
+ * Tests for {@link LeaseTable} that run on each supported database.
  */
-abstract class AbstractJdbcLeaseStoreTests {
+abstract class AbstractLeaseTableTests {
 
 	private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
 
@@ -39,7 +39,7 @@ abstract class AbstractJdbcLeaseStoreTests {
 
 	private JdbcTemplate jdbc;
 
-	private JdbcLeaseStore leases;
+	private LeaseTable leases;
 
 	/**
 	 * Returns the URL of the server.
@@ -53,8 +53,8 @@ abstract class AbstractJdbcLeaseStoreTests {
 	 */
 	abstract String user();
 
-	private JdbcLeaseStore newStore() {
-		return new JdbcLeaseStore(new DriverManagerDataSource(url(), user(), ""));
+	private LeaseTable newStore() {
+		return new LeaseTable(new DriverManagerDataSource(url(), user(), ""));
 	}
 
 	@BeforeEach
@@ -166,7 +166,7 @@ abstract class AbstractJdbcLeaseStoreTests {
 			List<Callable<Boolean>> attempts = new ArrayList<>();
 			for (int owner = 0; owner < owners; owner++) {
 				NodeId id = node("owner-" + owner);
-				JdbcLeaseStore own = newStore();
+				LeaseTable own = newStore();
 				attempts.add(() -> {
 					start.await(30, TimeUnit.SECONDS);
 					return own.acquire(name, id, TWO_MINUTES).isPresent();

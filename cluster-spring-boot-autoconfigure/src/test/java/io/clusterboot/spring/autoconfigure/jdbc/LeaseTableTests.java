@@ -21,9 +21,9 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willThrow;
 
 /**
- * Tests for {@link JdbcLeaseStore} without a database.
+ * Tests for {@link LeaseTable} without a database.
  */
-class JdbcLeaseStoreTests {
+class LeaseTableTests {
 
 	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);
 
@@ -31,7 +31,7 @@ class JdbcLeaseStoreTests {
 
 	private final DatabaseMetaData database = Mockito.mock();
 
-	private final JdbcLeaseStore leases = new JdbcLeaseStore(new SingleConnectionDataSource(this.connection, true));
+	private final LeaseTable leases = new LeaseTable(new SingleConnectionDataSource(this.connection, true));
 
 	@Test
 	void rejectsUnsupportedDatabases() throws SQLException {
