@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.contactpoints;
 
 import io.clusterboot.ContactPointProvider;
+import io.clusterboot.internal.stores.dns.DnsContactPoints;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.stores.jdbc.LeaseTable;
 
 /**
  * {@link LeaseStore} in the table {@code clusterboot_lease} of a database that all nodes

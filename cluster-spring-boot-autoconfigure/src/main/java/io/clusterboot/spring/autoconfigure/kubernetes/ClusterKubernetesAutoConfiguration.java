@@ -6,6 +6,9 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.stores.kubernetes.KubernetesApi;
+import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
+import io.clusterboot.internal.stores.kubernetes.PodContactPoints;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
@@ -47,8 +50,7 @@ public final class ClusterKubernetesAutoConfiguration {
 			throw new InvalidSettingException("clusterboot.contact-points.label-selector",
 					"is empty, which would select all pods of the namespace");
 		}
-		return new PodContactPoints(api(kubernetes, environment), selector,
-				properties.determinePort(cluster.port()));
+		return new PodContactPoints(api(kubernetes, environment), selector, properties.determinePort(cluster.port()));
 	}
 
 	@Bean

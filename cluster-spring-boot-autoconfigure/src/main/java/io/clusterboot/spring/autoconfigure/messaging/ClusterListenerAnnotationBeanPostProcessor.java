@@ -54,8 +54,8 @@ final class ClusterListenerAnnotationBeanPostProcessor
 
 	private StringValueResolver resolver = (value) -> value;
 
-	ClusterListenerAnnotationBeanPostProcessor(ObjectProvider<Messenger> messenger,
-			IntSupplier defaultConcurrency, ObjectProvider<Validator> validator) {
+	ClusterListenerAnnotationBeanPostProcessor(ObjectProvider<Messenger> messenger, IntSupplier defaultConcurrency,
+			ObjectProvider<Validator> validator) {
 		this.messenger = messenger;
 		this.defaultConcurrency = defaultConcurrency;
 		this.validator = validator;

@@ -10,6 +10,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
+import io.clusterboot.internal.stores.dns.NameServer;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.AutoClose;

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.spring.OnOneMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.jdbc;
+package io.clusterboot.internal.stores.jdbc;
 
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.springframework.util.FileSystemUtils;
 /**
  * A temporary PostgreSQL server that uses the local installation.
  */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
 
 	private static final long TIMEOUT_SECONDS = 120;
 
@@ -38,7 +38,7 @@ final class PostgresServer implements AutoCloseable {
 	 * Starts a server.
 	 * @return the server; empty if PostgreSQL is not installed
 	 */
-	static Optional<PostgresServer> start() throws IOException, InterruptedException {
+	public static Optional<PostgresServer> start() throws IOException, InterruptedException {
 		Optional<Path> programs = findPrograms();
 		if (programs.isEmpty()) {
 			return Optional.empty();
@@ -114,7 +114,7 @@ final class PostgresServer implements AutoCloseable {
 	 * Returns the URL of the database.
 	 * @return the URL, which requires no password
 	 */
-	String url() {
+	public String url() {
 		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres";
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.kubernetes;
+package io.clusterboot.internal.stores.kubernetes;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +10,7 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.NodeAddress;
 
 /** Finds the running pods that match a label selector, whether or not they are ready. */
-record PodContactPoints(KubernetesApi api, String selector, int port) implements ContactPointProvider {
+public record PodContactPoints(KubernetesApi api, String selector, int port) implements ContactPointProvider {
 
 	@Override
 	public List<NodeAddress> findContactPoints() {

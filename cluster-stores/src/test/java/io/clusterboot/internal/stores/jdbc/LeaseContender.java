@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.jdbc;
+package io.clusterboot.internal.stores.jdbc;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.contactpoints;
+package io.clusterboot.internal.stores.dns;
 
 import io.clusterboot.NodeAddress;
 import org.junit.jupiter.api.AutoClose;
@@ -19,10 +19,10 @@ class DnsContactPointsTests {
 	@Test
 	@Tag("slow")
 	void srvRecordsProvideThePorts() throws Exception {
-		this.names.serve("--srv-host=_cluster._tcp.shop.test,a.test,7001", "--srv-host=_cluster._tcp.shop.test,b.test,7002",
-				"--host-record=a.test,127.0.0.2", "--host-record=b.test,::1");
-		DnsContactPoints provider = new DnsContactPoints("_cluster._tcp.shop.test",
-				this.names.address(), () -> 0);
+		this.names.serve("--srv-host=_cluster._tcp.shop.test,a.test,7001",
+				"--srv-host=_cluster._tcp.shop.test,b.test,7002", "--host-record=a.test,127.0.0.2",
+				"--host-record=b.test,::1");
+		DnsContactPoints provider = new DnsContactPoints("_cluster._tcp.shop.test", this.names.address(), () -> 0);
 		await().ignoreExceptions()
 			.untilAsserted(() -> assertThat(provider.findContactPoints()).map(NodeAddress::toString)
 				.containsExactlyInAnyOrder("127.0.0.2:7001", "[::1]:7002"));

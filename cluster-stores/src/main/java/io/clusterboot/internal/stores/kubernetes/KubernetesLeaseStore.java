@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.kubernetes;
+package io.clusterboot.internal.stores.kubernetes;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * has expired when this node has seen the same version for its whole duration, as in
  * client-go.
  */
-final class KubernetesLeaseStore implements LeaseStore {
+public final class KubernetesLeaseStore implements LeaseStore {
 
 	private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases";
 
@@ -46,7 +46,7 @@ final class KubernetesLeaseStore implements LeaseStore {
 	 */
 	private final Map<String, Grant> grants = new ConcurrentHashMap<>();
 
-	KubernetesLeaseStore(KubernetesApi api, LongSupplier nanoTime) {
+	public KubernetesLeaseStore(KubernetesApi api, LongSupplier nanoTime) {
 		this.api = api;
 		this.nanoTime = nanoTime;
 	}
@@ -86,7 +86,7 @@ final class KubernetesLeaseStore implements LeaseStore {
 	}
 
 	/** Logs a warning if a lease cannot be read. */
-	void check(String name) {
+	public void check(String name) {
 		try {
 			read(name);
 		}

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.jdbc;
+package io.clusterboot.internal.stores.jdbc;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -20,8 +20,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Tests for {@link LeaseTable} on a PostgreSQL server. They are skipped if PostgreSQL
- * is not installed.
+ * Tests for {@link LeaseTable} on a PostgreSQL server. They are skipped if PostgreSQL is
+ * not installed.
  */
 @Tag("slow")
 class LeaseTableOnPostgresTests extends AbstractLeaseTableTests {

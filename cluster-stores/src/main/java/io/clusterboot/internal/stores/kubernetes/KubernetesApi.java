@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.kubernetes;
+package io.clusterboot.internal.stores.kubernetes;
 
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +27,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /** Calls the Kubernetes API with the service account of the pod. */
-final class KubernetesApi {
+public final class KubernetesApi {
 
 	static final int NOT_FOUND = 404;
 
@@ -54,7 +54,7 @@ final class KubernetesApi {
 	 * @param namespace the namespace; null for that of the service account
 	 * @param serviceAccountDirectory the directory with the files of the service account
 	 */
-	KubernetesApi(URI server, @Nullable String namespace, String serviceAccountDirectory) {
+	public KubernetesApi(URI server, @Nullable String namespace, String serviceAccountDirectory) {
 		this.server = server;
 		this.namespace = namespace;
 		this.serviceAccountDirectory = serviceAccountDirectory;

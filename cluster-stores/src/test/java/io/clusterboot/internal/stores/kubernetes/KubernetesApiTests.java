@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.kubernetes;
+package io.clusterboot.internal.stores.kubernetes;
 
 import java.io.IOException;
 import java.nio.file.Path;

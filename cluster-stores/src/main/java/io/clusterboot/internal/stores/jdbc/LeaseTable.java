@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.jdbc;
+package io.clusterboot.internal.stores.jdbc;
 
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -21,10 +21,10 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The statements for the table {@code clusterboot_lease}. Each is a conditional write that
- * the database commits immediately, and leases expire by the clock of the database.
+ * The statements for the table {@code clusterboot_lease}. Each is a conditional write
+ * that the database commits immediately, and leases expire by the clock of the database.
  */
-final class LeaseTable implements LeaseStore {
+public final class LeaseTable implements LeaseStore {
 
 	/**
 	 * The statement that creates the table. Run it if the application may not create
@@ -94,7 +94,7 @@ final class LeaseTable implements LeaseStore {
 	 * Check that leases can be acquired, without acquiring one. Creates the table if it
 	 * does not exist.
 	 */
-	void verify() {
+	public void verify() {
 		try {
 			writeNothing();
 		}

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.kubernetes;
+package io.clusterboot.internal.stores.kubernetes;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A simulated Kubernetes API server with three pods and one Lease in the namespace prod.
  * It accepts the token "valid".
  */
-final class FakeApiServer implements AutoCloseable {
+public final class FakeApiServer implements AutoCloseable {
 
 	private final HttpServer server;
 
@@ -28,7 +28,7 @@ final class FakeApiServer implements AutoCloseable {
 	private int version;
 
 	/** Starts the server, and writes the files of a service account. */
-	FakeApiServer(Path account) throws IOException {
+	public FakeApiServer(Path account) throws IOException {
 		Files.writeString(account.resolve("token"), "valid");
 		Files.writeString(account.resolve("namespace"), "prod");
 		this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -47,7 +47,7 @@ final class FakeApiServer implements AutoCloseable {
 		this.server.stop(0);
 	}
 
-	URI url() {
+	public URI url() {
 		return URI.create("http://127.0.0.1:" + this.server.getAddress().getPort());
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.contactpoints;
+package io.clusterboot.internal.stores.dns;
 
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /** Finds contact points in the A, AAAA or SRV records of a name. Nothing is cached. */
-final class DnsContactPoints implements ContactPointProvider {
+public final class DnsContactPoints implements ContactPointProvider {
 
 	private final String name;
 
@@ -42,7 +42,7 @@ final class DnsContactPoints implements ContactPointProvider {
 	 * @param server the name server; null for those of the operating system
 	 * @param port supplies the port of the nodes, unless SRV records contain it
 	 */
-	DnsContactPoints(String name, @Nullable NodeAddress server, IntSupplier port) {
+	public DnsContactPoints(String name, @Nullable NodeAddress server, IntSupplier port) {
 		this.name = name;
 		if (!this.name.matches("[\\w.-]+")) {
 			throw new InvalidSettingException("clusterboot.contact-points.dns-name",

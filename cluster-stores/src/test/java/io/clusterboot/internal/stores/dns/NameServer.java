@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.contactpoints;
+package io.clusterboot.internal.stores.dns;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import org.springframework.test.util.TestSocketUtils;
 /**
  * A dnsmasq on loopback that answers for the domain test.
  */
-final class NameServer implements AutoCloseable {
+public final class NameServer implements AutoCloseable {
 
 	private static final Path DNSMASQ = Path.of("/usr/sbin/dnsmasq");
 
@@ -22,17 +22,17 @@ final class NameServer implements AutoCloseable {
 
 	private Process process;
 
-	NodeAddress address() {
+	public NodeAddress address() {
 		return this.address;
 	}
 
 	/** Starts the server anew with these records, or skips the test without dnsmasq. */
-	void serve(String... records) throws IOException {
+	public void serve(String... records) throws IOException {
 		Assumptions.assumeTrue(Files.isExecutable(DNSMASQ), "dnsmasq is not installed");
 		close();
-		List<String> command = new ArrayList<>(
-				List.of(DNSMASQ.toString(), "--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts",
-						"--local=/test/", "--bind-interfaces", "--listen-address=" + this.address.host(), "--port=" + this.address.port()));
+		List<String> command = new ArrayList<>(List.of(DNSMASQ.toString(), "--no-daemon", "--conf-file=/dev/null",
+				"--no-resolv", "--no-hosts", "--local=/test/", "--bind-interfaces",
+				"--listen-address=" + this.address.host(), "--port=" + this.address.port()));
 		command.addAll(List.of(records));
 		this.process = new ProcessBuilder(command).start();
 	}

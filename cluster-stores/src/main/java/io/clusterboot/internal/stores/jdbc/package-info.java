@@ -1,0 +1,7 @@
+/**
+ * The witness in a database that all nodes share.
+ */
+@NullMarked
+package io.clusterboot.internal.stores.jdbc;
+
+import org.jspecify.annotations.NullMarked;
