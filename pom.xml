@@ -21,6 +21,7 @@
 		<module>cluster-messaging</module>
 		<module>cluster-ownership</module>
 		<module>cluster-simulator</module>
+		<module>cluster-spring</module>
 		<module>cluster-stores</module>
 		<module>cluster-spring-boot-autoconfigure</module>
 		<module>cluster-spring-boot-starter</module>
@@ -79,6 +80,12 @@
 			<dependency>
 				<groupId>io.clusterboot</groupId>
 				<artifactId>cluster-core</artifactId>
+				<version>${project.version}</version>
+				<type>test-jar</type>
+			</dependency>
+			<dependency>
+				<groupId>io.clusterboot</groupId>
+				<artifactId>cluster-spring</artifactId>
 				<version>${project.version}</version>
 				<type>test-jar</type>
 			</dependency>

@@ -51,6 +51,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.clusterboot</groupId>
+				<artifactId>cluster-spring</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.clusterboot</groupId>
 				<artifactId>cluster-stores</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -31,16 +31,15 @@
 		</dependency>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-spring</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-stores</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-autoconfigure</artifactId>
-		</dependency>
-		<dependency>
-			<!-- Listeners use its annotations for headers and payloads. -->
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-messaging</artifactId>
 		</dependency>
 		<dependency>
 			<!-- Spring Boot's health classes carry its annotations. -->
@@ -145,6 +144,12 @@
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-stores</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-spring</artifactId>
 			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>

@@ -58,6 +58,11 @@
 						<goals>
 							<goal>test-jar</goal>
 						</goals>
+						<configuration>
+							<includes>
+								<include>io/**</include>
+							</includes>
+						</configuration>
 					</execution>
 				</executions>
 			</plugin>

@@ -23,8 +23,8 @@ class TroubleshootingPageTests {
 
 	private static final Path PAGE = ROOT.resolve("docs/reference/troubleshooting.md");
 
-	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging",
-			"cluster-spring-boot-autoconfigure", "lighthouse");
+	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-spring",
+			"cluster-stores", "cluster-spring-boot-autoconfigure", "lighthouse");
 
 	/** A statement that logs a warning or an error. */
 	private static final Pattern STATEMENT = Pattern

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
 
+import io.clusterboot.internal.spring.membership.ClusterTls;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessagingSettings;

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.util.Map;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -3,6 +3,9 @@ package io.clusterboot.spring.autoconfigure;
 import java.util.concurrent.Executor;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
+import io.clusterboot.internal.spring.membership.ClusterMembershipLifecycle;
+import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.settings.ClusterSettings;

@@ -24,6 +24,8 @@ import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.PrimaryLostEvent;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
+import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

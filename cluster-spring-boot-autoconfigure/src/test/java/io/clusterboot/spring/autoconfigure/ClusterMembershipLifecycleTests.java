@@ -7,6 +7,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
+import io.clusterboot.internal.spring.membership.ClusterMembershipLifecycle;
+import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

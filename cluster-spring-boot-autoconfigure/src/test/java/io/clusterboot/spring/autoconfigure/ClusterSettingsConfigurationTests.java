@@ -7,6 +7,8 @@ import java.util.Map;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.spring.address.FakeMachine;
+import io.clusterboot.internal.spring.address.NonLoopbackAddress;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.DowningSettings;
 import io.clusterboot.settings.FailureDetectorSettings;

@@ -9,6 +9,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.membership.ClusterTls;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.spring.Certificates;

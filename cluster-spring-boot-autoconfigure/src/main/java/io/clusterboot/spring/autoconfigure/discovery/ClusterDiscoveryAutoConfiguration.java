@@ -1,6 +1,11 @@
 package io.clusterboot.spring.autoconfigure.discovery;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.discovery.ClusterDiscoveryClient;
+import io.clusterboot.internal.spring.discovery.ClusterReactiveDiscoveryClient;
+import io.clusterboot.internal.spring.discovery.ClusterServiceInstances;
+import io.clusterboot.internal.spring.discovery.DiscoveryHeartbeatPublisher;
+import io.clusterboot.internal.spring.discovery.LoadBalancerCacheEviction;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,6 +1,8 @@
 package io.clusterboot.spring.autoconfigure.integration;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
+import io.clusterboot.internal.spring.integration.RoleLeadership;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 

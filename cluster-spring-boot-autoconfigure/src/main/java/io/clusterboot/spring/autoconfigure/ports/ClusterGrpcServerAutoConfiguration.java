@@ -4,6 +4,8 @@ import java.util.Map;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.grpc.ClusterNameResolverProvider;
+import io.clusterboot.internal.spring.ports.GrpcServerPortPublisher;
+import io.clusterboot.internal.spring.ports.WebServerPortPublisher;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -3,6 +3,8 @@ package io.clusterboot.spring.autoconfigure.ports;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.ports.NodeDrain;
+import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;

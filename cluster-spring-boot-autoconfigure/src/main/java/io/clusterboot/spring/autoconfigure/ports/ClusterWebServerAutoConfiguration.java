@@ -3,6 +3,8 @@ package io.clusterboot.spring.autoconfigure.ports;
 import java.util.Map;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.ports.PortPublisher;
+import io.clusterboot.internal.spring.ports.WebServerPortPublisher;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,6 +1,6 @@
 /**
- * Publishes the ports of web and gRPC servers to the other members, and withdraws them at
- * shutdown.
+ * Auto-configuration that publishes the ports of web and gRPC servers, and withdraws them
+ * at shutdown.
  */
 @NullMarked
 package io.clusterboot.spring.autoconfigure.ports;

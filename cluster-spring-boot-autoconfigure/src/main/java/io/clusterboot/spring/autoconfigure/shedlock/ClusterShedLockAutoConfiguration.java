@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.shedlock;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 

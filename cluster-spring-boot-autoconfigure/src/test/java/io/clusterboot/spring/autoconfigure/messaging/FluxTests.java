@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.spring.messaging.FluxServer;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.UndeliveredException;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
+import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.Member;
+import io.clusterboot.internal.spring.ports.WebServerPortPublisher;
 import io.clusterboot.spring.Certificates;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;

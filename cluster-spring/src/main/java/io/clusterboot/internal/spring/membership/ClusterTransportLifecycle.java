@@ -1,0 +1,85 @@
+package io.clusterboot.internal.spring.membership;
+
+import java.util.concurrent.CountDownLatch;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Listens for other members, from before the web server starts until after it has
+ * stopped. During this time, a non-daemon thread keeps an application without a web
+ * server running.
+ */
+public final class ClusterTransportLifecycle implements SmartLifecycle {
+
+	/** Starts before the web server and stops after it. */
+	public static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 3072;
+
+	private final Runnable bind;
+
+	private final Runnable close;
+
+	private final ClusterEventPublisher events;
+
+	private volatile @Nullable CountDownLatch stopped;
+
+	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events) {
+		this.bind = bind;
+		this.close = close;
+		this.events = events;
+	}
+
+	@Override
+	public void start() {
+		this.bind.run();
+		CountDownLatch stopped = new CountDownLatch(1);
+		this.stopped = stopped;
+		keepAliveUntil(stopped);
+	}
+
+	@Override
+	public void stop() {
+		CountDownLatch stopped = this.stopped;
+		this.stopped = null;
+		try {
+			this.close.run();
+		}
+		finally {
+			this.events.stop();
+			if (stopped != null) {
+				stopped.countDown();
+			}
+		}
+	}
+
+	private void keepAliveUntil(CountDownLatch stopped) {
+		Thread thread = new Thread(() -> {
+			try {
+				stopped.await();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}, "cluster-keep-alive");
+		thread.setDaemon(false);
+		thread.start();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.stopped != null;
+	}
+
+	@Override
+	public int getPhase() {
+		return PHASE;
+	}
+
+	/** A closed transport cannot be reopened, so a paused context must not stop it. */
+	@Override
+	public boolean isPauseable() {
+		return false;
+	}
+
+}

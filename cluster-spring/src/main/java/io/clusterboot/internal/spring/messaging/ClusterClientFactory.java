@@ -1,0 +1,93 @@
+package io.clusterboot.internal.spring.messaging;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.routing.Router;
+import io.clusterboot.routing.RouterSettings;
+import io.clusterboot.routing.RoutingStrategy;
+import io.clusterboot.spring.ClusterExchange;
+import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.DisposableBean;
+
+/**
+ * Creates client proxies for {@link ClusterExchange @ClusterExchange} interfaces.
+ */
+public final class ClusterClientFactory implements DisposableBean {
+
+	/**
+	 * The number of other members to which an idempotent call is sent if the first one is
+	 * lost.
+	 */
+	private static final int RETRIES = 2;
+
+	private final DefaultClusterRouterFactory routerFactory;
+
+	private final Messenger messenger;
+
+	private final Codecs codecs;
+
+	private final Duration askTimeout;
+
+	private final List<Router> routers = new ArrayList<>();
+
+	public ClusterClientFactory(DefaultClusterRouterFactory routerFactory, Messenger messenger, Codecs codecs,
+			Duration askTimeout) {
+		this.routerFactory = routerFactory;
+		this.messenger = messenger;
+		this.codecs = codecs;
+		this.askTimeout = askTimeout;
+	}
+
+	<T> T create(Class<T> type) {
+		return type
+			.cast(ProxyFactory.getProxy(type, new ClusterClientInterceptor(type, (method) -> route(type, method))));
+	}
+
+	private Route route(Class<?> type, Method method) {
+		ServiceMethod service = new ServiceMethod(type, method, this.codecs);
+		ExchangeSettings exchange = ExchangeSettings.of(type, method);
+		RouterSettings settings = settings(service, exchange);
+		if (settings.strategy() == RoutingStrategy.CONSISTENT_HASH && !service.hasRoutingKey()) {
+			throw new IllegalStateException("@ClusterExchange method " + method
+					+ " uses consistent hashing. Annotate the parameter that chooses the member with @RoutingKey");
+		}
+		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.askTimeout;
+		return new Route(service, createRouter(settings), this.messenger, timeout, exchange.idempotent());
+	}
+
+	private RouterSettings settings(ServiceMethod service, ExchangeSettings exchange) {
+		String name = exchange.router();
+		if (name == null) {
+			return RouterSettings.builder(service.serviceName(), exchange.strategy(), service.handlerName())
+				.role(exchange.role())
+				.retries(exchange.idempotent() ? RETRIES : 0)
+				.build();
+		}
+		RouterSettings configured = this.routerFactory.findSettings(name, service.handlerName());
+		if (configured == null) {
+			throw new IllegalStateException("The router '" + name + "' of @ClusterExchange " + service.serviceName()
+					+ " does not exist. Either set clusterboot.routers." + name
+					+ ".strategy, or use the attribute 'strategy' in place of 'router'");
+		}
+		return configured;
+	}
+
+	private synchronized Router createRouter(RouterSettings settings) {
+		Router router = this.routerFactory.createRouter(settings);
+		this.routers.add(router);
+		return router;
+	}
+
+	@Override
+	public synchronized void destroy() {
+		this.routers.forEach(Router::close);
+	}
+
+}

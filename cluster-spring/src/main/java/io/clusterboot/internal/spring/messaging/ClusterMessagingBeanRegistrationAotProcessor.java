@@ -1,0 +1,117 @@
+package io.clusterboot.internal.spring.messaging;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.clusterboot.spring.ClusterExchange;
+import io.clusterboot.spring.ClusterListener;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
+import org.springframework.beans.factory.support.RegisteredBean;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * {@link BeanRegistrationAotProcessor} that lets a native image call
+ * {@link ClusterListener @ClusterListener} methods and
+ * {@link ClusterExchange @ClusterExchange} services, create their clients, and convert
+ * their payloads.
+ */
+final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistrationAotProcessor {
+
+	private final BindingReflectionHintsRegistrar bindingRegistrar = new BindingReflectionHintsRegistrar();
+
+	@Override
+	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
+		Set<Method> listeners = ClusterListenerAnnotationBeanPostProcessor.findListeners(bean.getBeanClass()).keySet();
+		List<Class<?>> services = ClusterServiceExporter.findServices(bean.getBeanClass());
+		if (listeners.isEmpty() && services.isEmpty()) {
+			return null;
+		}
+		return (generationContext, beanRegistrationCode) -> {
+			RuntimeHints hints = generationContext.getRuntimeHints();
+			listeners.forEach((method) -> registerListener(method, hints.reflection()));
+			services.forEach((type) -> registerService(type, hints.reflection()));
+			if (bean.getBeanName().startsWith(ClusterClientsRegistrar.BEAN_NAME_PREFIX)) {
+				hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(bean.getBeanClass()));
+			}
+		};
+	}
+
+	private void registerListener(Method method, ReflectionHints hints) {
+		hints.registerMethod(method, ExecutableMode.INVOKE);
+		for (Parameter parameter : method.getParameters()) {
+			if (ListenerMethod.isPayload(parameter)) {
+				registerPayload(parameter.getParameterizedType(), hints);
+			}
+		}
+		registerAnswer(method, hints);
+	}
+
+	private void registerService(Class<?> type, ReflectionHints hints) {
+		for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, Method::isDefault)) {
+			hints.registerMethod(method, ExecutableMode.INVOKE);
+		}
+		for (Method method : ServiceMethod.methods(type)) {
+			hints.registerMethod(method, ExecutableMode.INVOKE);
+			for (Type parameter : method.getGenericParameterTypes()) {
+				registerPayload(parameter, hints);
+			}
+			registerAnswer(method, hints);
+			for (Class<?> exception : method.getExceptionTypes()) {
+				hints.registerType(exception, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
+			}
+		}
+	}
+
+	private void registerAnswer(Method method, ReflectionHints hints) {
+		registerPayload(ReturnTypeAdapter.forType(method.getGenericReturnType()).answerType(), hints);
+	}
+
+	private void registerPayload(Type type, ReflectionHints hints) {
+		registerPayload(type, hints, new HashSet<>());
+	}
+
+	private void registerPayload(Type type, ReflectionHints hints, Set<Type> seen) {
+		if (!seen.add(type)) {
+			return;
+		}
+		this.bindingRegistrar.registerReflectionHints(hints, type);
+		if (type instanceof Class<?> message) {
+			// The codec for generated protobuf messages calls this static method.
+			Method parser = ClassUtils.getMethodIfAvailable(message, "parser");
+			if (parser != null) {
+				hints.registerMethod(parser, ExecutableMode.INVOKE);
+			}
+		}
+		findPermittedSubclasses(type).forEach((subclass) -> registerPayload(subclass, hints, seen));
+	}
+
+	/**
+	 * Returns the subclasses of all sealed types that a payload refers to. Jackson finds
+	 * them by reflection, but the registrar of Spring does not.
+	 */
+	private List<Class<?>> findPermittedSubclasses(Type payload) {
+		ReflectionHints referenced = new ReflectionHints();
+		this.bindingRegistrar.registerReflectionHints(referenced, payload);
+		return referenced.typeHints()
+			.<Class<?>>map((hint) -> ClassUtils.resolveClassName(hint.getType().getName(), null))
+			.filter(Class::isSealed)
+			.flatMap((type) -> Stream.of(type.getPermittedSubclasses()))
+			.toList();
+	}
+
+}

@@ -1,0 +1,148 @@
+package io.clusterboot.internal.spring.messaging;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.messaging.MessageSender;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.internal.spring.messaging.FluxPage.Source;
+import io.clusterboot.internal.spring.messaging.FluxServer.Request;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Receives the elements of a {@link Flux} from the {@link FluxServer} of another member,
+ * for one subscriber.
+ */
+final class FluxClient {
+
+	private static final FluxPage NOTHING = new FluxPage(null, List.of());
+
+	private final MessageSender messenger;
+
+	private final String handler;
+
+	private final Duration timeout;
+
+	private @Nullable Source source;
+
+	private @Nullable Disposable renewal;
+
+	private boolean cancelled;
+
+	private FluxClient(MessageSender messenger, String handler, Duration timeout) {
+		this.messenger = messenger;
+		this.handler = handler;
+		this.timeout = timeout;
+	}
+
+	/**
+	 * Creates a flux that calls the service for each subscriber.
+	 * @param messenger requests further pages
+	 * @param handler the handler of the service method
+	 * @param timeout how long to wait for each page
+	 * @param call calls the service, and completes with the first page
+	 * @param decoder decodes an element
+	 */
+	static Flux<Object> create(MessageSender messenger, String handler, Duration timeout,
+			Supplier<CompletableFuture<@Nullable Arguments>> call, Function<byte[], Object> decoder) {
+		return Flux.defer(() -> new FluxClient(messenger, handler, timeout).elements(call, decoder));
+	}
+
+	private Flux<Object> elements(Supplier<CompletableFuture<@Nullable Arguments>> call,
+			Function<byte[], Object> decoder) {
+		return page(call).expand((page) -> next(page.source()))
+			.concatMapIterable((page) -> page.elements().stream().map(decoder).toList(), 1)
+			.doOnError((failure) -> cancel())
+			.doOnCancel(this::cancel);
+	}
+
+	/** Does not cancel the request, because its answer tells what else to cancel. */
+	private Mono<FluxPage> page(Supplier<CompletableFuture<@Nullable Arguments>> request) {
+		return Mono.fromFuture(() -> request.get().handle(this::onAnswer), true);
+	}
+
+	private Mono<FluxPage> next(@Nullable Source source) {
+		if (source == null) {
+			return Mono.empty();
+		}
+		// The other half of the timeout is for the network.
+		Map<String, String> headers = Map.of(FluxServer.REQUEST_HEADER, Request.NEXT.name(),
+				FluxServer.WAIT_MILLIS_HEADER, String.valueOf(this.timeout.toMillis() / 2));
+		return page(() -> this.messenger.ask(source.member(), this.handler, String.valueOf(source.number()), headers,
+				Arguments.class, this.timeout));
+	}
+
+	private FluxPage onAnswer(@Nullable Arguments message, @Nullable Throwable failure) {
+		FluxPage page = (message != null) ? FluxPage.decode(message) : null;
+		synchronized (this) {
+			if (page != null) {
+				this.source = page.source();
+			}
+			if (!this.cancelled) {
+				if (failure != null) {
+					throw (failure instanceof CompletionException known) ? known : new CompletionException(failure);
+				}
+				if (page == null) {
+					throw new UndeliveredException(Reason.MEMBER_GONE, "The member left before the flux ended");
+				}
+				renewWhileOpen();
+				return page;
+			}
+		}
+		cancel();
+		return NOTHING;
+	}
+
+	/** Renews the lease, because the subscriber may request nothing for a long time. */
+	private void renewWhileOpen() {
+		if (this.source != null && this.renewal == null) {
+			long period = FluxServer.LEASE.toMillis() / 3;
+			this.renewal = Schedulers.boundedElastic()
+				.schedulePeriodically(() -> tell(Request.RENEW), period, period, TimeUnit.MILLISECONDS);
+		}
+		else if (this.source == null && this.renewal != null) {
+			this.renewal.dispose();
+		}
+	}
+
+	private void cancel() {
+		synchronized (this) {
+			this.cancelled = true;
+			if (this.renewal != null) {
+				this.renewal.dispose();
+			}
+		}
+		tell(Request.CANCEL);
+	}
+
+	private void tell(Request request) {
+		Source source;
+		synchronized (this) {
+			source = this.source;
+		}
+		if (source != null) {
+			try {
+				this.messenger.tell(source.member(), this.handler, String.valueOf(source.number()),
+						Map.of(FluxServer.REQUEST_HEADER, request.name()));
+			}
+			catch (UndeliveredException ex) {
+				// Without a message, the lease ends.
+				Loggers.MESSAGING.debug("Could not send {} for a flux of {}", request, source.member(), ex);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,39 @@
+package io.clusterboot.internal.spring.ports;
+
+import java.util.Map;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.MemberEvent;
+
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.util.StringUtils;
+
+/**
+ * Publishes the port of the web server to the other members.
+ */
+public final class WebServerPortPublisher {
+
+	private final PortPublisher port;
+
+	private final Map<String, String> metadata;
+
+	public WebServerPortPublisher(Cluster cluster, String key, Map<String, String> metadata) {
+		this.port = new PortPublisher(cluster, key);
+		this.metadata = metadata;
+	}
+
+	@EventListener
+	void onWebServerInitialized(WebServerInitializedEvent event) {
+		// The server of the management endpoints has a namespace.
+		if (!StringUtils.hasText(event.getApplicationContext().getServerNamespace())) {
+			this.port.publish(event.getWebServer().getPort(), this.metadata);
+		}
+	}
+
+	@EventListener
+	void onMemberEvent(MemberEvent event) {
+		this.port.onMemberEvent(event);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Locks for ShedLock.
+ */
+@NullMarked
+package io.clusterboot.internal.spring.shedlock;
+
+import org.jspecify.annotations.NullMarked;
