@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the examples of {@code docs/internals/simulator.md}.
+ * Runs the examples of {@code docs/internals/simulator.md} and {@code schedules.md}.
  */
 class DocumentationTests {
 
@@ -33,7 +33,8 @@ class DocumentationTests {
 	}
 
 	private static String text() throws IOException {
-		return Files.readString(Path.of("../docs/internals/simulator.md"));
+		Path pages = Path.of("../docs/internals");
+		return Files.readString(pages.resolve("simulator.md")) + Files.readString(pages.resolve("schedules.md"));
 	}
 
 	@Test

@@ -19,10 +19,9 @@ import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invariant 16 (P3): a healthy node is in a group after 10 s if it is a seed node or
- * reaches a seed node during that time. For a process that has been a member, reaching a
- * member of its last group is sufficient. The time restarts when the links of the node
- * change.
+ * Invariant 16: a healthy node is in a group after 10 s if it is a seed node or reaches a
+ * seed node during that time. For a process that has been a member, reaching a member of
+ * its last group is sufficient. The time restarts when the links of the node change.
  */
 final class GroupMembershipInvariant implements SimulationListener {
 

@@ -16,8 +16,8 @@ import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invariant 11 (P1): two groups never act at the same time, even with different cluster
- * ids. While one leader has the votes, no other leader has them.
+ * Invariant 11: two groups never act at the same time, even with different cluster ids.
+ * While one leader has the votes, no other leader has them.
  * {@code docs/internals/simulator.md} lists the exceptions.
  */
 final class SinglePrimaryInvariant implements SimulationListener {

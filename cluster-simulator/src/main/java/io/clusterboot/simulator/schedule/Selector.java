@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects nodes by number, state, group or chance, such as {@code [0-4, 7]},
  * {@code running except seeds} or {@code random 10%}. The page
- * {@code docs/internals/simulator.md} lists all forms.
+ * {@code docs/internals/schedules.md} lists all forms.
  *
  * @param text the text, without redundant spaces
  */
