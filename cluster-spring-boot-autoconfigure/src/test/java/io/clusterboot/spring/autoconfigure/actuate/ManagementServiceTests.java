@@ -1,0 +1,104 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+import io.clusterboot.MemberStatus;
+import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ManagementService}. {@code clusterctl} relies on the paths, the names
+ * of the operations and the status codes.
+ */
+class ManagementServiceTests {
+
+	private final FakeCluster cluster = new FakeCluster().show(
+			FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP), FakeCluster.member(7947, MemberStatus.UP)));
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			''                      | 200 | members
+			history                 | 200 | entries
+			traffic                 | 200 | peers
+			127.0.0.1:7947          | 200 | upNumber
+			127.0.0.1:7947/why      | 200 | answer
+			127.0.0.1:7950/why      | 200 | answer
+			history/why             | 400 | message
+			/why                    | 400 | message
+			127.0.0.1:7950          | 404 |
+			nonsense                | 404 |
+			nonsense/how            | 404 |
+			history/                | 404 |
+			127.0.0.1:7947/why/not  | 404 |
+			""")
+	void answersAQuery(String path, int status, String field) {
+		JsonNode response = call(false, "{ \"path\": \"" + path + "\" }");
+		assertThat(response.path("status").asInt()).isEqualTo(status);
+		assertThat((field != null) ? response.path("body").has(field) : !response.has("body")).as("%s", response)
+			.isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			127.0.0.1:7947 | leave     | leave 127.0.0.1:7947
+			127.0.0.1:7947 | down      | down 127.0.0.1:7947
+			''             | take-over | take over
+			""")
+	void executesACommand(String path, String operation, String executed) {
+		assertThat(call(true, command(path, operation))).hasToString("{\"status\":204}");
+		assertThat(this.cluster.commands()).containsExactly(executed);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					127.0.0.1:7947   | drain     | 400 | Cannot drain 127.0.0.1:7947: This node has no messaging. Use 'leave'
+					127.0.0.1:7950   | down      | 404 | No member of the cluster is at 127.0.0.1:7950
+					127.0.0.1:7947   | take-over | 400 | Unknown operation 'take-over': The operation must be 'drain', 'leave' or 'down'
+					127.0.0.1:7947   | DOWN      | 400 | Unknown operation 'DOWN': The operation must be 'drain', 'leave' or 'down'
+					history          | explode   | 400 | Invalid address 'history': The address must have the form host:port
+					127.0.0.1:7947/x | down      | 400 | Invalid address '127.0.0.1:7947/x': The address must have the form host:port
+					""               | move      | 400 | Cannot move the singleton 'report': 'singleton' must be its name, and 'to' the address of a member in the form host:port
+					""               | down      | 400 | Unknown operation 'down': The operation must be 'take-over' or 'move'; 'leave' and 'down' require the address of a member in the path
+					""")
+	void rejectsACommand(String path, String operation, int status, String message) {
+		JsonNode response = call(true, command(path, operation));
+		assertThat(response.path("status").asInt()).isEqualTo(status);
+		assertThat(response.path("body").path("message").asString()).isEqualTo(message);
+		assertThat(this.cluster.commands()).isEmpty();
+	}
+
+	@Test
+	void executesNoCommandUnlessCommandsAreAllowed() {
+		assertThat(call(false, command("127.0.0.1:7947", "down"))).hasToString("{\"status\":405}");
+		assertThat(this.cluster.commands()).isEmpty();
+	}
+
+	@Test
+	void rejectsARequestThatIsNotJson() {
+		assertThat(call(true, "{").path("status").asInt()).isEqualTo(400);
+	}
+
+	private static String command(String path, String operation) {
+		return JsonMapper.shared()
+			.writeValueAsString(Map.of("path", path, "command", Map.of("operation", operation, "singleton", "report")));
+	}
+
+	private JsonNode call(boolean commands, String request) {
+		StaticListableBeanFactory beans = new StaticListableBeanFactory(
+				Map.of("endpoint", new ClusterEndpoint(this.cluster, null, null, List.of())));
+		ManagementService service = new ManagementService(beans.getBeanProvider(ClusterEndpoint.class), commands);
+		return JsonMapper.shared().readTree(service.handle(request.getBytes(StandardCharsets.UTF_8)).join());
+	}
+
+}
