@@ -193,8 +193,8 @@ public final class Clusterctl {
 	 * work.
 	 */
 	private static boolean hasLeft(List<JsonObject> history) {
-		List<String> types = history.stream().map((entry) -> Report.text(entry, "type")).toList();
-		return types.lastIndexOf("leaving") > types.lastIndexOf("joined");
+		List<EntryType> types = history.stream().map(EntryType::of).toList();
+		return types.lastIndexOf(EntryType.LEAVING) > types.lastIndexOf(EntryType.JOINED);
 	}
 
 	@Command(description = "Makes a member leave at once.")

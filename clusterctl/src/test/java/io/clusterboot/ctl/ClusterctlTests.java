@@ -97,6 +97,23 @@ class ClusterctlTests {
 		assertThat(this.err.toString()).contains("its work may still run");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "joined, leaving, 0", "leaving, of-a-later-version, 0", "leaving, joined, 1" })
+	void drainSucceedsIfTheMemberHasLeftSinceItLastJoined(String first, String second, int exitCode) {
+		this.answers.addAll(List.of(CLUSTER,
+				"{ \"history\": [ { \"type\": \"%s\" }, { \"type\": \"%s\" } ] }".formatted(first, second)));
+		assertThat(run("drain b:1")).isEqualTo(exitCode);
+	}
+
+	@Test
+	void historyListsAndFiltersEntriesOfALaterVersion() {
+		this.answers.addFirst("""
+				{ "entries": [ { "time": "2026-01-02T03:04:05Z", "type": "up", "message": "known" },
+				  { "time": "2026-01-02T03:04:06Z", "type": "of-a-later-version", "message": "new" } ] }""");
+		assertThat(run("history --type of-a-later-version")).isZero();
+		assertThat(this.out.toString().lines()).containsExactly("2026-01-02T03:04:06Z  new");
+	}
+
 	@Test
 	void waitNamesWhatIsMissing() {
 		assertThat(run("wait --members 3 --timeout 0s")).isEqualTo(1);

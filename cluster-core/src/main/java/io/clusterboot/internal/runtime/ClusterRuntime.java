@@ -217,22 +217,23 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 
 	@Override
 	public CompletableFuture<Void> leave(NodeAddress address) {
-		return recorded(submit((command) -> new Input.LeaveMember(command, address)), "command", address,
+		return recorded(submit((command) -> new Input.LeaveMember(command, address)), HistoryEntryType.COMMAND, address,
 				"was asked to leave");
 	}
 
 	@Override
 	public CompletableFuture<Void> down(NodeAddress address) {
-		return recorded(submit((command) -> new Input.DownMember(command, address)), "downed", address,
+		return recorded(submit((command) -> new Input.DownMember(command, address)), HistoryEntryType.DOWNED, address,
 				"was declared DOWN");
 	}
 
 	@Override
 	public CompletableFuture<Void> takeOver() {
-		return recorded(submit(Input.TakeOver::new), "command", self().address(), "was asked to take over");
+		return recorded(submit(Input.TakeOver::new), HistoryEntryType.COMMAND, self().address(),
+				"was asked to take over");
 	}
 
-	private CompletableFuture<Void> recorded(CompletableFuture<Void> command, String type, NodeAddress node,
+	private CompletableFuture<Void> recorded(CompletableFuture<Void> command, HistoryEntryType type, NodeAddress node,
 			String predicate) {
 		Future<?> unused = command.thenRun(() -> this.publisher.history.recordDecision(type, node,
 				node + " " + predicate + " by a command at " + self().address()));

@@ -29,8 +29,6 @@ public final class History {
 
 	private static final Duration REJECTION_REPEAT = Duration.ofMinutes(10);
 
-	private static final String REJECTED = "rejected";
-
 	/** Equal entries of two members within this time are about the same change. */
 	private static final Duration SAME_CHANGE = Duration.ofSeconds(10);
 
@@ -63,12 +61,12 @@ public final class History {
 	}
 
 	/** Records a change that all members see, or that concerns only this node. */
-	void recordChange(String type, NodeAddress node, String message) {
+	void recordChange(HistoryEntryType type, NodeAddress node, String message) {
 		add(entry(type, node.toString(), message));
 	}
 
 	/** Records and shares a decision of this node. */
-	public void recordDecision(String type, NodeAddress node, String message) {
+	public void recordDecision(HistoryEntryType type, NodeAddress node, String message) {
 		HistoryEntry entry = entry(type, node.toString(), message);
 		add(entry);
 		this.decisions.accept(entry);
@@ -78,7 +76,7 @@ public final class History {
 	 * Records and shares that this node has rejected another one, unless that is known.
 	 */
 	void recordRejection(String node, String reason) {
-		HistoryEntry entry = entry(REJECTED, node, node + " was rejected: " + reason);
+		HistoryEntry entry = entry(HistoryEntryType.REJECTED, node, node + " was rejected: " + reason);
 		synchronized (this) {
 			if (rejectionsSince(entry.time().minusSeconds(60)).count() >= MAX_REJECTIONS_PER_MINUTE
 					|| rejectionsSince(entry.time().minus(REJECTION_REPEAT))
@@ -91,7 +89,8 @@ public final class History {
 	}
 
 	private Stream<HistoryEntry> rejectionsSince(Instant time) {
-		return this.entries.stream().filter((entry) -> entry.type().equals(REJECTED) && entry.time().isAfter(time));
+		return this.entries.stream()
+			.filter((entry) -> HistoryEntryType.REJECTED.matches(entry) && entry.time().isAfter(time));
 	}
 
 	/** Adds an entry of any member, unless it is known. */
@@ -104,7 +103,7 @@ public final class History {
 			index--;
 		}
 		this.entries.add(index, entry);
-		if (entry.type().equals(REJECTED) && rejectionsSince(Instant.MIN).count() > MAX_REJECTIONS) {
+		if (HistoryEntryType.REJECTED.matches(entry) && rejectionsSince(Instant.MIN).count() > MAX_REJECTIONS) {
 			this.entries.remove(rejectionsSince(Instant.MIN).findFirst().orElseThrow());
 		}
 		if (this.entries.size() > CAPACITY) {
@@ -121,10 +120,10 @@ public final class History {
 	}
 
 	/** Messages may contain text from other nodes, and are shown in terminals. */
-	private HistoryEntry entry(String type, String node, String message) {
+	private HistoryEntry entry(HistoryEntryType type, String node, String message) {
 		String shortened = message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
-		return new HistoryEntry(this.clock.instant(), type, node, CONTROL.matcher(shortened).replaceAll(" "),
-				this.self.get());
+		return new HistoryEntry(this.clock.instant(), type.externalName(), node,
+				CONTROL.matcher(shortened).replaceAll(" "), this.self.get());
 	}
 
 }

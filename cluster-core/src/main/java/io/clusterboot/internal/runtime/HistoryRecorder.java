@@ -1,7 +1,6 @@
 package io.clusterboot.internal.runtime;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterEvent;
@@ -49,12 +48,12 @@ final class HistoryRecorder implements Consumer<ClusterEvent> {
 		if (event instanceof DowningDecidedEvent decided) {
 			decided.decision()
 				.down()
-				.forEach((member) -> this.history.recordDecision("downed", member.address(),
+				.forEach((member) -> this.history.recordDecision(HistoryEntryType.DOWNED, member.address(),
 						member.address() + " was declared DOWN by the leader " + state.self().address() + ": "
 								+ decided.decision().reason()));
 		}
 		else if (event instanceof ForeignClusterDetectedEvent found) {
-			this.history.recordDecision("foreign-cluster", found.contact(),
+			this.history.recordDecision(HistoryEntryType.FOREIGN_CLUSTER, found.contact(),
 					found.contact() + " is in another cluster of the same name, with id " + found.foreignId());
 		}
 		// the first state contains the members that were there before
@@ -70,22 +69,23 @@ final class HistoryRecorder implements Consumer<ClusterEvent> {
 		}
 		else if (event instanceof MemberUnreachableEvent change) {
 			Unreachability report = change.unreachability();
-			record("unreachable", change.member().address(), "is unreachable: " + report.evidence() + ", reported by "
-					+ report.observedBy().stream().limit(MAX_OBSERVERS).map(NodeId::address).toList());
+			record(HistoryEntryType.UNREACHABLE, change.member().address(),
+					"is unreachable: " + report.evidence() + ", reported by "
+							+ report.observedBy().stream().limit(MAX_OBSERVERS).map(NodeId::address).toList());
 		}
 		else if (event instanceof MemberReachableEvent change) {
-			record("reachable", change.member().address(), "is reachable again");
+			record(HistoryEntryType.REACHABLE, change.member().address(), "is reachable again");
 		}
 		else if (event instanceof LeaderChangedEvent change && change.leader() != null) {
-			record("leader", change.leader().address(), "is the leader");
+			record(HistoryEntryType.LEADER, change.leader().address(), "is the leader");
 		}
 		else if (event instanceof PrimaryLostEvent) {
 			List<NodeAddress> missing = event.state().group().missingVoters().stream().map(Voter::address).toList();
-			record("primary-lost", self, "is no longer in the primary group"
+			record(HistoryEntryType.PRIMARY_LOST, self, "is no longer in the primary group"
 					+ (missing.isEmpty() ? "" : ": the votes of " + missing + " are missing"));
 		}
 		else if (event instanceof PrimaryGainedEvent) {
-			record("primary-gained", self, "is in the primary group");
+			record(HistoryEntryType.PRIMARY_GAINED, self, "is in the primary group");
 		}
 	}
 
@@ -93,15 +93,21 @@ final class HistoryRecorder implements Consumer<ClusterEvent> {
 		Member member = change.member();
 		MemberStatus previous = change.previousStatus();
 		if (previous == null) {
-			record("joined", member.address(),
+			record(HistoryEntryType.JOINED, member.address(),
 					"joined" + (member.appVersion().isEmpty() ? "" : " with version " + member.appVersion()));
 		}
-		if (change.status() == MemberStatus.REMOVED) {
-			record("removed", member.address(), "is REMOVED: " + removalReason(change));
-		}
-		else if (change.status() != MemberStatus.JOINING && change.status() != MemberStatus.DOWN) {
-			record(change.status().name().toLowerCase(Locale.ROOT).replace('_', '-'), member.address(),
-					"is " + change.status());
+		HistoryEntryType type = switch (change.status()) {
+			// the entries JOINED and DOWNED state these, with the version or the reason
+			case JOINING, DOWN -> null;
+			case WEAKLY_UP -> HistoryEntryType.WEAKLY_UP;
+			case UP -> HistoryEntryType.UP;
+			case LEAVING -> HistoryEntryType.LEAVING;
+			case EXITING -> HistoryEntryType.EXITING;
+			case REMOVED -> HistoryEntryType.REMOVED;
+		};
+		if (type != null) {
+			record(type, member.address(),
+					"is " + change.status() + ((type == HistoryEntryType.REMOVED) ? ": " + removalReason(change) : ""));
 		}
 	}
 
@@ -113,7 +119,7 @@ final class HistoryRecorder implements Consumer<ClusterEvent> {
 				? "a new incarnation joined at its address" : "it was declared DOWN";
 	}
 
-	private void record(String type, NodeAddress node, String predicate) {
+	private void record(HistoryEntryType type, NodeAddress node, String predicate) {
 		this.history.recordChange(type, node, node + " " + predicate);
 	}
 

@@ -154,7 +154,8 @@ final class StatePublisher implements Executor {
 		execute(() -> {
 			this.log.onTerminated(termination, rejoinPauseMs);
 			NodeAddress self = this.state.self().address();
-			this.history.recordChange("ended", self, self + " is not a member: " + termination.message());
+			this.history.recordChange(HistoryEntryType.ENDED, self,
+					self + " is not a member: " + termination.message());
 			if (rejoinPauseMs == null) {
 				this.terminationListener.accept(termination);
 			}

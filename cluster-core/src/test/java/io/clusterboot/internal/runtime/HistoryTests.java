@@ -32,7 +32,8 @@ class HistoryTests {
 
 	@Test
 	void keepsTheLastThousandEntries() {
-		IntStream.range(0, 1005).forEach((number) -> this.history.recordChange("up", OTHER, "change " + number));
+		IntStream.range(0, 1005)
+			.forEach((number) -> this.history.recordChange(HistoryEntryType.UP, OTHER, "change " + number));
 		assertThat(this.history.entries()).hasSize(1000)
 			.extracting(HistoryEntry::message)
 			.startsWith("change 5")
@@ -41,20 +42,27 @@ class HistoryTests {
 
 	@Test
 	void sharesDecisionsButNotChanges() {
-		this.history.recordChange("up", OTHER, "change");
-		this.history.recordDecision("downed", OTHER, "decision");
+		this.history.recordChange(HistoryEntryType.UP, OTHER, "change");
+		this.history.recordDecision(HistoryEntryType.DOWNED, OTHER, "decision");
 		assertThat(this.shared).extracting(HistoryEntry::message).containsExactly("decision");
 	}
 
 	@Test
 	void listsAChangeOnceIfTwoMembersHaveRecordedIt() {
-		this.history.recordChange("up", OTHER, "is UP");
+		this.history.recordChange(HistoryEntryType.UP, OTHER, "is UP");
 		HistoryEntry own = this.history.entries().get(0);
 		HistoryEntry earlier = new HistoryEntry(this.now.minusSeconds(3600), "up", "other:1", "is UP", OTHER);
 		this.history.add(new HistoryEntry(this.now.plusSeconds(1), "up", "other:1", "is UP", OTHER));
 		this.history.add(earlier);
 		this.history.add(earlier);
 		assertThat(this.history.entries()).containsExactly(earlier, own);
+	}
+
+	@Test
+	void keepsAnEntryOfALaterVersion() {
+		HistoryEntry entry = new HistoryEntry(this.now, "of-a-later-version", "other:1", "is new", OTHER);
+		this.history.add(entry);
+		assertThat(this.history.entries()).containsExactly(entry);
 	}
 
 	@Test
@@ -68,7 +76,7 @@ class HistoryTests {
 
 	@Test
 	void aFloodOfRejectionsDisplacesNoOtherEntry() {
-		this.history.recordChange("removed", OTHER, "left");
+		this.history.recordChange(HistoryEntryType.REMOVED, OTHER, "left");
 		for (int i = 0; i < 3600; i++) {
 			this.history.recordRejection("other:" + i, "wrong name");
 			this.now = this.now.plusSeconds(1);

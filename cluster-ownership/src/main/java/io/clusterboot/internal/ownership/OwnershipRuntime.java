@@ -26,6 +26,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -147,7 +148,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 	void recordOwner(String key, long token, String reason) {
 		NodeAddress self = this.cluster.self().address();
 		this.cluster.mutableHistory()
-			.recordDecision("owner", self, self + " runs '" + key + "', with fencing token " + token + reason);
+			.recordDecision(HistoryEntryType.OWNER, self,
+					self + " runs '" + key + "', with fencing token " + token + reason);
 	}
 
 	/** Runs an action when this node starts to leave its cluster. */

@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.clusterboot.ClusterState;
@@ -15,6 +14,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -30,9 +30,6 @@ import org.springframework.util.StringUtils;
  */
 record ExplanationDescriptor(String address, boolean member, String answer,
 		List<HistoryDescriptor.Entry> history) implements OperationResponseBody {
-
-	/** The types of entries that can be the cause of a removal. */
-	private static final Set<String> CAUSES = Set.of("unreachable", "command", "downed", "removed");
 
 	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all) {
 		List<String> hosts = ipAddresses(address.host());
@@ -92,10 +89,14 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 	/** The last entry, and the entries that led to it if it is part of a removal. */
 	private static List<HistoryEntry> lastCauses(List<HistoryEntry> history) {
 		int first = history.size();
-		while (first > 0 && CAUSES.contains(history.get(first - 1).type())) {
+		while (first > 0 && explainsRemoval(history.get(first - 1))) {
 			first--;
 		}
 		return history.subList(Math.min(first, history.size() - 1), history.size());
+	}
+
+	private static boolean explainsRemoval(HistoryEntry entry) {
+		return HistoryEntryType.of(entry).filter(HistoryEntryType::explainsRemoval).isPresent();
 	}
 
 	/** If TLS fails, the history contains only the IP address of a node. */

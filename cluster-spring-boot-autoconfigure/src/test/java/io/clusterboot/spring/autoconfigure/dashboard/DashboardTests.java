@@ -4,7 +4,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.clusterboot.internal.runtime.HistoryEntryType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +18,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.io.ClassPathResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,6 +54,15 @@ class DashboardTests {
 		try (ConfigurableApplicationContext context = application().properties(ENABLED).run(argument)) {
 			assertThat(get(context, "server", "/actuator/cluster/dashboard").statusCode()).isEqualTo(404);
 		}
+	}
+
+	@Test
+	void coloursOnlyTypesOfHistoryEntriesThatExist() throws Exception {
+		String script = new ClassPathResource("panels.js", Dashboard.class).getContentAsString(StandardCharsets.UTF_8);
+		int start = script.indexOf("const COLOUR_OF_ENTRY");
+		Matcher keys = Pattern.compile("\"([^\"]+)\":").matcher(script).region(start, script.indexOf('}', start));
+		assertThat(keys.results().map((key) -> key.group(1))).isNotEmpty()
+			.isSubsetOf(Stream.of(HistoryEntryType.values()).map(HistoryEntryType::externalName).toList());
 	}
 
 	private static SpringApplicationBuilder application() {

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -46,7 +47,7 @@ public final class NodeDrain implements AutoCloseable {
 		if (this.started.compareAndSet(false, true)) {
 			NodeAddress self = this.cluster.self().address();
 			this.cluster.mutableHistory()
-				.recordDecision("command", self,
+				.recordDecision(HistoryEntryType.COMMAND, self,
 						self + " was asked to drain by a command at " + request.sender().address());
 			Thread thread = new Thread(this::drain, "cluster-drain");
 			thread.setDaemon(true);

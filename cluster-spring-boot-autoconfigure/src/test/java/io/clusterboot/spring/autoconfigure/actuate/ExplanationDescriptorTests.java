@@ -1,0 +1,41 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.clusterboot.HistoryEntry;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ExplanationDescriptor}.
+ */
+class ExplanationDescriptorTests {
+
+	private static final NodeAddress GONE = FakeCluster.SELF.withPort(7947);
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			joined up unreachable downed removed | unreachable. downed. removed
+			unreachable reachable command removed | command. removed
+			downed removed rejected | rejected
+			up of-a-later-version removed | removed
+			removed of-a-later-version | of-a-later-version
+			""")
+	void namesTheLastEntryWithItsCausesAndListsAllEntries(String types, String causes) {
+		List<HistoryEntry> history = Stream.of(types.split(" "))
+			.map((type) -> new HistoryEntry(Instant.EPOCH, type, GONE.toString(), type, FakeCluster.SELF))
+			.toList();
+		ExplanationDescriptor explanation = ExplanationDescriptor.of(GONE,
+				FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP)), history);
+		assertThat(explanation.answer()).isEqualTo("127.0.0.1:7947 is not a member. " + causes);
+		assertThat(explanation.history()).extracting(HistoryDescriptor.Entry::type).containsExactly(types.split(" "));
+	}
+
+}
