@@ -134,13 +134,12 @@ public class ClusterEndpoint {
 	@WriteOperation
 	public @Nullable MemberDescriptor change(@Selector String address, String operation) {
 		NodeAddress nodeAddress = require(address);
-		switch (operation) {
-			case "drain" -> drain(nodeAddress);
-			case "leave" -> await(this.cluster.leave(nodeAddress));
-			case "down" -> await(this.cluster.down(nodeAddress));
-			default -> throw new InvalidEndpointRequestException("Unknown operation '" + operation + "'",
-					"The operation must be 'drain', 'leave' or 'down'");
-		}
+		Runnable action = switch (Command.ForMember.parse(operation)) {
+			case DRAIN -> () -> drain(nodeAddress);
+			case LEAVE -> () -> await(this.cluster.leave(nodeAddress));
+			case DOWN -> () -> await(this.cluster.down(nodeAddress));
+		};
+		action.run();
 		return member(address);
 	}
 
@@ -163,13 +162,11 @@ public class ClusterEndpoint {
 	 */
 	@WriteOperation
 	public ClusterDescriptor command(String operation, @Nullable String singleton, @Nullable String to) {
-		switch (operation) {
-			case "take-over" -> await(this.cluster.takeOver());
-			case "move" -> move(singleton, to);
-			default -> throw new InvalidEndpointRequestException("Unknown operation '" + operation + "'",
-					"The operation must be 'take-over' or 'move'; 'leave' and 'down' require the address of a member "
-							+ "in the path");
-		}
+		Runnable action = switch (Command.ForCluster.parse(operation)) {
+			case TAKE_OVER -> () -> await(this.cluster.takeOver());
+			case MOVE -> () -> move(singleton, to);
+		};
+		action.run();
 		return cluster();
 	}
 

@@ -1,14 +1,9 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
-import io.clusterboot.NoSuchMemberException;
-import io.clusterboot.NotMemberException;
-import io.clusterboot.NotPrimaryException;
-import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
-import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -24,16 +19,14 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class })
 public class ClusterEndpointWebExtension {
 
-	private static final int HTTP_CONFLICT = 409;
-
-	private final ClusterEndpoint delegate;
+	private final EndpointRouter router;
 
 	/**
 	 * Create a new extension.
 	 * @param delegate the endpoint
 	 */
 	public ClusterEndpointWebExtension(ClusterEndpoint delegate) {
-		this.delegate = delegate;
+		this.router = new EndpointRouter(delegate);
 	}
 
 	/**
@@ -43,11 +36,7 @@ public class ClusterEndpointWebExtension {
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody detail(@Selector String address) {
-		return switch (address) {
-			case "history" -> this.delegate.history();
-			case "traffic" -> this.delegate.traffic();
-			default -> this.delegate.member(address);
-		};
+		return this.router.read(address);
 	}
 
 	/**
@@ -58,7 +47,7 @@ public class ClusterEndpointWebExtension {
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody explain(@Selector String address, @Selector String question) {
-		return question.equals("why") ? this.delegate.why(address) : null;
+		return this.router.read(address, question);
 	}
 
 	/**
@@ -69,7 +58,7 @@ public class ClusterEndpointWebExtension {
 	 */
 	@WriteOperation
 	public WebEndpointResponse<Problem> change(@Selector String address, String operation) {
-		return execute(() -> this.delegate.change(address, operation));
+		return this.router.write(address, operation, null, null);
 	}
 
 	/**
@@ -81,24 +70,7 @@ public class ClusterEndpointWebExtension {
 	 */
 	@WriteOperation
 	public WebEndpointResponse<Problem> command(String operation, @Nullable String singleton, @Nullable String to) {
-		return execute(() -> this.delegate.command(operation, singleton, to));
-	}
-
-	private static WebEndpointResponse<Problem> execute(Runnable command) {
-		try {
-			command.run();
-			return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
-		}
-		catch (NoSuchMemberException ex) {
-			return new WebEndpointResponse<>(new Problem(ex.getMessage()), WebEndpointResponse.STATUS_NOT_FOUND);
-		}
-		catch (NotMemberException | NotPrimaryException | UndeliveredException ex) {
-			return new WebEndpointResponse<>(new Problem(ex.getMessage()), HTTP_CONFLICT);
-		}
-		catch (InvalidEndpointRequestException ex) {
-			return new WebEndpointResponse<>(new Problem(ex.getMessage() + ": " + ex.getReason()),
-					WebEndpointResponse.STATUS_BAD_REQUEST);
-		}
+		return this.router.write(null, operation, singleton, to);
 	}
 
 	/**

@@ -76,23 +76,19 @@ final class ManagementService {
 	}
 
 	private Response invoke(JsonNode request) {
-		ClusterEndpoint endpoint = this.endpoint.getObject();
-		ClusterEndpointWebExtension web = new ClusterEndpointWebExtension(endpoint);
+		EndpointRouter router = new EndpointRouter(this.endpoint.getObject());
 		String path = request.path("path").asString("");
 		JsonNode command = request.path("command");
 		if (command.isMissingNode()) {
-			String[] parts = path.split("/", 2);
-			Object body = path.isEmpty() ? endpoint.cluster()
-					: (parts.length == 1) ? web.detail(path) : web.explain(parts[0], parts[1]);
+			Object body = path.isEmpty() ? router.read() : router.read(path.split("/", -1));
 			return new Response((body != null) ? 200 : 404, body);
 		}
 		if (!this.commands) {
 			return new Response(405, null);
 		}
-		String operation = command.path("operation").asString("");
-		WebEndpointResponse<Problem> result = path.isEmpty()
-				? web.command(operation, command.path("singleton").asString(null), command.path("to").asString(null))
-				: web.change(path, operation);
+		WebEndpointResponse<Problem> result = router.write(path.isEmpty() ? null : path,
+				command.path("operation").asString(""), command.path("singleton").asString(null),
+				command.path("to").asString(null));
 		return new Response(result.getStatus(), result.getBody());
 	}
 

@@ -139,6 +139,19 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	void answersTheOtherQueries() {
+		this.cluster.show(FakeCluster.state(1, SELF));
+		http((mvc) -> {
+			assertThat(mvc.get().uri("/actuator/cluster/history")).bodyJson().isStrictlyEqualTo("{ \"entries\": [] }");
+			assertThat(mvc.get().uri("/actuator/cluster/traffic")).bodyJson().isStrictlyEqualTo("{ \"peers\": [] }");
+			assertThat(mvc.get().uri("/actuator/cluster/127.0.0.1:7946/why")).bodyJson().isStrictlyEqualTo("""
+					{ "address": "127.0.0.1:7946", "member": true, "history": [],
+					  "answer": "127.0.0.1:7946 is a member, with status UP" }""");
+			assertThat(mvc.get().uri("/actuator/cluster/127.0.0.1:7946/how")).hasStatus(HttpStatus.NOT_FOUND);
+		});
+	}
+
+	@Test
 	void returnsNotFoundForAnUnknownMember() {
 		this.cluster.show(FakeCluster.state(1, SELF));
 		http((mvc) -> {

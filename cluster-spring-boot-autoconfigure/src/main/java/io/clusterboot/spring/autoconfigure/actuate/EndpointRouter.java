@@ -1,0 +1,66 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import io.clusterboot.NoSuchMemberException;
+import io.clusterboot.NotMemberException;
+import io.clusterboot.NotPrimaryException;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+/**
+ * Routes the requests of the web server and of the cluster port to the
+ * {@link ClusterEndpoint}. It calls the public operations of the endpoint, which an
+ * application may override.
+ */
+final class EndpointRouter {
+
+	private static final int HTTP_CONFLICT = 409;
+
+	private final ClusterEndpoint endpoint;
+
+	EndpointRouter(ClusterEndpoint endpoint) {
+		this.endpoint = endpoint;
+	}
+
+	/**
+	 * Answers a {@link Query}.
+	 * @param path the segments of the path below that of the endpoint
+	 * @return the answer; null if there is nothing at this path
+	 */
+	@Nullable OperationResponseBody read(String... path) {
+		return Query.parse(path).map((query) -> query.answer(this.endpoint)).orElse(null);
+	}
+
+	/**
+	 * Executes a {@link Command}.
+	 * @param address the address of a member; null for a command without a path
+	 * @return status 204, or 400, 404 or 409 with the reason
+	 */
+	WebEndpointResponse<Problem> write(@Nullable String address, String operation, @Nullable String singleton,
+			@Nullable String to) {
+		try {
+			if (address != null) {
+				this.endpoint.change(address, operation);
+			}
+			else {
+				this.endpoint.command(operation, singleton, to);
+			}
+			return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+		}
+		catch (NoSuchMemberException ex) {
+			return new WebEndpointResponse<>(new Problem(ex.getMessage()), WebEndpointResponse.STATUS_NOT_FOUND);
+		}
+		catch (NotMemberException | NotPrimaryException | UndeliveredException ex) {
+			return new WebEndpointResponse<>(new Problem(ex.getMessage()), HTTP_CONFLICT);
+		}
+		catch (InvalidEndpointRequestException ex) {
+			return new WebEndpointResponse<>(new Problem(ex.getMessage() + ": " + ex.getReason()),
+					WebEndpointResponse.STATUS_BAD_REQUEST);
+		}
+	}
+
+}
