@@ -25,7 +25,9 @@ class ArchitectureTests {
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("ownership", List.of(), "internal.ownership",
 			List.of("internal.node", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
-			"standalone", List.of("internal.transport.grpc", "internal.runtime", "internal.load", "internal.history",
+			"internal.assembly",
+			List.of("internal.history", "internal.load", "internal.ownership", "internal.runtime", "messaging"),
+			"standalone", List.of("internal.assembly", "internal.transport.grpc", "internal.runtime",
 					"internal.messaging", "internal.ownership", "internal.transport", "messaging", "ownership"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -1,14 +1,11 @@
 package io.clusterboot.standalone;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.net.ssl.KeyManager;
@@ -19,14 +16,12 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.history.HistorySharing;
-import io.clusterboot.internal.load.LoadReporter;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.assembly.MessagingServices;
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
-import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
@@ -45,28 +40,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterNode implements AutoCloseable {
 
-	private final Duration shutdownTimeout;
-
 	private final ClusterRuntime cluster;
 
 	private final ExecutorService executor;
 
 	private final Messenger messenger;
 
-	private final LoadReporter loadReporter;
+	private final ShutdownSequence shutdown;
 
-	private final HistorySharing history;
+	private final MessagingServices messagingServices;
 
-	private final OwnershipRuntime ownershipRuntime;
-
-	private final DefaultOwnership ownership;
-
-	private final ClusterLocks locks;
+	private final OwnershipServices ownershipServices;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private ClusterNode(Builder from) {
-		this.shutdownTimeout = from.settings.shutdownTimeout();
 		GrpcTransport transport = new GrpcTransport(from.tls, (server) -> {
 		}, (channel) -> {
 		}, from.messaging.maxPayloadBytes());
@@ -84,12 +72,10 @@ public final class ClusterNode implements AutoCloseable {
 		});
 		this.messenger = new DefaultMessenger(this.cluster, transport.conversations(), from.messaging,
 				new Codecs(from.codecs), this.executor);
-		this.loadReporter = new LoadReporter(this.cluster, this.messenger::queueDelayMicros);
-		this.history = new HistorySharing(this.cluster, this.messenger);
-		this.ownershipRuntime = new OwnershipRuntime(this.cluster, this.messenger);
-		this.ownership = new DefaultOwnership(this.cluster, this.messenger, this.ownershipRuntime, (event) -> {
+		this.shutdown = new ShutdownSequence(this.cluster, from.settings.shutdownTimeout());
+		this.messagingServices = new MessagingServices(this.cluster, this.messenger, this.shutdown);
+		this.ownershipServices = new OwnershipServices(this.cluster, this.messenger, this.shutdown, (event) -> {
 		});
-		this.locks = new DefaultClusterLocks(this.ownershipRuntime);
 	}
 
 	/**
@@ -120,17 +106,17 @@ public final class ClusterNode implements AutoCloseable {
 
 	/** Returns the singletons of the cluster. */
 	public Ownership ownership() {
-		return this.ownership;
+		return this.ownershipServices.ownership();
 	}
 
 	/** Returns the locks of the cluster. */
 	public ClusterLocks locks() {
-		return this.locks;
+		return this.ownershipServices.locks();
 	}
 
 	/**
-	 * Stops the singletons of this node, leaves the cluster, waits until pending messages
-	 * are handled, and stops. Each of these steps takes up to
+	 * Stops the singletons of this node, waits for its locks, leaves the cluster, waits
+	 * until pending messages are handled, and stops. Each of these steps takes up to
 	 * {@link ClusterSettings#shutdownTimeout()}; if that is 0, the node stops at once.
 	 */
 	@Override
@@ -138,31 +124,31 @@ public final class ClusterNode implements AutoCloseable {
 		if (!this.closed.compareAndSet(false, true)) {
 			return;
 		}
-		if (!this.shutdownTimeout.isZero()) {
-			await(this.ownership.handOver());
-			await(this.cluster.leave());
-			await(this.messenger.drain(this.shutdownTimeout));
+		try {
+			for (ShutdownStage stage : ShutdownStage.values()) {
+				await(this.shutdown.stop(stage));
+			}
 		}
-		stop();
+		finally {
+			stop();
+		}
 	}
 
-	private void await(Future<?> end) {
+	private static void await(Future<?> stage) {
 		try {
-			end.get(this.shutdownTimeout.toMillis(), TimeUnit.MILLISECONDS);
+			stage.get();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		catch (ExecutionException | TimeoutException ex) {
-			Loggers.MEMBERSHIP.warn("This node did not leave the cluster within {} ms. It stops now",
-					this.shutdownTimeout.toMillis());
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("The shutdown of the node failed", ex.getCause());
 		}
 	}
 
 	private void stop() {
-		this.ownershipRuntime.close();
-		this.loadReporter.close();
-		this.history.close();
+		this.ownershipServices.close();
+		this.messagingServices.close();
 		this.messenger.close();
 		this.cluster.close();
 		this.executor.shutdownNow();
@@ -255,7 +241,6 @@ public final class ClusterNode implements AutoCloseable {
 			try {
 				this.handlers.forEach(node.messenger::handle);
 				node.cluster.join();
-				node.loadReporter.start();
 				return node;
 			}
 			catch (RuntimeException ex) {

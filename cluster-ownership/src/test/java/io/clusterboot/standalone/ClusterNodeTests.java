@@ -9,9 +9,13 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.BindFailedException;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +47,41 @@ class ClusterNodeTests {
 			}
 			assertThat(first.cluster().state().members())
 				.noneMatch((member) -> !member.address().equals(seedNode) && member.status() == MemberStatus.UP);
+		}
+	}
+
+	@Test
+	void aDrainedNodeEndsItsWorkBeforeItLeaves() throws Exception {
+		try (ClusterNode first = Orders.start(ANY_PORT, List.of());
+				ClusterNode second = Orders.start(ANY_PORT, List.of(first.cluster().self().address()))) {
+			CompletableFuture<Void> granted = new CompletableFuture<>();
+			CompletableFuture<MemberStatus> statusAtTheEndOfTheWork = new CompletableFuture<>();
+			CompletableFuture<Void> leaving = new CompletableFuture<>();
+			second.cluster().subscribe((event) -> {
+				if (event instanceof MemberLeavingEvent leave && leave.isSelf()) {
+					leaving.complete(null);
+				}
+			});
+			second.ownership().claim("import", new KeyOwner() {
+
+				@Override
+				public void onGranted(KeyClaim claim) {
+					granted.complete(null);
+				}
+
+				@Override
+				public void onRevoked(KeyClaim claim) {
+					statusAtTheEndOfTheWork.complete(second.cluster().state().selfMember().orElseThrow().status());
+				}
+
+			});
+			granted.get(30, TimeUnit.SECONDS);
+			first.messenger()
+				.ask(second.cluster().self(), DefaultOwnership.DRAIN_HANDLER, "", Map.of(), String.class,
+						Duration.ofSeconds(20))
+				.get(30, TimeUnit.SECONDS);
+			assertThat(leaving).succeedsWithin(Duration.ofSeconds(30));
+			assertThat(statusAtTheEndOfTheWork.getNow(null)).isIn(MemberStatus.JOINING, MemberStatus.UP);
 		}
 	}
 

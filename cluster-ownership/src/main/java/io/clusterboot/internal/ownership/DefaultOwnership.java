@@ -54,8 +54,6 @@ public final class DefaultOwnership implements Ownership {
 		this.messenger = messenger;
 		this.runtime = runtime;
 		this.events = events;
-		// after a leave command, the application continues without its cluster
-		runtime.whenLeaving(this::handOver);
 	}
 
 	@Override
@@ -128,14 +126,6 @@ public final class DefaultOwnership implements Ownership {
 	public CompletableFuture<Void> stop() {
 		return CompletableFuture
 			.allOf(this.claims.values().stream().map(SingletonClaim::stop).toArray(CompletableFuture[]::new));
-	}
-
-	/**
-	 * Ends all claims, and waits for the locks of this member.
-	 * @return completes when this member can leave
-	 */
-	public CompletableFuture<Void> handOver() {
-		return stop().thenCompose((stopped) -> this.runtime.finish());
 	}
 
 }

@@ -153,7 +153,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/** Runs an action when this node starts to leave its cluster. */
-	void whenLeaving(Runnable action) {
+	public void whenLeaving(Runnable action) {
 		this.leaving.thenRun(action);
 	}
 

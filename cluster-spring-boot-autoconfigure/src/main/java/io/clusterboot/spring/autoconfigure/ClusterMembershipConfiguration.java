@@ -9,6 +9,8 @@ import io.clusterboot.Cluster;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.address.IsolationWarnings;
 import io.clusterboot.internal.spring.address.LocalMachine;
@@ -17,9 +19,9 @@ import io.clusterboot.internal.spring.address.SeedNameWatch;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
-import io.clusterboot.internal.spring.membership.ClusterMembershipLifecycle;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -108,11 +110,19 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ClusterMembershipLifecycle clusterMembershipLifecycle(Cluster cluster, ClusterSettings settings,
+	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings) {
+		return new ShutdownSequence(cluster, settings.shutdownTimeout());
+	}
+
+	@Bean
+	StageLifecycle clusterMembershipLifecycle(Cluster cluster, ShutdownSequence shutdown,
 			ClusterEventPublisher events) {
-		Runnable join = (cluster instanceof ClusterRuntime runtime) ? runtime::join : () -> {
-		};
-		return new ClusterMembershipLifecycle(cluster, join, events, settings.shutdownTimeout());
+		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, () -> {
+			events.start();
+			if (cluster instanceof ClusterRuntime runtime) {
+				runtime.join();
+			}
+		});
 	}
 
 	/** Looks up the {@link LeaseStore} bean on each use. */

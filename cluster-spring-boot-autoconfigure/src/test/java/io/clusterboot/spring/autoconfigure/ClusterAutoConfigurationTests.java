@@ -4,8 +4,8 @@ import java.util.concurrent.Executor;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
-import io.clusterboot.internal.spring.membership.ClusterMembershipLifecycle;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.settings.ClusterSettings;
@@ -44,7 +44,7 @@ class ClusterAutoConfigurationTests {
 				.doesNotHaveBean(ClusterSettings.class)
 				.doesNotHaveBean(ClusterProperties.class)
 				.doesNotHaveBean(ClusterEventPublisher.class)
-				.doesNotHaveBean(ClusterMembershipLifecycle.class)
+				.doesNotHaveBean(StageLifecycle.class)
 				.doesNotHaveBean(ClusterTransportLifecycle.class));
 	}
 

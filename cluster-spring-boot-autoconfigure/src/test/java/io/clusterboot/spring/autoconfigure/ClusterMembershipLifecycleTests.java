@@ -1,15 +1,19 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
-import io.clusterboot.internal.spring.membership.ClusterMembershipLifecycle;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Tests for {@link ClusterMembershipLifecycle} and {@link ClusterTransportLifecycle}.
+ * Tests for {@link StageLifecycle} and {@link ClusterTransportLifecycle}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ClusterMembershipLifecycleTests {
@@ -43,13 +47,22 @@ class ClusterMembershipLifecycleTests {
 	@Test
 	void bindsBeforeTheWebServerStartsAndJoinsAfterwards() {
 		assertThat(ClusterTransportLifecycle.PHASE).isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
-		assertThat(ClusterMembershipLifecycle.PHASE)
+		assertThat(phase(ShutdownStage.MEMBERSHIP))
 			.isGreaterThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
 	}
 
 	@Test
 	void leavesOnceTheWebServerHasFinishedItsRequests() {
-		assertThat(ClusterMembershipLifecycle.PHASE).isLessThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE);
+		assertThat(phase(ShutdownStage.MEMBERSHIP)).isLessThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE);
+	}
+
+	@Test
+	void springStopsTheStagesInTheirOrderAroundTheLastRequest() {
+		assertThat(EnumSet.complementOf(EnumSet.of(ShutdownStage.TRAFFIC))).map(this::phase)
+			.doesNotHaveDuplicates()
+			.isSortedAccordingTo(Comparator.reverseOrder());
+		assertThat(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE).isStrictlyBetween(phase(ShutdownStage.LOCKS),
+				phase(ShutdownStage.WORK));
 	}
 
 	@Test
@@ -57,7 +70,7 @@ class ClusterMembershipLifecycleTests {
 		this.contextRunner.withBean("transport", ClusterTransportLifecycle.class, this::transport)
 			.withBean("web", SmartLifecycle.class,
 					() -> new Step("web", WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE))
-			.withBean("membership", ClusterMembershipLifecycle.class, () -> membership(Duration.ofSeconds(5)))
+			.withBean("membership", StageLifecycle.class, () -> membership(Duration.ofSeconds(5)))
 			.withBean(FakeCluster.class, () -> this.cluster)
 			.run((context) -> {
 				assertThat(this.steps).containsExactly("bind", "web started", "join");
@@ -71,7 +84,7 @@ class ClusterMembershipLifecycleTests {
 	void stoppingDoesNotBlockTheCaller() {
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		this.cluster.leaveCompletesWith(left);
-		ClusterMembershipLifecycle lifecycle = membership(Duration.ofMinutes(1));
+		StageLifecycle lifecycle = membership(Duration.ofMinutes(1));
 		lifecycle.start();
 		CompletableFuture<String> callback = new CompletableFuture<>();
 		lifecycle.stop(() -> callback.complete("called"));
@@ -115,7 +128,7 @@ class ClusterMembershipLifecycleTests {
 		this.cluster.leaveCompletesWith(left);
 		this.contextRunner.withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=50ms")
 			.withBean("transport", ClusterTransportLifecycle.class, this::transport)
-			.withBean("membership", ClusterMembershipLifecycle.class, () -> membership(Duration.ofHours(1)))
+			.withBean("membership", StageLifecycle.class, () -> membership(Duration.ofHours(1)))
 			.withBean(FakeCluster.class, () -> this.cluster)
 			.run((context) -> {
 				context.close();
@@ -166,7 +179,7 @@ class ClusterMembershipLifecycleTests {
 		assertThat(lifecycle.isRunning()).isFalse();
 	}
 
-	private CompletableFuture<Void> stop(ClusterMembershipLifecycle lifecycle) {
+	private CompletableFuture<Void> stop(StageLifecycle lifecycle) {
 		lifecycle.start();
 		CompletableFuture<Void> stopped = new CompletableFuture<>();
 		lifecycle.stop(() -> stopped.complete(null));
@@ -177,8 +190,13 @@ class ClusterMembershipLifecycleTests {
 		return new ClusterTransportLifecycle(() -> this.steps.add("bind"), () -> this.steps.add("close"), events());
 	}
 
-	private ClusterMembershipLifecycle membership(Duration timeout) {
-		return new ClusterMembershipLifecycle(this.cluster, () -> this.steps.add("join"), events(), timeout);
+	private StageLifecycle membership(Duration timeout) {
+		return new StageLifecycle(new ShutdownSequence(this.cluster, timeout), ShutdownStage.MEMBERSHIP,
+				() -> this.steps.add("join"));
+	}
+
+	private int phase(ShutdownStage stage) {
+		return new StageLifecycle(new ShutdownSequence(this.cluster, Duration.ZERO), stage).getPhase();
 	}
 
 	private ClusterEventPublisher events() {

@@ -5,24 +5,23 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.history.HistorySharing;
-import io.clusterboot.internal.load.LoadReporter;
+import io.clusterboot.internal.assembly.MessagingServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
-import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.ClusterClientFactory;
 import io.clusterboot.internal.spring.messaging.ClusterClientsRegistrar;
 import io.clusterboot.internal.spring.messaging.ClusterListenerAnnotationBeanPostProcessor;
 import io.clusterboot.internal.spring.messaging.ClusterServiceExporter;
 import io.clusterboot.internal.spring.messaging.DefaultClusterRouterFactory;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
-import io.clusterboot.internal.spring.messaging.MessageDrainLifecycle;
 import io.clusterboot.internal.spring.messaging.UndeliveredMessageEventPublisher;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.Messenger;
-import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.observation.ClusterHandleObservationConvention;
@@ -131,23 +130,14 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
-	MessageDrainLifecycle clusterMessageDrainLifecycle(Messenger messenger, ClusterSettings settings) {
-		return new MessageDrainLifecycle(messenger, settings.shutdownTimeout());
+	@Lazy(false)
+	MessagingServices clusterMessagingServices(Cluster cluster, Messenger messenger, ShutdownSequence shutdown) {
+		return new MessagingServices(cluster, messenger, shutdown);
 	}
 
-	@Bean(initMethod = "start", destroyMethod = "close")
-	@Lazy(false)
-	@ConditionalOnMissingBean
-	LoadReporter clusterLoadReporter(Cluster cluster, Messenger messenger) {
-		return new LoadReporter(cluster, messenger::queueDelayMicros);
-	}
-
-	@Bean(destroyMethod = "close")
-	@Lazy(false)
-	@ConditionalOnBean(ClusterRuntime.class)
-	@ConditionalOnMissingBean
-	HistorySharing clusterHistorySharing(ClusterRuntime cluster, Messenger messenger) {
-		return new HistorySharing(cluster, messenger);
+	@Bean
+	StageLifecycle clusterMessageDrainLifecycle(ShutdownSequence shutdown) {
+		return new StageLifecycle(shutdown, ShutdownStage.MESSAGES);
 	}
 
 	@Bean

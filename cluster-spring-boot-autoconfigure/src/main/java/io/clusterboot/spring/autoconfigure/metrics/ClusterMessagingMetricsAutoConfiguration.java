@@ -1,6 +1,6 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
-import io.clusterboot.internal.load.LoadReporter;
+import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,13 +19,13 @@ import org.springframework.context.annotation.Bean;
 		afterName = { "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass({ Messenger.class, MeterRegistry.class })
-@ConditionalOnBean({ Messenger.class, LoadReporter.class, MeterRegistry.class })
+@ConditionalOnBean({ Messenger.class, MessagingServices.class, MeterRegistry.class })
 public final class ClusterMessagingMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterMessagingMetrics clusterMessagingMetrics(Messenger messenger, LoadReporter load) {
-		return new ClusterMessagingMetrics(messenger, load::last);
+	ClusterMessagingMetrics clusterMessagingMetrics(Messenger messenger, MessagingServices services) {
+		return new ClusterMessagingMetrics(messenger, services::load);
 	}
 
 }

@@ -1,10 +1,12 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.spring.ownership.OwnershipLifecycle;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
 import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
 import io.clusterboot.internal.spring.ownership.SingletonSchedulingConfigurer;
@@ -22,9 +24,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
@@ -36,24 +38,22 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 @ImportRuntimeHints(OwnershipRuntimeHints.class)
 public final class ClusterOwnershipAutoConfiguration {
 
-	/** Locks are released after the last request, and before this node leaves. */
-	private static final int RELEASE_PHASE = SmartLifecycle.DEFAULT_PHASE - 1500;
-
-	@Bean(destroyMethod = "close")
-	OwnershipRuntime clusterOwnershipRuntime(ClusterRuntime cluster, Messenger messenger) {
-		return new OwnershipRuntime(cluster, messenger);
+	@Bean
+	@Lazy(false)
+	OwnershipServices clusterOwnershipServices(ClusterRuntime cluster, Messenger messenger, ShutdownSequence shutdown,
+			ApplicationEventPublisher publisher) {
+		return new OwnershipServices(cluster, messenger, shutdown, publisher::publishEvent);
 	}
 
 	@Bean(destroyMethod = "")
-	DefaultOwnership clusterOwnership(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime runtime,
-			ApplicationEventPublisher publisher) {
-		return new DefaultOwnership(cluster, messenger, runtime, publisher::publishEvent);
+	DefaultOwnership clusterOwnership(OwnershipServices services) {
+		return services.ownership();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(ClusterLocks.class)
-	DefaultClusterLocks clusterLocks(OwnershipRuntime runtime) {
-		return new DefaultClusterLocks(runtime);
+	DefaultClusterLocks clusterLocks(OwnershipServices services) {
+		return services.locks();
 	}
 
 	@Bean
@@ -72,17 +72,14 @@ public final class ClusterOwnershipAutoConfiguration {
 	}
 
 	@Bean
-	OwnershipLifecycle clusterSingletonLifecycle(Singletons singletons, DefaultOwnership ownership,
-			ClusterSettings settings) {
-		return new OwnershipLifecycle(SmartLifecycle.DEFAULT_PHASE, () -> singletons.start(ownership), ownership::stop,
-				ownership::interrupt, settings.shutdownTimeout());
+	StageLifecycle clusterSingletonLifecycle(Singletons singletons, DefaultOwnership ownership,
+			ShutdownSequence shutdown) {
+		return new StageLifecycle(shutdown, ShutdownStage.WORK, () -> singletons.start(ownership));
 	}
 
 	@Bean
-	OwnershipLifecycle clusterOwnershipReleaseLifecycle(OwnershipRuntime runtime, ClusterSettings settings) {
-		return new OwnershipLifecycle(RELEASE_PHASE, () -> {
-		}, runtime::finish, () -> {
-		}, settings.shutdownTimeout());
+	StageLifecycle clusterOwnershipReleaseLifecycle(ShutdownSequence shutdown) {
+		return new StageLifecycle(shutdown, ShutdownStage.LOCKS);
 	}
 
 	/** Nothing else may use a bean that runs on one member. */

@@ -1,11 +1,10 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.spring.ports.NodeDrain;
 import io.clusterboot.internal.spring.ports.ShutdownDelay;
-import io.clusterboot.messaging.Messenger;
+import io.clusterboot.internal.spring.ports.TrafficDrain;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -37,9 +36,9 @@ public final class ClusterShutdownAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnBean(DefaultOwnership.class)
 	@ConditionalOnMissingBean(name = "clusterNodeDrain")
-	NodeDrain clusterNodeDrain(ClusterRuntime cluster, Messenger messenger, DefaultOwnership ownership,
-			ObjectProvider<ShutdownDelay> delay, ApplicationContext context) {
-		return new NodeDrain(cluster, messenger, ownership, delay.getIfAvailable(), context);
+	TrafficDrain clusterNodeDrain(ShutdownSequence shutdown, ObjectProvider<ShutdownDelay> delay,
+			ApplicationContext context) {
+		return new TrafficDrain(shutdown, context, delay.getIfAvailable());
 	}
 
 }

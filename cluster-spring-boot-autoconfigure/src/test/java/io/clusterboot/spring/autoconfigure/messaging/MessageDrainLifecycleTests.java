@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.clusterboot.internal.spring.messaging.MessageDrainLifecycle;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link MessageDrainLifecycle}.
+ * Tests the stage {@link ShutdownStage#MESSAGES} in an application.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class MessageDrainLifecycleTests {
@@ -74,7 +74,7 @@ class MessageDrainLifecycleTests {
 	void isNotCreatedWithoutMessaging() {
 		this.sender.withPropertyValues("clusterboot.messaging.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(Messenger.class)
-				.doesNotHaveBean(MessageDrainLifecycle.class));
+				.doesNotHaveBean("clusterMessageDrainLifecycle"));
 	}
 
 	private static CompletableFuture<Void> sendAndClose(ClusterTemplate template, Runnable close) {

@@ -1,0 +1,66 @@
+package io.clusterboot.internal.assembly;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.MemberLoad;
+import io.clusterboot.internal.history.HistorySharing;
+import io.clusterboot.internal.load.LoadReporter;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services that each node with a messenger runs. They start at once. Close them
+ * before the messenger.
+ */
+public final class MessagingServices implements AutoCloseable {
+
+	private final LoadReporter load;
+
+	private final @Nullable HistorySharing history;
+
+	/**
+	 * Starts the services.
+	 * @param cluster the membership. That of an application has no history to share
+	 * @param messenger the messaging
+	 * @param shutdown receives the steps that end the services
+	 */
+	public MessagingServices(Cluster cluster, Messenger messenger, ShutdownSequence shutdown) {
+		this.history = (cluster instanceof ClusterRuntime runtime) ? new HistorySharing(runtime, messenger) : null;
+		this.load = new LoadReporter(cluster, messenger::queueDelayMicros);
+		this.load.start();
+		Duration timeout = shutdown.timeout();
+		shutdown.add(ShutdownStage.MESSAGES, () -> finishMessages(messenger, timeout),
+				(failure) -> Loggers.MESSAGING.warn(
+						"Not all messages were handled within {} ms after leaving the cluster "
+								+ "(clusterboot.shutdown-timeout). Stopping without waiting for the others",
+						timeout.toMillis(), (failure instanceof TimeoutException) ? null : failure));
+	}
+
+	private static CompletableFuture<Void> finishMessages(Messenger messenger, Duration timeout) {
+		return messenger.drain(timeout).thenAccept((complete) -> {
+			if (!complete) {
+				throw new CompletionException(new TimeoutException());
+			}
+		});
+	}
+
+	/** Returns the last sample of the load of this node. */
+	public MemberLoad load() {
+		return this.load.last();
+	}
+
+	@Override
+	public void close() {
+		this.load.close();
+		if (this.history != null) {
+			this.history.close();
+		}
+	}
+
+}

@@ -1,0 +1,70 @@
+package io.clusterboot.internal.assembly;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.ownership.OwnershipRuntime;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Messenger;
+
+/**
+ * The services of a node that can own work: singletons, locks, and the commands that take
+ * its work away. Create them before the node joins, and close them before the messenger.
+ */
+public final class OwnershipServices implements AutoCloseable {
+
+	private final OwnershipRuntime runtime;
+
+	private final DefaultOwnership ownership;
+
+	private final DefaultClusterLocks locks;
+
+	private final NodeDrain drain;
+
+	/**
+	 * Starts the services.
+	 * @param cluster the membership
+	 * @param messenger the messaging
+	 * @param shutdown receives the steps that end the services
+	 * @param events receives the events of ownership, on the thread of the owner
+	 */
+	public OwnershipServices(ClusterRuntime cluster, Messenger messenger, ShutdownSequence shutdown,
+			Consumer<Object> events) {
+		this.runtime = new OwnershipRuntime(cluster, messenger);
+		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
+		this.locks = new DefaultClusterLocks(this.runtime);
+		shutdown.add(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
+			warnNotEnded(shutdown.timeout());
+			this.ownership.interrupt();
+		});
+		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(shutdown.timeout()));
+		// after a leave command, the application continues without its cluster
+		this.runtime.whenLeaving(shutdown::handOver);
+		this.drain = new NodeDrain(cluster, messenger, shutdown);
+	}
+
+	private static void warnNotEnded(Duration timeout) {
+		Loggers.OWNERSHIP.warn(
+				"Singletons or locks of this member have not ended within {} ms "
+						+ "(clusterboot.shutdown-timeout). Other members wait for the end of this process",
+				timeout.toMillis());
+	}
+
+	public DefaultOwnership ownership() {
+		return this.ownership;
+	}
+
+	public DefaultClusterLocks locks() {
+		return this.locks;
+	}
+
+	@Override
+	public void close() {
+		this.drain.close();
+		this.runtime.close();
+	}
+
+}

@@ -1,0 +1,144 @@
+package io.clusterboot.internal.assembly;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.logging.Loggers;
+
+/**
+ * The steps with which a node goes out of service, by {@link ShutdownStage}. A shutdown,
+ * a drain and a leave command all take these steps. The steps of one stage run at the
+ * same time. A step may be started several times, because a drained node also shuts down.
+ * Safe for use by many threads.
+ */
+public final class ShutdownSequence {
+
+	private final List<Step> steps = new CopyOnWriteArrayList<>();
+
+	private final Duration timeout;
+
+	/**
+	 * Creates a sequence whose only step is to leave.
+	 * @param cluster the membership of the node
+	 * @param timeout the longest time that a shutdown waits for each stage
+	 */
+	public ShutdownSequence(Cluster cluster, Duration timeout) {
+		this.timeout = timeout;
+		add(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
+	}
+
+	private void onLeaveFailed(Throwable failure) {
+		if (failure instanceof TimeoutException) {
+			Loggers.MEMBERSHIP.warn(
+					"Could not leave the cluster within {} ms (clusterboot.shutdown-timeout). Stopping without a "
+							+ "confirmation. The other members remove this node once it is unreachable",
+					this.timeout.toMillis());
+		}
+		else {
+			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation", failure);
+		}
+	}
+
+	Duration timeout() {
+		return this.timeout;
+	}
+
+	/** Adds a step whose failure is only logged. */
+	public void add(ShutdownStage stage, Supplier<CompletableFuture<Void>> action) {
+		add(stage, action, ShutdownSequence::warnFailed);
+	}
+
+	private static void warnFailed(Throwable failure) {
+		Loggers.MEMBERSHIP.warn("Could not take this node out of service in order. Stop its process", failure);
+	}
+
+	/**
+	 * Adds a step.
+	 * @param stage the stage of the step
+	 * @param action starts the step, and returns its end
+	 * @param onFailure called if a shutdown continues without the step, with a
+	 * {@link TimeoutException} if the step takes too long
+	 */
+	public void add(ShutdownStage stage, Supplier<CompletableFuture<Void>> action, Consumer<Throwable> onFailure) {
+		this.steps.add(new Step(stage, action, onFailure));
+	}
+
+	/**
+	 * Runs one stage of a shutdown. With a timeout of 0, it runs nothing.
+	 * @return completes normally when each step has ended, failed or timed out
+	 */
+	public CompletableFuture<Void> stop(ShutdownStage stage) {
+		if (this.timeout.isZero()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return runSteps(stage,
+				(step) -> step.start()
+					.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
+					.exceptionally((failure) -> {
+						step.onFailure()
+							.accept((failure instanceof CompletionException && failure.getCause() != null)
+									? failure.getCause() : failure);
+						return null;
+					}));
+	}
+
+	/**
+	 * Starts to take the node out of service, up to leaving, while its process continues.
+	 * The first stage runs on the calling thread.
+	 */
+	void drain() {
+		run(EnumSet.range(ShutdownStage.TRAFFIC, ShutdownStage.MEMBERSHIP));
+	}
+
+	/** Starts to end the work and the locks of a node that is leaving already. */
+	void handOver() {
+		run(EnumSet.range(ShutdownStage.WORK, ShutdownStage.LOCKS));
+	}
+
+	/** Runs stages one after the other, however long they take, until a step fails. */
+	private void run(Set<ShutdownStage> stages) {
+		CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+		for (ShutdownStage stage : stages) {
+			done = done.thenCompose((previous) -> runSteps(stage, Step::start));
+		}
+		done.exceptionally((failure) -> {
+			warnFailed(failure);
+			return null;
+		});
+	}
+
+	private CompletableFuture<Void> runSteps(ShutdownStage stage, Function<Step, CompletableFuture<Void>> runner) {
+		return CompletableFuture.allOf(this.steps.stream()
+			.filter((step) -> step.stage() == stage)
+			.map(runner)
+			.toArray(CompletableFuture[]::new));
+	}
+
+	private record Step(ShutdownStage stage, Supplier<CompletableFuture<Void>> action, Consumer<Throwable> onFailure) {
+
+		/**
+		 * Returns a copy, so that a timeout does not complete the future of the action.
+		 */
+		CompletableFuture<Void> start() {
+			try {
+				return this.action.get().copy();
+			}
+			catch (RuntimeException ex) {
+				return CompletableFuture.failedFuture(ex);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.clusterboot.internal.assembly;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+
+import io.clusterboot.Cluster;
+import org.junit.jupiter.api.Test;
+
+import static io.clusterboot.internal.assembly.ShutdownStage.LOCKS;
+import static io.clusterboot.internal.assembly.ShutdownStage.MEMBERSHIP;
+import static io.clusterboot.internal.assembly.ShutdownStage.MESSAGES;
+import static io.clusterboot.internal.assembly.ShutdownStage.TRAFFIC;
+import static io.clusterboot.internal.assembly.ShutdownStage.WORK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ShutdownSequence}.
+ */
+class ShutdownSequenceTests {
+
+	private final List<ShutdownStage> started = new CopyOnWriteArrayList<>();
+
+	private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
+	private final CompletableFuture<Void> work = new CompletableFuture<>();
+
+	@Test
+	void drainTakesTheStagesInOrderAndWaitsForWorkWhateverTheTimeoutIs() {
+		sequence(Duration.ZERO).drain();
+		assertThat(this.started).containsExactly(TRAFFIC, WORK);
+		this.work.complete(null);
+		assertThat(this.started).containsExactly(TRAFFIC, WORK, LOCKS, MEMBERSHIP);
+	}
+
+	@Test
+	void drainDoesNotLeaveIfWorkCannotBeEnded() {
+		this.work.completeExceptionally(new IllegalStateException("stuck"));
+		sequence(Duration.ofHours(1)).drain();
+		assertThat(this.started).containsExactly(TRAFFIC, WORK);
+	}
+
+	@Test
+	void handOverEndsOnlyWorkAndLocks() {
+		this.work.complete(null);
+		sequence(Duration.ofHours(1)).handOver();
+		assertThat(this.started).containsExactly(WORK, LOCKS);
+	}
+
+	@Test
+	void stageWaitsForAllItsStepsEvenIfOneFails() {
+		ShutdownSequence sequence = sequence(Duration.ofHours(1));
+		IllegalStateException failure = new IllegalStateException("broken");
+		sequence.add(WORK, () -> CompletableFuture.failedFuture(failure), this.failures::add);
+		CompletableFuture<Void> stopped = sequence.stop(WORK);
+		assertThat(stopped).isNotDone();
+		this.work.complete(null);
+		assertThat(stopped).isCompleted();
+		assertThat(this.failures).containsExactly(failure);
+	}
+
+	@Test
+	void stageEndsAtTheTimeoutWithoutCompletingItsStep() {
+		assertThat(sequence(Duration.ofMillis(1)).stop(WORK)).succeedsWithin(Duration.ofSeconds(20));
+		assertThat(this.failures).singleElement().isInstanceOf(TimeoutException.class);
+		assertThat(this.work).isNotDone();
+	}
+
+	private ShutdownSequence sequence(Duration timeout) {
+		Cluster cluster = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { Cluster.class }, (proxy, method, arguments) -> start(MEMBERSHIP));
+		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout);
+		for (ShutdownStage stage : List.of(MESSAGES, LOCKS, WORK, TRAFFIC)) {
+			sequence.add(stage, () -> start(stage), this.failures::add);
+		}
+		return sequence;
+	}
+
+	private CompletableFuture<Void> start(ShutdownStage stage) {
+		this.started.add(stage);
+		return (stage == WORK) ? this.work : CompletableFuture.completedFuture(null);
+	}
+
+}

@@ -1,0 +1,81 @@
+package io.clusterboot.internal.spring.membership;
+
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs one {@link ShutdownStage} at its place among the phases of Spring, and the action
+ * that is its counterpart at the start.
+ * <p>
+ * Both {@code clusterboot.shutdown-timeout} and
+ * {@code spring.lifecycle.timeout-per-shutdown-phase} limit the time of a stage.
+ */
+public final class StageLifecycle implements SmartLifecycle {
+
+	private final ShutdownSequence shutdown;
+
+	private final ShutdownStage stage;
+
+	private final Runnable onStart;
+
+	private volatile boolean running;
+
+	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage) {
+		this(shutdown, stage, () -> {
+		});
+	}
+
+	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, Runnable onStart) {
+		this.shutdown = shutdown;
+		this.stage = stage;
+		this.onStart = onStart;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		this.onStart.run();
+	}
+
+	@Override
+	public void stop() {
+		throw new UnsupportedOperationException("Stop must not be invoked directly");
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // each step reports its own failure
+	public void stop(Runnable callback) {
+		this.running = false;
+		this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	/**
+	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, when they can
+	 * still use locks and call other members. It starts and stops in
+	 * {@code DEFAULT_PHASE - 2048}, so a member always has its web server.
+	 */
+	@Override
+	public int getPhase() {
+		return switch (this.stage) {
+			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
+			case WORK -> DEFAULT_PHASE;
+			case LOCKS -> DEFAULT_PHASE - 1500;
+			case MEMBERSHIP -> DEFAULT_PHASE - 1536;
+			case MESSAGES -> DEFAULT_PHASE - 1537;
+		};
+	}
+
+	/** A node that has left cannot rejoin, so a paused context remains a member. */
+	@Override
+	public boolean isPauseable() {
+		return false;
+	}
+
+}
