@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -215,11 +216,14 @@ final class FieldReader {
 				return value;
 			}
 		}
-		List<String> names = new ArrayList<>();
-		for (E value : type.getEnumConstants()) {
-			names.add(value.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-		}
-		throw new InvalidScheduleException("'" + text + "' is not one of " + names);
+		throw new InvalidScheduleException("'" + text + "' is not one of " + names(type.getEnumConstants()));
+	}
+
+	/** Returns the names of the constants of an enum as a schedule spells them. */
+	static List<String> names(Object[] constants) {
+		return Stream.of(constants)
+			.map((value) -> ((Enum<?>) value).name().toLowerCase(Locale.ROOT).replace('_', '-'))
+			.toList();
 	}
 
 	/** Ignores case, dashes and underscores, like the relaxed binding of Spring Boot. */

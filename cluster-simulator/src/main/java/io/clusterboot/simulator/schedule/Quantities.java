@@ -1,17 +1,15 @@
 package io.clusterboot.simulator.schedule;
 
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.springframework.boot.convert.DurationStyle;
 
 /**
  * Converts durations, percentages and sizes from and to text.
  */
 public final class Quantities {
-
-	private static final Pattern DURATION = Pattern.compile("([+-]?\\d+)(ms|s|m|h|d)?");
 
 	private static final Pattern SHARE = Pattern.compile("(\\d+(?:\\.\\d+)?)(%?)");
 
@@ -34,29 +32,12 @@ public final class Quantities {
 	 * @throws InvalidScheduleException if the text is none of these
 	 */
 	public static long millis(String text) {
-		String trimmed = text.trim().toLowerCase(Locale.ROOT);
-		Matcher matcher = DURATION.matcher(trimmed);
 		try {
-			if (!matcher.matches()) {
-				return Duration.parse(trimmed).toMillis();
-			}
-			long number = Long.parseLong(matcher.group(1));
-			String unit = matcher.group(2);
-			return Math.multiplyExact(number, (unit != null) ? unitOf(unit) : 1);
+			return DurationStyle.detectAndParse(text.trim()).toMillis();
 		}
-		catch (DateTimeParseException | ArithmeticException | NumberFormatException ex) {
+		catch (IllegalArgumentException | ArithmeticException ex) {
 			throw new InvalidScheduleException("'" + text + "' is not a duration such as 500ms, 5s, 10m or 2h");
 		}
-	}
-
-	private static long unitOf(String unit) {
-		return switch (unit) {
-			case "ms" -> 1;
-			case "s" -> SECOND;
-			case "m" -> MINUTE;
-			case "h" -> HOUR;
-			default -> 24 * HOUR;
-		};
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.clusterboot.simulator.schedule;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.InvalidSettingException;
@@ -82,11 +83,11 @@ class SettingsBinderTests {
 
 	@Test
 	void rejectsInvalidBooleans() {
-		Map<String, String> values = Map.of("clusterboot.failure-detector.local-health", "no");
+		Map<String, String> values = Map.of("clusterboot.failure-detector.local-health", "perhaps");
 		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> SettingsBinder.apply(DEFAULTS, values))
 			.withMessageContaining("clusterboot.failure-detector.local-health")
-			.withMessageContaining("'no' is neither true nor false");
+			.withMessageContaining("'perhaps' is not a boolean");
 	}
 
 	@Test
@@ -103,6 +104,15 @@ class SettingsBinderTests {
 			.isEqualTo(base.toBuilder().name("x").build());
 	}
 
+	@Test
+	void replacesRolesAndAddsToTheMinimumsByRole() {
+		ClusterSettings base = DEFAULTS.toBuilder().roles(List.of("web")).minMembersByRole(Map.of("web", 1)).build();
+		ClusterSettings settings = SettingsBinder.apply(base,
+				Map.of("clusterboot.roles", "worker", "clusterboot.min-members-by-role.worker", "2"));
+		assertThat(settings.roles()).containsExactly("worker");
+		assertThat(settings.minMembersByRole()).isEqualTo(Map.of("web", 1, "worker", 2));
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			clusterboot.colour                          | red     | the simulator has no such setting
@@ -110,6 +120,14 @@ class SettingsBinderTests {
 			clusterboot.failure-detector.heartbeat-interval | soon    | is not a duration
 			clusterboot.failure-detector.heartbeat-interval | 1ms     | out of range
 			clusterboot.failure-detector.observers          | several | is not a number
+			clusterboot.min-members                         | ""      | the value is empty
+			clusterboot.min-members-by-role.web             | many    | 'many' is not a number
+			clusterboot.min-members-by-role                 | 2       | the simulator has no such setting
+			clusterboot.min-members.web                     | 2       | the simulator has no such setting
+			clusterboot.quorum                              | none    | the simulator has no such setting
+			clusterboot.seed-nodes                          | a:1     | the simulator has no such setting
+			clusterboot.shutdown-timeout                    | 1s      | the simulator has no such setting
+			clusterboot.downing.stable-after                | never   | 'never' is not a duration
 			clusterboot.min-members                         | 0       | out of range
 			""", quoteCharacter = '"')
 	void reportsTheInvalidProperty(String property, String value, String message) {
