@@ -226,6 +226,16 @@ public final class ClusterState {
 			.toList();
 	}
 
+	/**
+	 * Returns whether all members have announced a capability, whatever their status and
+	 * reachability. A member without it can join at any time, as in a rollback.
+	 * @param capability the capability
+	 * @return false also outside a cluster
+	 */
+	public boolean allSupport(Capability capability) {
+		return !this.members.isEmpty() && this.members.stream().allMatch((member) -> member.supports(capability));
+	}
+
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return this == other || (other instanceof ClusterState that && values().equals(that.values()));

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -28,6 +29,8 @@ public final class Member {
 
 	private final Map<String, String> metadata;
 
+	private final Set<Capability> capabilities;
+
 	private final @Nullable MemberLoad load;
 
 	private Member(Builder from) {
@@ -38,11 +41,13 @@ public final class Member {
 		this.upNumber = from.upNumber;
 		this.appVersion = from.appVersion;
 		this.metadata = from.metadata;
+		this.capabilities = from.capabilities;
 		this.load = from.load;
 	}
 
 	/**
-	 * Starts from a reachable member that is {@link MemberStatus#UP} and has no roles.
+	 * Starts from a reachable member that is {@link MemberStatus#UP} and has no roles and
+	 * no capabilities.
 	 */
 	public static Builder builder(NodeId id) {
 		return new Builder(id);
@@ -101,6 +106,14 @@ public final class Member {
 		return this.roles.contains(role);
 	}
 
+	/**
+	 * Returns whether the member has announced a capability. A member of the first
+	 * release announces none.
+	 */
+	public boolean supports(Capability capability) {
+		return this.capabilities.contains(capability);
+	}
+
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return this == other || (other instanceof Member that && values().equals(that.values()));
@@ -115,12 +128,12 @@ public final class Member {
 	public String toString() {
 		return "Member[id=" + this.id + ", status=" + this.status + ", reachable=" + this.reachable + ", roles="
 				+ this.roles + ", upNumber=" + this.upNumber + ", appVersion=" + this.appVersion + ", metadata="
-				+ this.metadata + ", load=" + this.load + "]";
+				+ this.metadata + ", capabilities=" + this.capabilities + ", load=" + this.load + "]";
 	}
 
 	private List<@Nullable Object> values() {
 		return Arrays.asList(this.id, this.status, this.reachable, this.roles, this.upNumber, this.appVersion,
-				this.metadata, this.load);
+				this.metadata, this.capabilities, this.load);
 	}
 
 	/**
@@ -143,6 +156,8 @@ public final class Member {
 
 		private Map<String, String> metadata = Map.of();
 
+		private Set<Capability> capabilities = Set.of();
+
 		private @Nullable MemberLoad load;
 
 		private Builder(NodeId id) {
@@ -157,6 +172,7 @@ public final class Member {
 			this.upNumber = from.upNumber;
 			this.appVersion = from.appVersion;
 			this.metadata = from.metadata;
+			this.capabilities = from.capabilities;
 			this.load = from.load;
 		}
 
@@ -187,6 +203,11 @@ public final class Member {
 
 		public Builder metadata(Map<String, String> metadata) {
 			this.metadata = metadata;
+			return this;
+		}
+
+		public Builder capabilities(Set<Capability> capabilities) {
+			this.capabilities = capabilities;
 			return this;
 		}
 

@@ -1,5 +1,8 @@
 package io.clusterboot.internal;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
 /**
  * The limits that every node checks for the data that it sends and receives.
  */
@@ -30,6 +33,20 @@ public final class Limits {
 	public static final int NAME_LENGTH = 255;
 
 	private Limits() {
+	}
+
+	/**
+	 * Returns the size of metadata, which {@link #METADATA_BYTES} limits.
+	 * @param metadata the metadata
+	 * @return the bytes of its keys and values as UTF-8
+	 */
+	public static long metadataBytes(Map<String, String> metadata) {
+		long bytes = 0;
+		for (Map.Entry<String, String> entry : metadata.entrySet()) {
+			bytes += entry.getKey().getBytes(StandardCharsets.UTF_8).length;
+			bytes += entry.getValue().getBytes(StandardCharsets.UTF_8).length;
+		}
+		return bytes;
 	}
 
 	/**

@@ -56,10 +56,7 @@ final class SettingChecks {
 	}
 
 	static void metadata(String property, Map<String, String> metadata) {
-		long bytes = metadata.entrySet()
-			.stream()
-			.mapToLong((entry) -> utf8(entry.getKey()) + utf8(entry.getValue()))
-			.sum();
+		long bytes = Limits.metadataBytes(metadata);
 		if (bytes > Limits.METADATA_BYTES) {
 			throw new InvalidSettingException(property,
 					bytes + " bytes of metadata are too many, at most " + Limits.METADATA_BYTES + " are allowed");

@@ -192,7 +192,7 @@ final class JoiningPhase {
 	private void join(NodeAddress contact, long now) {
 		JoinAttempt.Host host = this.attempt.ask(contact, now);
 		Request join = new Request.Join(greeting(), host.clusterId(), host.id(), this.settings.roles(),
-				this.settings.appVersion(), this.settings.metadata(), this.settings.groupSettings());
+				this.settings.appVersion(), metadata(), this.settings.groupSettings());
 		this.calls.call(contact, join, 2 * Bootstrap.CALL_TIMEOUT_MS, new Calls.Callback() {
 
 			@Override
@@ -250,10 +250,13 @@ final class JoiningPhase {
 				this.settings.appVersion());
 		GroupSettings settings = this.settings.groupSettings();
 		VoterSet voters = new VoterSet(settings.quorum(), List.copyOf(settings.seedNodes()));
-		Delta state = new Delta(List.of(own), List.of(), 0, List.of(),
-				List.of(NodeData.of(self(), 1, this.settings.metadata())),
+		Delta state = new Delta(List.of(own), List.of(), 0, List.of(), List.of(NodeData.of(self(), 1, metadata())),
 				new GroupState(1, null, voters, null, settings));
 		this.listener.onJoined(clusterId, state, now);
+	}
+
+	private Map<String, String> metadata() {
+		return Announcement.addTo(this.settings.metadata(), this.output);
 	}
 
 	/** Is notified when this phase ends. */

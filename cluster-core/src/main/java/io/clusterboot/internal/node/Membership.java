@@ -290,10 +290,10 @@ final class Membership {
 	 */
 	void putMetadata(Map<String, String> entries) {
 		NodeData before = ownData();
-		Map<String, String> metadata = new TreeMap<>(before.metadata());
+		Map<String, String> metadata = new TreeMap<>(Announcement.removeFrom(before.metadata()));
 		metadata.putAll(entries);
 		this.settings.toBuilder().metadata(metadata).build();
-		updateData(before.withMetadata(metadata));
+		updateData(before.withMetadata(Announcement.addTo(metadata, this.output)));
 	}
 
 	void reportLoad(MemberLoad load) {

@@ -98,7 +98,8 @@ public final class MembershipView {
 			.roles(record.roles())
 			.upNumber(record.upNumber())
 			.appVersion(record.appVersion())
-			.metadata(metadata)
+			.metadata(Announcement.removeFrom(metadata))
+			.capabilities(Announcement.read(metadata))
 			.load((data != null) ? data.load() : null)
 			.build();
 	}

@@ -34,6 +34,8 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 
 	private final PrimaryGroupLog group;
 
+	private final CapabilityLog capabilities;
+
 	private boolean inside;
 
 	private long joinedView;
@@ -47,11 +49,13 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 		this.logger = logger;
 		this.notices = new RateLimitedLog(logger);
 		this.group = new PrimaryGroupLog(logger, Clock.systemDefaultZone(), timer);
+		this.capabilities = new CapabilityLog(logger);
 	}
 
 	/** Called for each state, after the events that lead to it. */
 	void observe(ClusterState state) {
 		this.group.observe(state);
+		this.capabilities.observe(state);
 	}
 
 	@Override

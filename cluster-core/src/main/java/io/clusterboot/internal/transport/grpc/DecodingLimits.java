@@ -117,11 +117,7 @@ final class DecodingLimits {
 	}
 
 	static Map<String, String> metadata(Map<String, String> metadata) throws MalformedFrameException {
-		long bytes = 0;
-		for (Map.Entry<String, String> entry : metadata.entrySet()) {
-			bytes += utf8(entry.getKey()) + utf8(entry.getValue());
-		}
-		atMost((int) bytes, Limits.METADATA_BYTES, "The size of the metadata");
+		atMost((int) Limits.metadataBytes(metadata), Limits.METADATA_BYTES, "The size of the metadata");
 		return metadata;
 	}
 

@@ -1,0 +1,20 @@
+package io.clusterboot;
+
+/**
+ * A part of the protocol that the first release does not have. Each member announces the
+ * capabilities of its build, so that builds can run together in a rolling update: a node
+ * uses a capability only with members that {@link Member#supports support} it, or once
+ * {@link ClusterState#allSupport all members do}.
+ * <p>
+ * Later versions add constants. The name of a constant in lower case is its name on the
+ * wire.
+ */
+public enum Capability {
+
+	/**
+	 * The member reads the announcements of other members, and keeps them out of
+	 * {@link Member#metadata()}.
+	 */
+	ANNOUNCEMENTS
+
+}
