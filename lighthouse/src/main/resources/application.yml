@@ -2,8 +2,6 @@ spring:
   main:
     banner-mode: "off"
     log-startup-info: false
-clusterboot:
-  roles: lighthouse
 management:
   endpoints:
     web:

@@ -36,6 +36,16 @@ class LighthouseApplicationTests {
 	}
 
 	@Test
+	void acceptsTheDeprecatedPrefix() {
+		try (ConfigurableApplicationContext context = SpringApplication.run(LighthouseApplication.class,
+				"--cluster.seed-nodes=", "--cluster.name=shop")) {
+			ClusterState state = awaitAgreement(context);
+			assertThat(state.name()).isEqualTo("shop");
+			assertThat(state.selfMember().orElseThrow().roles()).containsExactly("lighthouse");
+		}
+	}
+
+	@Test
 	void servesTheActuatorIfAServerPortIsSet() {
 		try (ConfigurableApplicationContext context = run("--server.port=0")) {
 			awaitAgreement(context);
