@@ -170,14 +170,6 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		this.publisher.setTerminationListener(listener);
 	}
 
-	/**
-	 * Returns the settings that this runtime was created with.
-	 * @return the settings, with the configured port
-	 */
-	public ClusterSettings settings() {
-		return this.settings;
-	}
-
 	@Override
 	public ClusterState state() {
 		return this.publisher.state();

@@ -46,15 +46,6 @@ public record Delta(List<MemberRecord> members, List<NodeId> tombstones, long re
 	}
 
 	/**
-	 * Returns whether there is nothing to merge.
-	 * @return true if there are no records; the removals counter alone does not count
-	 */
-	public boolean isEmpty() {
-		return this.members.isEmpty() && this.tombstones.isEmpty() && this.rows.isEmpty() && this.data.isEmpty()
-				&& this.group == null;
-	}
-
-	/**
 	 * Returns the maximum size of the encoded records.
 	 * @return the size in bytes
 	 */

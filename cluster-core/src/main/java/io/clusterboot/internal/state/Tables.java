@@ -236,16 +236,6 @@ public final class Tables {
 	}
 
 	/**
-	 * Removes members.
-	 * @param ids live members
-	 * @return the result
-	 */
-	public Merge remove(Collection<NodeId> ids) {
-		return merge(
-				new Delta(List.of(), List.copyOf(ids), this.members.removalsAfter(ids.size()), List.of(), List.of()));
-	}
-
-	/**
 	 * Forgets tombstones; see {@link MemberTable#forget}.
 	 * @param forgotten the tombstones
 	 * @return the tables without them

@@ -6,10 +6,6 @@ package io.clusterboot.internal.transport;
  */
 public interface NodeMonitor {
 
-	/** Ignores all measurements. */
-	NodeMonitor NONE = new NodeMonitor() {
-	};
-
 	/**
 	 * This node has rejected another one.
 	 * @param node its address, or only its host

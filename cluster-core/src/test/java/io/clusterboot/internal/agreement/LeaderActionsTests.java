@@ -226,7 +226,7 @@ class LeaderActionsTests {
 					assertThat(update.status() != MemberStatus.UP || update.upNumber() > before).isTrue();
 				}
 				tables = tables.merge(new Delta(actions.updates(), List.of(), 0, List.of(), List.of())).tables();
-				tables = tables.remove(actions.removed()).tables();
+				tables = Some.remove(tables, actions.removed()).tables();
 				assertUnique(tables.members());
 			}
 			highest = Math.max(highest, members.size());

@@ -149,7 +149,7 @@ class VerdictTests {
 
 	@Test
 	void aRemovedMemberIsNoLongerUnreachable() {
-		Tables tables = accusations(4, Some.nodes(1, 2, 3), Some.node(4)).remove(Some.nodes(4)).tables();
+		Tables tables = Some.remove(accusations(4, Some.nodes(1, 2, 3), Some.node(4)), Some.nodes(4)).tables();
 		Verdict before = new Verdict(new TreeSet<>(Some.nodes(4)), new TreeSet<>());
 		assertThat(judge(tables, SELF, before)).isEqualTo(Verdict.ALL_REACHABLE);
 	}

@@ -107,7 +107,7 @@ class OutboxTests {
 		send(100);
 		change(Some.member(2, MemberStatus.DOWN), 101);
 		change(Writers.about(Some.node(2), 2), 102);
-		Tables.Merge removal = this.tables.remove(Some.nodes(2));
+		Tables.Merge removal = Some.remove(this.tables, Some.nodes(2));
 		this.tables = removal.tables();
 		this.outbox.add(removal.changes(), 103);
 		assertThat(next(120).delta()).isEqualTo(new Delta(List.of(), Some.nodes(2), 1, List.of(), List.of()));
@@ -118,7 +118,7 @@ class OutboxTests {
 		this.tables = Tables.EMPTY;
 		Some.up(101).live().forEach((record) -> change(record, 100));
 		List<NodeId> gone = IntStream.rangeClosed(1, 100).mapToObj(Some::node).toList();
-		Tables.Merge removal = this.tables.remove(gone);
+		Tables.Merge removal = Some.remove(this.tables, gone);
 		this.tables = removal.tables();
 		this.outbox.add(removal.changes(), 100);
 		assertThat(next(100).delta())
@@ -217,7 +217,7 @@ class OutboxTests {
 		this.outbox.resume(this.seen, 100);
 		Outbox.Content content = next(120);
 		assertThat(content.acknowledged()).isEqualTo(1);
-		assertThat(content.delta().isEmpty()).isTrue();
+		assertThat(content.delta()).isEqualTo(Delta.EMPTY);
 	}
 
 	@Test
@@ -225,7 +225,7 @@ class OutboxTests {
 		this.outbox.touch(100);
 		this.outbox.touch(110);
 		assertThat(this.outbox.dueAt(BATCH)).isEqualTo(120);
-		assertThat(next(120).delta().isEmpty()).isTrue();
+		assertThat(next(120).delta()).isEqualTo(Delta.EMPTY);
 	}
 
 	@Test

@@ -45,7 +45,7 @@ class ReconciliationTests {
 
 	@Test
 	void theSumsOfAllBucketsAddUpToTheSumOfTheTable() {
-		Tables tables = Writers.established(300).remove(Some.nodes(7)).tables();
+		Tables tables = Some.remove(Writers.established(300), Some.nodes(7)).tables();
 		Fingerprint whole = sum(tables.members().live().stream().map((record) -> tables.hashOf(record.id())).toList());
 		for (int buckets : List.of(1, 4, 16, 4096)) {
 			List<Fingerprint> sums = Reconciliation.sums(tables, buckets);
@@ -109,7 +109,7 @@ class ReconciliationTests {
 
 	@Test
 	void recordsAreSentOnlyForRequestedNodesThatAreLive() {
-		Tables tables = Writers.established(70).remove(Some.nodes(2)).tables();
+		Tables tables = Some.remove(Writers.established(70), Some.nodes(2)).tables();
 		Delta about = Writers.about(Some.node(1), 1);
 		assertThat(Reconciliation.records(tables,
 				List.of(Hashes.key(Some.node(1)), Hashes.key(Some.node(2)), Hashes.key(Some.node(99)))))
@@ -119,8 +119,7 @@ class ReconciliationTests {
 
 	@Test
 	void tombstonesAndGroupStateAreAlwaysSent() {
-		Tables tables = Writers.established(70)
-			.remove(Some.nodes(2, 3))
+		Tables tables = Some.remove(Writers.established(70), Some.nodes(2, 3))
 			.tables()
 			.merge(Writers.group(Some.group(1, 1)))
 			.tables();
@@ -142,7 +141,7 @@ class ReconciliationTests {
 
 	@Test
 	void aNodeThatSentAllItsRecordsReceivesTheMissingOnes() {
-		Tables theirs = Writers.established(5).remove(Some.nodes(1)).tables();
+		Tables theirs = Some.remove(Writers.established(5), Some.nodes(1)).tables();
 		Tables ours = Writers.established(6).merge(Writers.about(Some.node(3), 2)).tables();
 		Delta missing = Reconciliation.missingFrom(ours, theirs.toDelta());
 		assertThat(missing.members()).extracting(MemberRecord::id).isEqualTo(Some.nodes(1, 3, 6));
@@ -178,11 +177,10 @@ class ReconciliationTests {
 	void aRemovalIsNotUndoneByTheOtherNode() {
 		for (int size : List.of(5, 100)) {
 			Tables tables = Writers.established(size);
-			ReconcilingNodes nodes = new ReconcilingNodes(tables,
-					tables.merge(Some.delta(Some.record(Some.node(1, 2), MemberStatus.JOINING, 0)))
-						.tables()
-						.remove(Some.nodes(2))
-						.tables());
+			ReconcilingNodes nodes = new ReconcilingNodes(tables, Some
+				.remove(tables.merge(Some.delta(Some.record(Some.node(1, 2), MemberStatus.JOINING, 0))).tables(),
+						Some.nodes(2))
+				.tables());
 			nodes.exchange();
 			assertThat(nodes.isSettled()).isTrue();
 			assertThat(ids(nodes.one)).hasSize(size - 1)

@@ -66,7 +66,7 @@ class Writers {
 		long version = this.versions.merge(record.id(), 2L, Long::sum);
 		Delta about = about(record.id(), version);
 		return switch (this.random.nextInt(6)) {
-			case 0 -> tables.remove(List.of(record.id()));
+			case 0 -> Some.remove(tables, List.of(record.id()));
 			case 1 -> tables.merge(new Delta(List.of(), List.of(), 0, about.rows(), List.of()));
 			case 2 -> tables.merge(new Delta(List.of(), List.of(), 0, List.of(), about.data()));
 			case 3 -> tables.merge(group(tables.members().group().withLeader(record.id(), 0)));

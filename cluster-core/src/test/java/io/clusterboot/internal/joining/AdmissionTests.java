@@ -151,7 +151,7 @@ class AdmissionTests {
 
 	@Test
 	void aRestartAfterTheRemovalDoesNotCountAsAnotherRemoval() {
-		Tables removed = Some.tables(Some.up(2)).remove(Some.nodes(2)).tables();
+		Tables removed = Some.remove(Some.tables(Some.up(2)), Some.nodes(2)).tables();
 		Tables restarted = join(removed, Some.node(2, 5));
 		assertThat(restarted.members().tombstones()).containsExactly(Some.node(2));
 		assertThat(restarted.members().removals()).isEqualTo(removed.members().removals());

@@ -95,7 +95,6 @@ class ClusterRuntimeTests {
 		assertThat(engine.settings.address().port()).isEqualTo(FakeTransport.PORT);
 		assertThat(engine.previous.contacts()).isEmpty();
 		assertThat(this.runtime.state().self()).isEqualTo(engine.self());
-		assertThat(this.runtime.settings().address().port()).isZero();
 		assertThat(engine.handled).isEmpty();
 	}
 

@@ -108,7 +108,7 @@ class Replicas {
 		MemberRecord record = live.get(this.random.nextInt(live.size()));
 		NodeId id = record.id();
 		return switch (this.random.nextInt(5)) {
-			case 0 -> tables.remove(List.of(id));
+			case 0 -> Some.remove(tables, List.of(id));
 			case 1 -> tables.merge(Some.delta(raised(record)));
 			case 2 -> tables.merge(new Delta(List.of(), List.of(), 0,
 					List.of(Some.row(id, this.rowVersions.merge(id, 1L, Long::sum), List.of(id), Evidence.LINK)),

@@ -50,14 +50,6 @@ class RowTests {
 	}
 
 	@Test
-	void aDeltaIsEmptyWhenItHoldsNoRecord() {
-		assertThat(Delta.EMPTY.isEmpty()).isTrue();
-		assertThat(new Delta(List.of(), List.of(), 9, List.of(), List.of()).isEmpty()).isTrue();
-		assertThat(new Delta(List.of(), Some.nodes(1), 0, List.of(), List.of()).isEmpty()).isFalse();
-		assertThat(Some.delta(Some.member(1, MemberStatus.UP)).isEmpty()).isFalse();
-	}
-
-	@Test
 	void aDeltaIsImmutable() {
 		List<NodeId> tombstones = new ArrayList<>(Some.nodes(1));
 		Delta delta = new Delta(List.of(), tombstones, 0, List.of(), List.of());

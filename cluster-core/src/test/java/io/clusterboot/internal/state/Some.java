@@ -104,6 +104,12 @@ public final class Some {
 		return NodeData.of(id, version, Map.of("version", String.valueOf(version)));
 	}
 
+	/** Removes live members, as the leader does. */
+	public static Tables.Merge remove(Tables tables, Collection<NodeId> ids) {
+		return tables.merge(new Delta(List.of(), List.copyOf(ids), tables.members().removalsAfter(ids.size()),
+				List.of(), List.of()));
+	}
+
 	/** A seen set with the members at the given places. */
 	public static SeenSet seen(MemberTable members, int... places) {
 		SeenSet seen = SeenSet.single(members.fingerprint(), members.size(), -1);

@@ -61,7 +61,7 @@ class TablesTests {
 		Tables tables = Some.tables(Some.up(3), Some.accuses(Some.node(3), Some.node(1)));
 		tables = tables.merge(new Delta(List.of(), List.of(), 0, List.of(), List.of(Some.data(Some.node(3), 1))))
 			.tables();
-		Tables.Merge merge = tables.remove(Some.nodes(3));
+		Tables.Merge merge = Some.remove(tables, Some.nodes(3));
 		assertThat(merge.tables().rows()).isEmpty();
 		assertThat(merge.tables().data(Some.node(3))).isNull();
 		assertThat(merge.changes().removed()).containsExactly(Some.node(3));
@@ -78,9 +78,9 @@ class TablesTests {
 
 	@Test
 	void everyRemovalIncreasesTheRemovalsCounter() {
-		Tables tables = Some.tables(Some.up(5)).remove(Some.nodes(2, 4)).tables();
+		Tables tables = Some.remove(Some.tables(Some.up(5)), Some.nodes(2, 4)).tables();
 		assertThat(tables.members().removals()).isEqualTo(2);
-		assertThat(tables.remove(Some.nodes(1)).tables().members().removals()).isEqualTo(3);
+		assertThat(Some.remove(tables, Some.nodes(1)).tables().members().removals()).isEqualTo(3);
 		assertThat(tables.members().tombstones()).containsExactly(Some.node(2), Some.node(4));
 	}
 

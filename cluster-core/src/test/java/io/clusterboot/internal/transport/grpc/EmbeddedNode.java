@@ -45,6 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class EmbeddedNode {
 
+	private static final NodeMonitor NO_MONITOR = new NodeMonitor() {
+	};
+
 	private static final long JOINS_TOGETHER = 40;
 
 	static final NodeId SELF = FrameFuzzTests.NODES.get(0);
@@ -64,7 +67,7 @@ final class EmbeddedNode {
 	private final EmbeddedChannel time = new EmbeddedChannel();
 
 	private final UnverifiedConnections connections = new UnverifiedConnections(null,
-			new RateLimitedLog(NOPLogger.NOP_LOGGER), NodeMonitor.NONE);
+			new RateLimitedLog(NOPLogger.NOP_LOGGER), NO_MONITOR);
 
 	private long now = 1000;
 
@@ -316,7 +319,7 @@ final class EmbeddedNode {
 				.run(() -> {
 					AcceptingSide side = new AcceptingSide(stream, (EventLoop) EmbeddedNode.this.time.eventLoop(),
 							Refusal.LINK, EmbeddedNode.this.connections);
-					this.link = new GrpcLink(side, this.number, EmbeddedNode.this::handle, NodeMonitor.NONE,
+					this.link = new GrpcLink(side, this.number, EmbeddedNode.this::handle, NO_MONITOR,
 							(ended) -> EmbeddedNode.this.inboundLinks.remove(this.number));
 					this.listener = side.start(this.link);
 				});

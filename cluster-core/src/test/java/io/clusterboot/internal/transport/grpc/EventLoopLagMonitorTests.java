@@ -22,7 +22,9 @@ class EventLoopLagMonitorTests {
 
 	private final BlockingQueue<Long> lags = new LinkedBlockingQueue<>();
 
-	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.threads, this.lags::add, NodeMonitor.NONE);
+	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.threads, this.lags::add,
+			new NodeMonitor() {
+			});
 
 	@AfterEach
 	void stop() {
