@@ -1,9 +1,7 @@
 package io.clusterboot.simulator.schedule;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -226,14 +224,6 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	 */
 	public long firstFault() {
 		return this.faults.stream().mapToLong(TimedFault::at).min().orElse(0);
-	}
-
-	/**
-	 * Returns the kinds of faults in this schedule.
-	 * @return the distinct names in order of appearance
-	 */
-	public List<String> kindsOfFaults() {
-		return new ArrayList<>(new LinkedHashSet<>(this.faults.stream().map((timed) -> timed.fault().kind()).toList()));
 	}
 
 }

@@ -37,23 +37,6 @@ public record TimedFault(Fault fault, long at, long duration, long every, int ti
 	}
 
 	/**
-	 * Returns when the last repetition is over.
-	 * @param end the end of the run, in ms
-	 * @return the time in ms, up to {@code end}
-	 */
-	public long endsAt(long end) {
-		if (this.fault.lasts() && this.duration == 0) {
-			return end;
-		}
-		long last = this.at;
-		if (this.every > 0) {
-			long most = Math.max(0, (end - this.at - 1) / this.every);
-			last += this.every * ((this.times > 0) ? Math.min(this.times - 1, most) : most);
-		}
-		return Math.min(end, last + this.duration);
-	}
-
-	/**
 	 * Returns the fault as in a schedule.
 	 * @return one line of YAML
 	 */

@@ -41,13 +41,13 @@ class RandomSchedulesTests {
 	void eachSeedUsesSomeKindsOfFaultsAndTogetherTheyUseAll() {
 		Set<String> seen = new HashSet<>();
 		for (long seed = 1; seed <= 100; seed++) {
-			List<String> kinds = safety(seed).kindsOfFaults();
+			List<String> kinds = kindsOfFaults(safety(seed));
 			assertThat(kinds).as("seed " + seed).hasSizeBetween(0, 15);
 			seen.addAll(kinds);
 		}
 		assertThat(seen).containsExactlyInAnyOrder("crash", "start", "restart", "leave", "down", "pause", "slow",
 				"stall", "clock-jump", "witness-away", "replay", "cut", "loss", "delay", "resets", "slow-receiver");
-		assertThat(LongStream.rangeClosed(1, 100).mapToObj((seed) -> safety(seed).kindsOfFaults().size()).distinct())
+		assertThat(LongStream.rangeClosed(1, 100).mapToObj((seed) -> kindsOfFaults(safety(seed)).size()).distinct())
 			.hasSizeGreaterThan(5);
 	}
 
@@ -82,7 +82,7 @@ class RandomSchedulesTests {
 		for (long seed = 1; seed <= 200; seed++) {
 			Schedule schedule = liveness(seed);
 			assertThat(schedule.faults())
-				.allMatch((timed) -> timed.endsAt(schedule.millis()) <= schedule.millis() - 70_000);
+				.allMatch((timed) -> endsAt(timed, schedule.millis()) <= schedule.millis() - 70_000);
 			assertThat(schedule.expectations()).first()
 				.satisfies(
 						(expected) -> assertThat(expected.expectation()).isInstanceOf(StateExpectation.Agreed.class));
@@ -95,6 +95,23 @@ class RandomSchedulesTests {
 			.anyMatch((schedule) -> schedule.expectations()
 				.stream()
 				.anyMatch((expected) -> expected.expectation() instanceof IntervalExpectation.NeverDowned));
+	}
+
+	private static List<String> kindsOfFaults(Schedule schedule) {
+		return schedule.faults().stream().map((timed) -> timed.fault().kind()).distinct().toList();
+	}
+
+	/** Returns when the last repetition is over, in a run that ends at a time. */
+	private static long endsAt(TimedFault timed, long end) {
+		if (timed.fault().lasts() && timed.duration() == 0) {
+			return end;
+		}
+		long last = timed.at();
+		if (timed.every() > 0) {
+			long most = Math.max(0, (end - timed.at() - 1) / timed.every());
+			last += timed.every() * ((timed.times() > 0) ? Math.min(timed.times() - 1, most) : most);
+		}
+		return Math.min(end, last + timed.duration());
 	}
 
 	private static Schedule safety(long seed) {
