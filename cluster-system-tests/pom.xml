@@ -11,6 +11,10 @@
 	<name>System Tests</name>
 	<description>Tests of the whole product: with real processes, networks and a browser</description>
 
+	<properties>
+		<japicmp.version>0.27.0</japicmp.version>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
@@ -46,6 +50,23 @@
 			</exclusions>
 		</dependency>
 		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-stores</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.github.siom79.japicmp</groupId>
+			<artifactId>japicmp</artifactId>
+			<version>${japicmp.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>com.deque.html.axe-core</groupId>
 			<artifactId>playwright</artifactId>
 			<version>${axe.version}</version>
@@ -77,6 +98,10 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
+					<excludes>
+						<!-- They need the released build. .ci/released makes it and names them. -->
+						<exclude>**/Released*IT.java</exclude>
+					</excludes>
 					<systemPropertyVariables>
 						<cluster.jars>${maven.multiModuleProjectDirectory}</cluster.jars>
 					</systemPropertyVariables>

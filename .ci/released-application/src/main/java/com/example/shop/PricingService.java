@@ -1,0 +1,13 @@
+package com.example.shop;
+
+import org.springframework.stereotype.Service;
+
+@Service
+class PricingService implements Pricing {
+
+	@Override
+	public Quote quote(String symbol) {
+		return new Quote(symbol, 100 * symbol.length());
+	}
+
+}

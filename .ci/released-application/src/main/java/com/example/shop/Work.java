@@ -1,0 +1,87 @@
+package com.example.shop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.OnOneMember;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Jobs and a lock. All nodes append what they have done to one journal: the kind of work,
+ * its start and end, the token of the lock, and the jar with the API of Cluster Boot.
+ */
+@Component
+class Work {
+
+	private final ClusterLocks locks;
+
+	private final Path journal;
+
+	Work(ClusterLocks locks, @Value("${shop.journal}") String journal) {
+		this.locks = locks;
+		this.journal = Path.of(journal);
+	}
+
+	@Scheduled(cron = "*/3 * * * * *")
+	@OnOneMember("report")
+	void report() throws IOException {
+		append("REPORT", Instant.now(), 0);
+	}
+
+	/** A new owner runs it at once, unless it can read the checkpoint of the last run. */
+	@Scheduled(fixedDelayString = "24h")
+	@OnOneMember("inventory")
+	void inventory() throws IOException {
+		append("INVENTORY", Instant.now(), 0);
+	}
+
+	@Scheduled(fixedDelay = 10)
+	void useLock() throws IOException, InterruptedException {
+		try (ClusterLock lock = this.locks.tryAcquire("till", Duration.ofSeconds(1))) {
+			if (lock != null) {
+				Instant start = Instant.now();
+				Thread.sleep(200);
+				append("LOCK", start, lock.token());
+			}
+		}
+	}
+
+	private void append(String kind, Instant start, long token) throws IOException {
+		String line = "%s %s %s %d %s%n".formatted(kind, start, Instant.now(), token,
+				Cluster.class.getProtectionDomain().getCodeSource().getLocation());
+		Files.writeString(this.journal, line, StandardOpenOption.APPEND);
+	}
+
+	/**
+	 * A job that is switched on with the update, so that the present build runs it first.
+	 */
+	@Component
+	@ConditionalOnBooleanProperty("shop.audit")
+	static class Audit {
+
+		private final Work work;
+
+		Audit(Work work) {
+			this.work = work;
+		}
+
+		@Scheduled(fixedDelayString = "24h")
+		@OnOneMember("audit")
+		void audit() throws IOException {
+			this.work.append("AUDIT", Instant.now(), 0);
+		}
+
+	}
+
+}

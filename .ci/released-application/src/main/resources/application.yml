@@ -1,0 +1,12 @@
+spring:
+  task.scheduling.pool.size: 4
+clusterboot:
+  roles: [ pricing ]
+  app-version: 1.0.0
+  metadata.zone: north
+  security.allow-commands: true
+management:
+  endpoints.web.exposure.include: health, cluster
+  endpoint.health:
+    show-details: always
+    group.readiness.include: readinessState, cluster

@@ -1,0 +1,62 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares the configuration metadata of all jars with that of the release.
+ */
+class ReleasedPropertiesIT {
+
+	@Test
+	void propertiesKeepTheirNamesTypesAndDefaults() throws IOException {
+		List<Property> lost = properties(Build.RELEASED);
+		assertThat(lost).extracting(Property::name).contains("clusterboot.seed-nodes");
+		lost.removeAll(properties(Build.PRESENT));
+		assertThat(lost).as("released properties that are removed or changed").isEmpty();
+	}
+
+	private static List<Property> properties(Build build) throws IOException {
+		List<Property> properties = new ArrayList<>();
+		for (Path jar : build.jars()) {
+			try (ZipFile zip = new ZipFile(jar.toFile())) {
+				ZipEntry metadata = zip.getEntry("META-INF/spring-configuration-metadata.json");
+				if (metadata != null) {
+					JsonMapper.shared()
+						.readTree(zip.getInputStream(metadata))
+						.path("properties")
+						.valueStream()
+						.filter(ReleasedPropertiesIT::isSupported)
+						.map(Property::of)
+						.forEach(properties::add);
+				}
+			}
+		}
+		return properties;
+	}
+
+	/** A deprecation of the level "error" describes a property that has no effect. */
+	private static boolean isSupported(JsonNode property) {
+		return !property.path("deprecation").path("level").asString("").equals("error");
+	}
+
+	private record Property(String name, String type, JsonNode defaultValue) {
+
+		static Property of(JsonNode json) {
+			return new Property(json.path("name").asString(), json.path("type").asString(""),
+					json.path("defaultValue"));
+		}
+
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Nodes of {@code .ci/released-application}, each with the libraries of one
+ * {@link Build}, and the journal of their work.
+ */
+final class Shop {
+
+	private static final HttpClient client = HttpClient.newHttpClient();
+
+	private final Path directory;
+
+	private final Path journal;
+
+	private final Map<ClusterProcess, Path> launchers = new HashMap<>();
+
+	Shop(Path directory) throws IOException {
+		this.directory = directory;
+		this.journal = Files.createFile(directory.resolve("journal"));
+	}
+
+	/** Creates a node without a database. The name is used for its log. */
+	ClusterProcess node(String name, Build build) throws IOException {
+		return create(name, build).with(
+				"--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration");
+	}
+
+	/** Creates a node with a PostgreSQL database. */
+	ClusterProcess node(String name, Build build, String databaseUrl) throws IOException {
+		return create(name, build).with("--spring.datasource.url=" + databaseUrl,
+				"--spring.datasource.username=postgres");
+	}
+
+	private ClusterProcess create(String name, Build build) throws IOException {
+		Path launcher = this.directory.resolve(name + ".jar");
+		ClusterProcess node = new ClusterProcess("shop-" + name, launcher, List.of("-Xmx128m"));
+		this.launchers.put(node, launcher);
+		deploy(node, build);
+		return node.with("--shop.journal=" + this.journal);
+	}
+
+	/** Sets the build for the next starts of a node that does not run. */
+	void deploy(ClusterProcess node, Build build) throws IOException {
+		Manifest manifest = new Manifest();
+		Attributes attributes = manifest.getMainAttributes();
+		attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+		attributes.put(Attributes.Name.MAIN_CLASS, "com.example.shop.ShopApplication");
+		attributes.put(Attributes.Name.CLASS_PATH,
+				build.applicationClassPath()
+					.stream()
+					.map((jar) -> jar.toUri().toString())
+					.collect(Collectors.joining(" ")));
+		new JarOutputStream(Files.newOutputStream(this.launchers.get(node)), manifest).close();
+	}
+
+	/** Sends a request with a JSON body, which may be empty. */
+	static HttpResponse<String> send(ClusterProcess node, String method, String path, String body) {
+		HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + path))
+			.timeout(Duration.ofSeconds(30))
+			.header("Content-Type", "application/json")
+			.method(method, HttpRequest.BodyPublishers.ofString(body))
+			.build();
+		return client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+	}
+
+	/** Returns the work of one kind that all nodes have done, by its start. */
+	List<Work> done(Kind kind) {
+		try {
+			String text = Files.readString(this.journal);
+			// A node may be in the middle of the last line.
+			return text.substring(0, text.lastIndexOf('\n') + 1)
+				.lines()
+				.map((line) -> line.split(" "))
+				.filter((fields) -> Kind.valueOf(fields[0]) == kind)
+				.map((fields) -> new Work(Instant.parse(fields[1]), Instant.parse(fields[2]), Long.parseLong(fields[3]),
+						Path.of(URI.create(fields[4]))))
+				.sorted(Comparator.comparing(Work::start))
+				.toList();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** The kinds of work of the application. */
+	enum Kind {
+
+		/** A job that is due every three seconds. */
+		REPORT,
+
+		/** A job that runs at its first start, and then once a day. */
+		INVENTORY,
+
+		/** The same, on nodes with {@code shop.audit}. */
+		AUDIT,
+
+		/** A time during which a node has held the lock that all nodes ask for. */
+		LOCK
+
+	}
+
+	/**
+	 * A piece of work.
+	 *
+	 * @param start when it started
+	 * @param end when it ended
+	 * @param token the fencing token of the lock; 0 for a job
+	 * @param api the jar from which the node has loaded the API of Cluster Boot
+	 */
+	record Work(Instant start, Instant end, long token, Path api) {
+
+		Build build() {
+			return Stream.of(Build.values()).filter((build) -> build.jars().contains(this.api)).findAny().orElseThrow();
+		}
+
+	}
+
+}
