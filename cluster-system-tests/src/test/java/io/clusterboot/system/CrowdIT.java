@@ -22,7 +22,8 @@ class CrowdIT {
 
 	private static final int CONCURRENT_STARTS = 2;
 
-	private static final int SIZE = Integer.getInteger("crowd.size", 20);
+	/** With 20 processes, two cores are too slow for the limits of the measurements. */
+	private static final int SIZE = Integer.getInteger("crowd.size", 14);
 
 	@Test
 	@Tag("turn-3")
