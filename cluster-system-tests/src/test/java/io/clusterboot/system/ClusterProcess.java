@@ -296,8 +296,17 @@ public final class ClusterProcess implements AutoCloseable {
 
 	/** Returns the log since the last start. */
 	public List<String> log() {
+		return lines(log(this.starts));
+	}
+
+	/** Returns the log since the first start. */
+	public List<String> logOfAllStarts() {
+		return IntStream.rangeClosed(1, this.starts).boxed().flatMap((start) -> lines(log(start)).stream()).toList();
+	}
+
+	private static List<String> lines(Path log) {
 		try {
-			return Files.readAllLines(log(this.starts));
+			return Files.readAllLines(log);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

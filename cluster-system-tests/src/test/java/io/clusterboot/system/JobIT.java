@@ -3,8 +3,6 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -13,24 +11,27 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the job of the sample once a second, in five processes that are restarted, killed
- * and frozen. No run may be repeated.
+ * Runs the job of the sample in five processes that are restarted, killed and frozen. No
+ * run may be repeated.
  */
 @Tag("slow")
 class JobIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-	private final Fleet fleet = start();
+	/** Shorter than a lease, so that a run is lost if a handover waits for one. */
+	private static final Duration SHORT_PERIOD = Duration.ofSeconds(3);
 
-	private final JobRuns runs = new JobRuns(this.fleet);
+	/** Longer than the takeover after a crash, which thus fits between two runs. */
+	private static final Duration LONG_PERIOD = Duration.ofSeconds(10);
 
-	private static Fleet start() {
-		List<ClusterProcess> nodes = ClusterProcess.samples("job", 5);
-		nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 3)).with("--sample.report.cron=* * * * * *"));
-		Fleet fleet = new Fleet(nodes);
-		fleet.startAndAgree();
-		return fleet;
+	private final Fleet fleet = new Fleet(ClusterProcess.samples("job", 5));
+
+	private JobRuns start(Duration period) {
+		this.fleet.nodes().forEach((node) -> node.withSeeds(this.fleet.nodes().subList(0, 3)));
+		JobRuns runs = JobRuns.every(period, this.fleet);
+		this.fleet.startAndAgree();
+		return runs;
 	}
 
 	@AfterEach
@@ -40,65 +41,83 @@ class JobIT {
 
 	@Test
 	void aRollingRestartNeitherSkipsNorRepeatsARun() {
-		this.runs.awaitAfter(Instant.now());
+		JobRuns runs = start(SHORT_PERIOD);
+		runs.awaitAfter(Instant.now());
 		Instant begun = Instant.now();
-		Map<Instant, List<String>> runs = new TreeMap<>();
 		for (ClusterProcess node : this.fleet.nodes()) {
 			node.signal("TERM");
 			assertThat(node.awaitExit(TIMEOUT)).hasValue(143);
-			JobRuns.collect(node, runs);
-			node.start();
-			this.fleet.awaitCluster(this.fleet.nodes(), TIMEOUT);
+			this.fleet.startAndAgree();
 		}
-		this.runs.awaitAfter(Instant.now());
-		this.fleet.nodes().forEach((node) -> JobRuns.collect(node, runs));
-		JobRuns.assertNoneRepeated(runs);
-		List<Instant> times = runs.keySet().stream().filter((time) -> time.isAfter(begun)).toList();
-		assertThat(times).hasSizeGreaterThan(5);
-		for (int i = 1; i < times.size(); i++) {
-			assertThat(times.get(i)).isEqualTo(times.get(i - 1).plusSeconds(1));
-		}
+		Instant ended = Instant.now();
+		runs.awaitAfter(ended);
+		runs.byDueTime().assertNoneRepeated();
+		runs.byDueTime().assertNoneLost(begun, ended);
 	}
 
 	@Test
-	void theJobContinuesAfterItsMemberWasKilled() {
-		for (int i = 0; i < 3; i++) {
-			ClusterProcess owner = this.runs.awaitAfter(Instant.now());
-			Instant killed = Instant.now();
-			owner.signal("KILL");
-			long start = System.nanoTime();
-			this.runs.awaitAfter(killed.plusSeconds(1));
-			Fleet.printMeasurement("the job continues after kill -9", Duration.ofNanos(System.nanoTime() - start),
-					Duration.ofSeconds(3));
-			JobRuns.assertNoneRepeated(this.runs.byTime());
-			owner.start();
-			this.fleet.awaitCluster(this.fleet.nodes(), TIMEOUT);
-		}
+	void aCrashBetweenTwoRunsNeitherRepeatsNorSkipsOne() {
+		JobRuns runs = start(LONG_PERIOD);
+		ClusterProcess first = runs.awaitAfter(Instant.now());
+		Instant begun = Instant.now();
+		// Right after a run: the next owner must not repeat it.
+		kill(first);
+		ClusterProcess second = runs.awaitAfter(begun, this.fleet.without(first));
+		this.fleet.startAndAgree();
+
+		// Shortly before a run: the next owner must make up for it.
+		Instant due = runs.byDueTime().nextDue(Instant.now().plusSeconds(1));
+		awaitTime(due.minusSeconds(1));
+		Instant killed = Instant.now();
+		kill(second);
+		runs.awaitAfter(killed, this.fleet.without(second));
+		Fleet.printMeasurement("the job continues after kill -9", Duration.between(killed, Instant.now()),
+				Duration.ofSeconds(3));
+		runs.byDueTime().assertNoneRepeated();
+		runs.byDueTime().assertNoneLost(begun, due);
 	}
 
 	@Test
-	void aFrozenMemberDoesNotRepeatARun() {
-		freeze(4);
+	void aMemberThatWasFrozenUntilAnotherTookOverDoesNotRepeatARun() {
+		JobRuns runs = start(SHORT_PERIOD);
+		ClusterProcess owner = runs.awaitAfter(Instant.now());
+		Instant frozen = Instant.now();
+		owner.signal("STOP");
+		runs.awaitAfter(frozen, this.fleet.without(owner));
+		Fleet.printMeasurement("the job continues at another member after a freeze",
+				Duration.between(frozen, Instant.now()), Duration.ofSeconds(14));
+		// Its next run is overdue now.
+		continueWithoutRepeat(owner, runs);
 	}
 
 	@Test
 	@Tag("long")
 	@Tag("turn-3")
 	void aFrozenMemberNeverRepeatsARun() {
+		JobRuns runs = start(SHORT_PERIOD);
 		for (int i = 0; i < Integer.getInteger("job.freezes", 20); i++) {
-			freeze(List.of(4, 12, 20).get(i % 3));
+			ClusterProcess owner = runs.awaitAfter(Instant.now());
+			owner.signal("STOP");
+			// It continues before, around and after the takeover.
+			awaitTime(Instant.now().plusSeconds(List.of(4, 12, 20).get(i % 3)));
+			continueWithoutRepeat(owner, runs);
 		}
 	}
 
-	private void freeze(int seconds) {
-		ClusterProcess owner = this.runs.awaitAfter(Instant.now());
-		owner.signal("STOP");
-		Instant until = Instant.now().plusSeconds(seconds);
-		Fleet.until(() -> Instant.now().isAfter(until), TIMEOUT, () -> "the time has passed");
-		owner.signal("CONT");
+	private void continueWithoutRepeat(ClusterProcess frozen, JobRuns runs) {
+		frozen.signal("CONT");
 		this.fleet.awaitCluster(this.fleet.nodes(), TIMEOUT);
-		this.runs.awaitAfter(Instant.now());
-		JobRuns.assertNoneRepeated(this.runs.byTime());
+		runs.awaitAfter(Instant.now());
+		runs.byDueTime().assertNoneRepeated();
+	}
+
+	private static void kill(ClusterProcess node) {
+		node.signal("KILL");
+		assertThat(node.awaitExit(TIMEOUT)).isPresent();
+	}
+
+	private static void awaitTime(Instant time) {
+		Fleet.until(() -> Instant.now().isAfter(time), TIMEOUT, () -> "it is " + time);
 	}
 
 }

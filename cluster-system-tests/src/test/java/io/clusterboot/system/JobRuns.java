@@ -4,12 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The runs of the job of the sample, by the logs of the nodes.
@@ -22,8 +18,20 @@ final class JobRuns {
 
 	private final Fleet fleet;
 
-	JobRuns(Fleet fleet) {
+	private final Duration period;
+
+	private JobRuns(Fleet fleet, Duration period) {
 		this.fleet = fleet;
+		this.period = period;
+	}
+
+	/**
+	 * Sets the period of the job for the next starts of the nodes. It is a number of
+	 * seconds that divides a minute.
+	 */
+	static JobRuns every(Duration period, Fleet fleet) {
+		fleet.nodes().forEach((node) -> node.with("--sample.report.cron=*/" + period.toSeconds() + " * * * * *"));
+		return new JobRuns(fleet, period);
 	}
 
 	/** Waits for a run at one of some nodes, and returns the node. */
@@ -35,7 +43,7 @@ final class JobRuns {
 				.filter((node) -> times(node).stream().anyMatch((run) -> run.isAfter(time)))
 				.forEach(found::add);
 			return !found.isEmpty();
-		}, TIMEOUT, () -> "a run after " + time + " in " + byTime());
+		}, TIMEOUT, () -> "a run after " + time + " in " + byDueTime());
 		return found.get(0);
 	}
 
@@ -45,7 +53,7 @@ final class JobRuns {
 	}
 
 	static List<Instant> times(ClusterProcess node) {
-		return node.log()
+		return node.logOfAllStarts()
 			.stream()
 			.map(REPORT::matcher)
 			.filter(Matcher::find)
@@ -53,19 +61,10 @@ final class JobRuns {
 			.toList();
 	}
 
-	/** Returns the nodes of each run. */
-	Map<Instant, List<String>> byTime() {
-		Map<Instant, List<String>> runs = new TreeMap<>();
-		this.fleet.nodes().forEach((node) -> collect(node, runs));
+	RunsByDueTime byDueTime() {
+		RunsByDueTime runs = new RunsByDueTime(this.period);
+		this.fleet.nodes().forEach((node) -> times(node).forEach((time) -> runs.add(time, node.address())));
 		return runs;
-	}
-
-	static void collect(ClusterProcess node, Map<Instant, List<String>> runs) {
-		times(node).forEach((time) -> runs.computeIfAbsent(time, (key) -> new ArrayList<>()).add(node.address()));
-	}
-
-	static void assertNoneRepeated(Map<Instant, List<String>> runs) {
-		assertThat(runs.entrySet()).allSatisfy((run) -> assertThat(run.getValue()).as("run of %s", run).hasSize(1));
 	}
 
 }

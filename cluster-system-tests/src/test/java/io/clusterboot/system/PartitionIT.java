@@ -93,9 +93,8 @@ class PartitionIT {
 	@Test
 	void aJobRunsOnOneSideOfASplitOnly() {
 		try (Network network = Network.create(5); Fleet fleet = fleet("job-split", network, 0, 1, 2)) {
-			fleet.nodes().forEach((node) -> node.with("--sample.report.cron=* * * * * *"));
+			JobRuns runs = JobRuns.every(Duration.ofSeconds(1), fleet);
 			fleet.startAndAgree();
-			JobRuns runs = new JobRuns(fleet);
 			ClusterProcess owner = runs.awaitAfter(Instant.now());
 			// two seed nodes remain with the majority
 			ClusterProcess other = fleet.node(fleet.node(4).equals(owner) ? 3 : 4);
@@ -114,7 +113,7 @@ class PartitionIT {
 			network.heal();
 			fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 			runs.awaitAfter(Instant.now());
-			JobRuns.assertNoneRepeated(runs.byTime());
+			runs.byDueTime().assertNoneRepeated();
 		}
 	}
 

@@ -21,9 +21,10 @@ class SmokeIT {
 	@Test
 	void theSampleJoinsALighthouseAndDoesItsWork() {
 		ClusterProcess lighthouse = Application.LIGHTHOUSE.packed("smoke-lighthouse");
-		ClusterProcess sample = Application.SAMPLE.packed("smoke-sample").with("--sample.report.cron=* * * * * *");
+		ClusterProcess sample = Application.SAMPLE.packed("smoke-sample");
 		try (Fleet fleet = new Fleet(List.of(lighthouse, sample))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(List.of(lighthouse)));
+			JobRuns runs = JobRuns.every(Duration.ofSeconds(1), fleet);
 			fleet.startAndAgree();
 
 			Fleet.until(() -> sample.get("/quotes/ACME")
@@ -33,7 +34,7 @@ class SmokeIT {
 				.map(HttpResponse::body)
 				.filter((page) -> page.contains("id=\"nodes\""))
 				.isPresent(), TIMEOUT, () -> "the dashboard of " + sample);
-			assertThat(new JobRuns(fleet).awaitAfter(Instant.EPOCH)).isEqualTo(sample);
+			assertThat(runs.awaitAfter(Instant.EPOCH)).isEqualTo(sample);
 			assertThat(clusterctl(sample, "members")).contains(lighthouse.address(), sample.address());
 		}
 	}
