@@ -326,8 +326,12 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. The last two read the compiler's internals, which .mvn/jvm.config opens to them. -->
+			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone's warnings count in new sources only. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
+			<properties>
+				<!-- Error Prone stops at the first class with a warning. With false, it lists all of them. -->
+				<lint.failOnWarning>true</lint.failOnWarning>
+			</properties>
 			<build>
 				<pluginManagement>
 					<plugins>
@@ -358,7 +362,7 @@
 									<id>default-compile</id>
 									<configuration>
 										<compilerArgs combine.children="append">
-											<arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
+											<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:BanSerializableRead:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterboot -XepOpt:NullAway:UnannotatedSubPackages=io.clusterboot.internal.v1</arg>
 										</compilerArgs>
 									</configuration>
 								</execution>
@@ -385,6 +389,51 @@
 								<goals>
 									<goal>validate</goal>
 								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<version>3.6.4</version>
+						<executions>
+							<execution>
+								<id>link-new-sources</id>
+								<phase>process-test-sources</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>${maven.multiModuleProjectDirectory}/.ci/link-new-sources</executable>
+									<arguments>
+										<argument>${project.build.directory}/new-sources</argument>
+									</arguments>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<executions>
+							<execution>
+								<!-- javac cannot fail on the warnings of some files only, so it compiles the new ones, main and test, a second time. Nothing uses these classes. -->
+								<id>check-new-sources</id>
+								<phase>test-compile</phase>
+								<goals>
+									<goal>testCompile</goal>
+								</goals>
+								<configuration>
+									<compileSourceRoots>
+										<root>${project.build.directory}/new-sources</root>
+									</compileSourceRoots>
+									<outputDirectory>${project.build.directory}/new-sources/classes</outputDirectory>
+									<proc>none</proc>
+									<failOnWarning>${lint.failOnWarning}</failOnWarning>
+									<compilerArgs combine.children="append">
+										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+									</compilerArgs>
+								</configuration>
 							</execution>
 						</executions>
 					</plugin>
