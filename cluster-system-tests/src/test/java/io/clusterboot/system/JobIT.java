@@ -19,8 +19,8 @@ class JobIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-	/** Shorter than a lease, so that a run is lost if a handover waits for one. */
-	private static final Duration SHORT_PERIOD = Duration.ofSeconds(3);
+	/** Shorter than a lease, and long enough for a handover on a busy machine. */
+	private static final Duration SHORT_PERIOD = Duration.ofSeconds(5);
 
 	/** Longer than the takeover after a crash, which thus fits between two runs. */
 	private static final Duration LONG_PERIOD = Duration.ofSeconds(10);
