@@ -24,6 +24,8 @@ enum Application {
 
 	private final String heap;
 
+	// The jar is extracted once for all tests of a JVM.
+	@SuppressWarnings("ImmutableEnumChecker")
 	private boolean isExtracted;
 
 	Application(String module, String heap) {

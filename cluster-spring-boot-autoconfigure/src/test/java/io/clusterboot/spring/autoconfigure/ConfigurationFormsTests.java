@@ -120,7 +120,7 @@ class ConfigurationFormsTests {
 	private static ApplicationContextRunner runner(String form) {
 		Map<String, Object> variables = new HashMap<>();
 		Map<String, Object> properties = new HashMap<>();
-		for (String setting : form.split(" & ")) {
+		for (String setting : form.split(" & ", -1)) {
 			String[] pair = setting.split("=", 2);
 			(Character.isUpperCase(pair[0].charAt(0)) ? variables : properties).put(pair[0], pair[1]);
 		}
