@@ -42,7 +42,9 @@ final class JGroupsNode implements Node, Receiver {
 			}
 			GMS membership = this.channel.getProtocolStack().findProtocol(GMS.class);
 			membership.printLocalAddress(false);
-			this.channel.addAddressGenerator(() -> new UUID(port, 0));
+			// Nodes that start together choose the lowest address that they discover as
+			// coordinator. Each one discovers only the seed node, so that must be lowest.
+			this.channel.addAddressGenerator(() -> new UUID((port == seedPort) ? 0 : 1, port));
 			this.channel.setReceiver(this);
 			this.channel.connect("benchmark");
 		}
@@ -56,7 +58,7 @@ final class JGroupsNode implements Node, Receiver {
 		Set<Long> before = this.ports;
 		Set<Long> now = view.getMembers()
 			.stream()
-			.map((address) -> ((UUID) address).getMostSignificantBits())
+			.map((address) -> ((UUID) address).getLeastSignificantBits())
 			.collect(Collectors.toSet());
 		this.removals.addAndGet(before.stream().filter((port) -> !now.contains(port)).count());
 		this.ports = now;
