@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures the costs that the starter adds to the start of a web application. Prints one
  * line of JSON for each start, and for each measure the difference to the plain
- * application in the same round.
+ * application in the same round, and the ratio to a baseline.
  */
 @Command(name = "application-start",
 		description = "Measures the costs that the starter adds to the start of a web application.",
@@ -55,6 +56,10 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 			description = "The folder of application-start-*.jar. Defaults to the output of the build.")
 	private @Nullable Path jars;
 
+	@Option(names = "--baseline",
+			description = "The folder of application-start-starter.jar of another build to compare with.")
+	private @Nullable Path baseline;
+
 	@Option(names = "--java-option", description = "An option for the JVM of the applications. Can be repeated.")
 	private List<String> javaOptions = List.of();
 
@@ -63,7 +68,11 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws Exception {
-		Jars packed = Jars.packed((this.jars != null) ? this.jars : Jars.nextToThisJar());
+		if (this.baseline != null && this.rounds < PairedRatio.MIN_ROUNDS) {
+			throw new ParameterException(Objects.requireNonNull(this.spec).commandLine(),
+					"--baseline needs at least " + PairedRatio.MIN_ROUNDS + " rounds, but --rounds is " + this.rounds);
+		}
+		Jars packed = Jars.packed((this.jars != null) ? this.jars : Jars.nextToThisJar(), this.baseline);
 		if (this.layout == Layout.jar) {
 			measure(packed);
 			return 0;
@@ -84,17 +93,20 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 		try (StartedApplication seed = StartedApplication.start(javaOptions(jars, Variant.seed), jars.of(Variant.seed),
 				List.of("--server.port=0", "--clusterboot.port=" + seedPort))) {
 			seed.memoryUsage();
-			for (Variant variant : Variant.values()) {
+			List<Variant> order = new ArrayList<>(jars.variants());
+			for (Variant variant : order) {
 				// The first starts read the jars from disk and are not counted.
 				start(jars, variant, seedPort, 0);
 			}
 			Map<Variant, List<ApplicationStart>> starts = new EnumMap<>(Variant.class);
 			for (int round = 0; round < this.rounds; round++) {
-				for (Variant variant : Variant.values()) {
+				for (Variant variant : order) {
 					ApplicationStart start = start(jars, variant, seedPort, this.settle);
 					starts.computeIfAbsent(variant, (key) -> new ArrayList<>()).add(start);
 					print(start);
 				}
+				// No variant always follows the same other one.
+				Collections.reverse(order);
 			}
 			summarize(starts);
 		}
@@ -116,33 +128,30 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 	}
 
 	private void summarize(Map<Variant, List<ApplicationStart>> starts) {
-		List<ApplicationStart> plain = Objects.requireNonNull(starts.get(Variant.plain));
 		ApplicationStart.MEASURES.forEach((name, measure) -> {
-			print(summary(name, Variant.plain, plain, measure));
-			for (Variant variant : List.of(Variant.starter, Variant.seed)) {
-				List<ApplicationStart> others = Objects.requireNonNull(starts.get(variant));
-				Map<String, Object> line = summary(name, variant, others, measure);
-				line.put("added", MedianRange.of(differences(plain, others, measure)));
-				print(line);
-			}
+			Map<Variant, List<Long>> values = new EnumMap<>(Variant.class);
+			starts
+				.forEach((variant, rounds) -> values.put(variant, rounds.stream().map(measure::applyAsLong).toList()));
+			values.keySet().forEach((variant) -> print(summary(name, variant, values)));
 		});
 	}
 
-	private Map<String, Object> summary(String name, Variant variant, List<ApplicationStart> starts,
-			ToLongFunction<ApplicationStart> measure) {
+	private Map<String, Object> summary(String name, Variant variant, Map<Variant, List<Long>> values) {
+		List<Long> own = Objects.requireNonNull(values.get(variant));
 		Map<String, Object> line = new LinkedHashMap<>();
 		line.put("measure", name);
 		line.put("layout", this.layout);
 		line.put("variant", variant);
-		line.put("total", MedianRange.of(starts.stream().map(measure::applyAsLong).toList()));
+		line.put("total", MedianRange.of(own));
+		if (variant != Variant.plain) {
+			line.put("added", MedianRange.of(differences(Objects.requireNonNull(values.get(Variant.plain)), own)));
+		}
+		variant.baseline().map(values::get).ifPresent((other) -> line.put("toBaseline", PairedRatio.of(own, other)));
 		return line;
 	}
 
-	private static List<Long> differences(List<ApplicationStart> plain, List<ApplicationStart> others,
-			ToLongFunction<ApplicationStart> measure) {
-		return IntStream.range(0, plain.size())
-			.mapToObj((round) -> measure.applyAsLong(others.get(round)) - measure.applyAsLong(plain.get(round)))
-			.toList();
+	private static List<Long> differences(List<Long> plain, List<Long> others) {
+		return IntStream.range(0, plain.size()).mapToObj((round) -> others.get(round) - plain.get(round)).toList();
 	}
 
 	private void print(Object line) {

@@ -5,37 +5,57 @@ import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.clusterboot.benchmarks.start.Variant.Build;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The jars of the application, either as built or extracted as Spring Boot recommends for
  * production.
  *
- * @param byName the jars to start, by the name of the original jar
+ * @param byBuild the jars to start
  * @param hasClassCaches whether there is a cache of classes next to each jar
  */
-record Jars(Map<String, Path> byName, boolean hasClassCaches) {
+record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
 
 	private static final boolean SUPPORTS_AOT_CACHE = Runtime.version().feature() >= 25;
 
 	/**
 	 * Finds the jars of the build.
 	 * @param directory the output folder of the build
+	 * @param baseline the output folder of another build, or null
 	 * @return the jars
 	 * @throws IOException if a jar is missing
 	 */
-	static Jars packed(Path directory) throws IOException {
-		Map<String, Path> byName = new TreeMap<>();
-		for (Variant variant : Variant.values()) {
-			Path jar = directory.resolve(variant.jar());
-			if (!Files.isReadable(jar)) {
-				throw new IOException(jar + " is missing. Build the module cluster-benchmarks/application-start");
-			}
-			byName.put(variant.jar(), jar);
+	static Jars packed(Path directory, @Nullable Path baseline) throws IOException {
+		Map<Build, Path> byBuild = new EnumMap<>(Build.class);
+		byBuild.put(Build.PLAIN, find(directory, "plain"));
+		byBuild.put(Build.STARTER, find(directory, "starter"));
+		if (baseline != null) {
+			byBuild.put(Build.BASELINE, find(baseline, "starter"));
 		}
-		return new Jars(byName, false);
+		return new Jars(byBuild, false);
+	}
+
+	private static Path find(Path directory, String classifier) throws IOException {
+		Path jar = directory.resolve("application-start-" + classifier + ".jar");
+		if (!Files.isReadable(jar)) {
+			throw new IOException(jar + " is missing. Build the module cluster-benchmarks/application-start");
+		}
+		return jar;
+	}
+
+	/**
+	 * Returns the variants that these jars can start.
+	 * @return the variants
+	 */
+	List<Variant> variants() {
+		return Stream.of(Variant.values()).filter((variant) -> this.byBuild.containsKey(variant.build())).toList();
 	}
 
 	/**
@@ -46,12 +66,12 @@ record Jars(Map<String, Path> byName, boolean hasClassCaches) {
 	 * @throws InterruptedException if the thread was interrupted
 	 */
 	Jars extract(Path directory) throws IOException, InterruptedException {
-		Map<String, Path> extracted = new TreeMap<>();
-		for (Map.Entry<String, Path> entry : this.byName.entrySet()) {
-			Path target = directory.resolve(entry.getKey().replace(".jar", ""));
+		Map<Build, Path> extracted = new EnumMap<>(Build.class);
+		for (Map.Entry<Build, Path> entry : this.byBuild.entrySet()) {
+			Path target = directory.resolve(entry.getKey().name());
 			run(List.of(StartedApplication.JAVA, "-Djarmode=tools", "-jar", entry.getValue().toString(), "extract",
 					"--destination", target.toString()));
-			extracted.put(entry.getKey(), target.resolve(entry.getKey()));
+			extracted.put(entry.getKey(), target.resolve(entry.getValue().getFileName()));
 		}
 		return new Jars(extracted, false);
 	}
@@ -65,11 +85,11 @@ record Jars(Map<String, Path> byName, boolean hasClassCaches) {
 	 */
 	Jars withClassCaches() throws IOException, InterruptedException {
 		String option = SUPPORTS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
-		for (Path jar : this.byName.values()) {
+		for (Path jar : this.byBuild.values()) {
 			run(List.of(StartedApplication.JAVA, option + classCache(jar), "-Dspring.context.exit=onRefresh", "-jar",
 					jar.toString()));
 		}
-		return new Jars(this.byName, true);
+		return new Jars(this.byBuild, true);
 	}
 
 	/**
@@ -102,7 +122,7 @@ record Jars(Map<String, Path> byName, boolean hasClassCaches) {
 	 * @return the jar
 	 */
 	Path of(Variant variant) {
-		return this.byName.getOrDefault(variant.jar(), Path.of(variant.jar()));
+		return Objects.requireNonNull(this.byBuild.get(variant.build()));
 	}
 
 	/**

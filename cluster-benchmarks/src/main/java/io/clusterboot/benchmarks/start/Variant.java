@@ -1,37 +1,52 @@
 package io.clusterboot.benchmarks.start;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The variants of the application. */
 enum Variant {
 
 	/** The application without the starter on its class path. */
-	plain("plain", false),
+	plain(Build.PLAIN, false),
 
 	/**
 	 * The application with the starter and default settings, which forms a cluster of one
 	 * node.
 	 */
-	starter("starter", false),
+	starter(Build.STARTER, false),
+
+	/** Like {@link #starter}, with the starter of another build. */
+	baselineStarter(Build.BASELINE, false),
 
 	/** The application with the starter and one seed node that is running. */
-	seed("starter", true);
+	seed(Build.STARTER, true),
 
-	private final String jar;
+	/** Like {@link #seed}, with the starter of another build. */
+	baselineSeed(Build.BASELINE, true);
+
+	private final Build build;
 
 	private final boolean joins;
 
-	Variant(String jar, boolean joins) {
-		this.jar = jar;
+	Variant(Build build, boolean joins) {
+		this.build = build;
 		this.joins = joins;
 	}
 
+	Build build() {
+		return this.build;
+	}
+
 	/**
-	 * Returns the name of the jar.
-	 * @return the file name
+	 * Returns the variant that differs only in the build of the starter.
+	 * @return the variant of the baseline, or empty if there is none to compare with
 	 */
-	String jar() {
-		return "application-start-" + this.jar + ".jar";
+	Optional<Variant> baseline() {
+		return switch (this) {
+			case starter -> Optional.of(baselineStarter);
+			case seed -> Optional.of(baselineSeed);
+			case plain, baselineStarter, baselineSeed -> Optional.empty();
+		};
 	}
 
 	/**
@@ -43,6 +58,20 @@ enum Variant {
 		List<String> anyPort = List.of("--server.port=0", "--clusterboot.port=0");
 		return this.joins ? List.of(anyPort.get(0), anyPort.get(1), "--clusterboot.seed-nodes=127.0.0.1:" + seedPort)
 				: anyPort;
+	}
+
+	/** The jars of the application. */
+	enum Build {
+
+		/** Without the starter. */
+		PLAIN,
+
+		/** With the starter of this build. */
+		STARTER,
+
+		/** With the starter of another build. */
+		BASELINE
+
 	}
 
 }

@@ -1,8 +1,11 @@
 package io.clusterboot.benchmarks.start;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +33,33 @@ class ApplicationStartCommandTests {
 	void onlyTheJoiningVariantHasASeedNode() {
 		assertThat(Variant.seed.arguments(7946)).contains("--clusterboot.seed-nodes=127.0.0.1:7946");
 		assertThat(Variant.starter.arguments(7946)).noneMatch((argument) -> argument.contains("seed"));
-		assertThat(Variant.plain.jar()).isNotEqualTo(Variant.starter.jar());
-		assertThat(Variant.seed.jar()).isEqualTo(Variant.starter.jar());
+		assertThat(Variant.plain.build()).isNotEqualTo(Variant.starter.build());
+		assertThat(Variant.seed.build()).isEqualTo(Variant.starter.build());
+	}
+
+	@Test
+	void startsTheVariantsOfABaselineFromItsOwnJar(@TempDir Path build, @TempDir Path other) throws IOException {
+		Files.createFile(build.resolve("application-start-plain.jar"));
+		Path own = Files.createFile(build.resolve("application-start-starter.jar"));
+		Path baseline = Files.createFile(other.resolve("application-start-starter.jar"));
+		assertThat(Jars.packed(build, null).variants()).containsExactly(Variant.plain, Variant.starter, Variant.seed);
+		Jars jars = Jars.packed(build, other);
+		assertThat(jars.variants()).containsExactly(Variant.values());
+		for (Variant variant : List.of(Variant.starter, Variant.seed)) {
+			Variant counterpart = variant.baseline().orElseThrow();
+			assertThat(jars.of(variant)).isEqualTo(own);
+			assertThat(jars.of(counterpart)).isEqualTo(baseline);
+			assertThat(counterpart.arguments(7946)).isEqualTo(variant.arguments(7946));
+		}
+	}
+
+	@Test
+	void rejectsABaselineWithTooFewRounds() {
+		StringWriter err = new StringWriter();
+		int exit = new CommandLine(new ApplicationStartCommand()).setErr(new PrintWriter(err))
+			.execute("--baseline", "other", "--rounds", "2");
+		assertThat(exit).isEqualTo(CommandLine.ExitCode.USAGE);
+		assertThat(err.toString()).contains("at least 3 rounds");
 	}
 
 	@Test
