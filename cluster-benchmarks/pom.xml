@@ -33,6 +33,11 @@
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-ownership</artifactId>
 		</dependency>
+		<!-- For the witness of the takeover command. -->
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
+		</dependency>
 		<dependency>
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>

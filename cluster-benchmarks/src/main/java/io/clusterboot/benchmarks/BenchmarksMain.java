@@ -5,6 +5,7 @@ import io.clusterboot.benchmarks.hotpath.JmhCommand;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
+import io.clusterboot.benchmarks.ownership.TakeoverCommand;
 import io.clusterboot.benchmarks.scale.ScaleCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
 		subcommands = { ApplicationStartCommand.class, CompareCommand.class, JmhCommand.class, MembershipCommand.class,
-				MessagingCommand.class, OwnershipCommand.class, ScaleCommand.class })
+				MessagingCommand.class, OwnershipCommand.class, ScaleCommand.class, TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

@@ -5,8 +5,6 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.benchmarks.ownership.SingletonMember.Event;
-import io.clusterboot.ownership.KeyClaim;
-import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 
@@ -25,19 +23,7 @@ final class ClusterBootSingleton implements AutoCloseable {
 			.toList();
 		this.node = ClusterNode
 			.start(ClusterSettings.builder().address(new NodeAddress(HOST, port)).seedNodes(seeds).build());
-		this.node.ownership().claim("job", new KeyOwner() {
-
-			@Override
-			public void onGranted(KeyClaim claim) {
-				SingletonMember.report(Event.STARTED);
-			}
-
-			@Override
-			public void onRevoked(KeyClaim claim) {
-				SingletonMember.report(Event.STOPPED);
-			}
-
-		});
+		this.node.ownership().claim("job", new ReportingOwner());
 		while (this.node.cluster().state().members().size() < SingletonMember.MEMBERS) {
 			Thread.sleep(10);
 		}

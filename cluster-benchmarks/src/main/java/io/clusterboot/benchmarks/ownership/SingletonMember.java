@@ -17,13 +17,13 @@ public final class SingletonMember {
 
 	/**
 	 * Runs the member.
-	 * @param args the system, the port, and the first of the ports of all members
+	 * @param args the port, the system, and the first of the ports of all members
 	 * @throws Exception if the member cannot start or leave
 	 */
 	public static void main(String[] args) throws Exception {
-		int port = Integer.parseInt(args[1]);
+		int port = Integer.parseInt(args[0]);
 		int firstPort = Integer.parseInt(args[2]);
-		try (AutoCloseable member = OwnershipCommand.System.valueOf(args[0]).startSingleton(port, firstPort)) {
+		try (AutoCloseable member = OwnershipCommand.System.valueOf(args[1]).startSingleton(port, firstPort)) {
 			System.in.transferTo(OutputStream.nullOutputStream());
 		}
 		System.exit(0);
@@ -42,6 +42,9 @@ public final class SingletonMember {
 
 		/** The member knows all others. */
 		READY,
+
+		/** The member is the leader. */
+		LEADS,
 
 		/** The work of the singleton starts. */
 		STARTED,
