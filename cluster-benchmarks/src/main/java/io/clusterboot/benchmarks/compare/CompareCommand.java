@@ -60,7 +60,7 @@ public final class CompareCommand implements Callable<Integer> {
 	private Path results = Path.of("");
 
 	@Option(names = "--docs", defaultValue = "docs/measurements",
-			description = "The folder of benchmarks.md and the charts. Defaults to ${DEFAULT-VALUE}.")
+			description = "The folder of comparison.md and the charts. Defaults to ${DEFAULT-VALUE}.")
 	private Path docs = Path.of("");
 
 	@Option(names = "--resume",
@@ -121,8 +121,8 @@ public final class CompareCommand implements Callable<Integer> {
 		spec().commandLine().getOut().flush();
 		Charts charts = new Charts(all);
 		charts.write(this.docs.resolve(CHARTS));
-		Path document = Files.createDirectories(this.docs).resolve("benchmarks.md");
-		String before = Files.exists(document) ? Files.readString(document) : "# Benchmarks\n";
+		Path document = Files.createDirectories(this.docs).resolve("comparison.md");
+		String before = Files.exists(document) ? Files.readString(document) : "# Comparison with other systems\n";
 		Files.writeString(document,
 				MarkedSection.replace(before, new MarkdownReport(content.sessions(), all, charts, CHARTS).write()));
 	}

@@ -24,7 +24,7 @@ final class MarkedSection {
 		int begin = document.indexOf(BEGIN);
 		int end = document.indexOf(END);
 		if (begin < 0 && end < 0) {
-			return document + "\n## Comparison with other systems\n\n" + BEGIN + section + END;
+			return document + "\n## Results\n\n" + BEGIN + section + END;
 		}
 		if (begin < 0 || end < begin) {
 			throw new IllegalArgumentException("The comments around the generated section do not match");

@@ -186,7 +186,7 @@ class CompareCommandTests {
 	}
 
 	private Path document() throws IOException {
-		return Files.createDirectories(this.folder.resolve("docs")).resolve("benchmarks.md");
+		return Files.createDirectories(this.folder.resolve("docs")).resolve("comparison.md");
 	}
 
 	/** Returns the cells of a row in the table that the command prints. */

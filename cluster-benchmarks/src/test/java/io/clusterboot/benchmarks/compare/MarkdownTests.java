@@ -39,7 +39,7 @@ class MarkdownTests {
 		assertThat(document).isEqualTo("""
 				# Title
 
-				## Comparison with other systems
+				## Results
 
 				<!-- compare:begin -->
 				new
