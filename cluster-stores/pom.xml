@@ -52,17 +52,22 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<systemPropertyVariables>
+						<!-- A file on the class path would also apply to the modules that use these test classes. -->
+						<logback.configurationFile>${project.basedir}/../cluster-core/src/test/resources/logback-test.xml</logback.configurationFile>
+					</systemPropertyVariables>
+				</configuration>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
 				<executions>
 					<execution>
 						<goals>
 							<goal>test-jar</goal>
 						</goals>
-						<configuration>
-							<includes>
-								<include>io/**</include>
-							</includes>
-						</configuration>
 					</execution>
 				</executions>
 			</plugin>
