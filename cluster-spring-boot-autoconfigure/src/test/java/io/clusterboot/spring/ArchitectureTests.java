@@ -7,8 +7,6 @@ import java.util.List;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -18,21 +16,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Architecture rules for the classes of this module.
+ * Architecture rules for the modules that use Spring.
  */
 class ArchitectureTests {
 
-	private static final JavaClasses SPRING_CLASSES = new ClassFileImporter()
-		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.clusterboot.spring");
+	private static final JavaClasses SPRING_CLASSES = MainClasses.in("io.clusterboot.spring",
+			"io.clusterboot.internal.spring", "io.clusterboot.internal.stores");
 
 	@Test
 	void packagesHaveNoCycles() {
-		slices().matching("io.clusterboot.spring.(**)")
-			.should()
-			.beFreeOfCycles()
-			.allowEmptyShould(true)
-			.check(SPRING_CLASSES);
+		slices().matching("io.clusterboot.(**)").should().beFreeOfCycles().allowEmptyShould(true).check(SPRING_CLASSES);
 	}
 
 	@Test

@@ -1,0 +1,190 @@
+package io.clusterboot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import io.clusterboot.spring.MainClasses;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.convert.converter.GenericConverter;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that each module does its one job, as in the table of modules in
+ * {@code docs/internals/architecture.md}.
+ */
+class ModuleTests {
+
+	private static final JavaClasses CLASSES = MainClasses.in("io.clusterboot");
+
+	private static final Pattern LOCATION = Pattern.compile(".*/(cluster-[a-z-]+)/(target/|[0-9]).*");
+
+	private static final Map<String, String> ARTIFACTS = new HashMap<>();
+
+	private static final String AUTOCONFIGURE = "io.clusterboot.spring.autoconfigure";
+
+	/** Interfaces through which Spring asks for conditions, properties and beans. */
+	private static final List<Class<?>> WIRING = List.of(AutoConfigurationImportFilter.class, BindHandler.class,
+			Condition.class, Converter.class, GenericConverter.class, EnvironmentPostProcessor.class,
+			FailureAnalyzer.class, ImportBeanDefinitionRegistrar.class, Throwable.class);
+
+	/** Classes of the auto-configuration that are of no such kind, with their reason. */
+	private static final Map<String, String> FURTHER_WIRING = Map.of("ClusterPreinitializingApplicationListener",
+			"loads the classes of the beans", "ClusterTargetConfigurer", "configures Spring Boot's gRPC clients",
+			"JdbcLeaseStore", "is released in this package, and only delegates", "LoopbackAddressCheck",
+			"checks properties", "ResolvedSettings", "is the result of the properties", "VoteExpiry",
+			"is the type of a property", "WitnessCheck", "checks properties");
+
+	@Test
+	void eachModuleUsesOnlyTheModulesBelowIt() {
+		for (Artifact module : Artifact.values()) {
+			List<Artifact> allowed = module.uses();
+			for (Artifact other : Artifact.values()) {
+				if (other != module && !allowed.contains(other)) {
+					noClasses().that(in(module)).should().dependOnClassesThat(in(other)).check(CLASSES);
+				}
+			}
+		}
+	}
+
+	@Test
+	void noPackageIsSplitOverTwoModules() {
+		assertThat(CLASSES.stream()
+			.collect(Collectors.groupingBy(JavaClass::getPackageName,
+					Collectors.mapping(ModuleTests::artifactOf, Collectors.toSet()))))
+			.allSatisfy((name, artifacts) -> assertThat(artifacts).as(name).hasSize(1));
+	}
+
+	@Test
+	void springStoresAndAutoConfigurationKeepToTheirPackages() {
+		classes().that(in(Artifact.SPRING))
+			.should()
+			.resideInAnyPackage("io.clusterboot.spring..", "io.clusterboot.internal.spring..")
+			.andShould()
+			.resideOutsideOfPackage(AUTOCONFIGURE + "..")
+			.check(CLASSES);
+		classes().that(in(Artifact.STORES))
+			.should()
+			.resideInAnyPackage("io.clusterboot.stores..", "io.clusterboot.internal.stores..")
+			.check(CLASSES);
+		classes().that(in(Artifact.AUTO_CONFIGURATION)).should().resideInAPackage(AUTOCONFIGURE + "..").check(CLASSES);
+	}
+
+	@Test
+	void theEngineKnowsNoSpring() {
+		noClasses().that(in(Artifact.CORE).or(in(Artifact.MESSAGING)).or(in(Artifact.OWNERSHIP)))
+			.should()
+			.dependOnClassesThat(resideInAPackage("org.springframework.."))
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyTheAutoConfigurationHasConditionsPropertiesFailureAnalysesAndActuator() {
+		noClasses().that(not(in(Artifact.AUTO_CONFIGURATION)))
+			.should()
+			.dependOnClassesThat(resideInAnyPackage("org.springframework.boot..autoconfigure..",
+					"org.springframework.boot.context.properties..", "org.springframework.boot.diagnostics..",
+					"org.springframework.boot.actuate..", "org.springframework.boot.health..")
+				.or(belongToAnyOf(Configuration.class)))
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyTheStoresTalkToDatabasesKubernetesAndNameServers() {
+		noClasses().that(not(in(Artifact.STORES)))
+			.should()
+			.accessClassesThat(resideInAnyPackage("java.sql..", "javax.sql..", "org.springframework.jdbc..",
+					"java.net.http..", "javax.naming.directory.."))
+			.check(CLASSES);
+	}
+
+	@Test
+	void theAutoConfigurationWiresAndDoesNotImplement() {
+		assertThat(CLASSES.that(in(Artifact.AUTO_CONFIGURATION)))
+			.filteredOn((type) -> type.isTopLevelClass() && !isWiring(type) && !isOperation(type))
+			.map(JavaClass::getSimpleName)
+			.as("An implementation belongs in cluster-spring or cluster-stores")
+			.containsExactlyInAnyOrderElementsOf(FURTHER_WIRING.keySet());
+	}
+
+	@Test
+	void theMapInTheManualNamesEachModule() throws IOException {
+		String page = Files.readString(Path.of("../docs/internals/architecture.md"));
+		assertThat(CLASSES.stream().map(ModuleTests::artifactOf).distinct())
+			.containsExactlyInAnyOrderElementsOf(Stream.of(Artifact.values()).map((module) -> module.id).toList())
+			.allSatisfy((artifact) -> assertThat(page).contains("| `" + artifact + "` |"));
+	}
+
+	private static boolean isWiring(JavaClass type) {
+		return (type.isInterface() && type.getSimpleName().matches(".*Customizer|package-info"))
+				|| type.isMetaAnnotatedWith(Configuration.class) || type.isAnnotatedWith(ConfigurationProperties.class)
+				|| WIRING.stream().anyMatch(type::isAssignableTo);
+	}
+
+	private static boolean isOperation(JavaClass type) {
+		return Stream.of("actuate", "dashboard", "diagnostics", "health", "metrics")
+			.anyMatch((name) -> type.getPackageName().equals(AUTOCONFIGURE + "." + name));
+	}
+
+	private static DescribedPredicate<JavaClass> in(Artifact module) {
+		return describe("are in " + module.id, (type) -> type.getPackageName().startsWith("io.clusterboot")
+				&& artifactOf(type.getBaseComponentType()).equals(module.id));
+	}
+
+	private static String artifactOf(JavaClass type) {
+		return ARTIFACTS.computeIfAbsent(type.getName(),
+				(name) -> LOCATION.matcher(type.getSource().orElseThrow().getUri().toString()).replaceFirst("$1"));
+	}
+
+	private enum Artifact {
+
+		CORE("cluster-core"), MESSAGING("cluster-messaging"), OWNERSHIP("cluster-ownership"), SPRING("cluster-spring"),
+		STORES("cluster-stores"), AUTO_CONFIGURATION("cluster-spring-boot-autoconfigure");
+
+		private final String id;
+
+		Artifact(String id) {
+			this.id = id;
+		}
+
+		List<Artifact> uses() {
+			return switch (this) {
+				case CORE -> List.of();
+				case MESSAGING, STORES -> List.of(CORE);
+				case OWNERSHIP -> List.of(CORE, MESSAGING);
+				case SPRING -> List.of(CORE, MESSAGING, OWNERSHIP);
+				case AUTO_CONFIGURATION -> List.of(values());
+			};
+		}
+
+	}
+
+}
