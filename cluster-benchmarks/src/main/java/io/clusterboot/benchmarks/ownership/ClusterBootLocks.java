@@ -10,8 +10,8 @@ import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 
 /**
- * Three members of Cluster Boot. The first one is the leader, and the clients are the
- * others, so each lock needs a message to another member and its answer.
+ * Three members of Cluster Boot. The clients are the two that are not the leader, so each
+ * lock needs a message to another member and its answer.
  */
 final class ClusterBootLocks implements LockSystem {
 
@@ -19,7 +19,9 @@ final class ClusterBootLocks implements LockSystem {
 
 	private final List<ClusterNode> nodes = new ArrayList<>();
 
-	ClusterBootLocks() {
+	private final List<ClusterNode> clients = new ArrayList<>();
+
+	ClusterBootLocks() throws InterruptedException {
 		List<NodeAddress> seeds = List.of();
 		for (int i = 0; i < 3; i++) {
 			ClusterNode node = ClusterNode
@@ -30,11 +32,16 @@ final class ClusterBootLocks implements LockSystem {
 			}
 			seeds = List.of(this.nodes.get(0).cluster().self().address());
 		}
+		for (ClusterNode node : this.nodes) {
+			if (Formation.awaitRole(node, this.nodes.size()) == Role.follower) {
+				this.clients.add(node);
+			}
+		}
 	}
 
 	@Override
 	public Runnable lock(int client, String name) throws InterruptedException {
-		ClusterLock lock = this.nodes.get(client + 1).locks().tryAcquire(name, TIMEOUT);
+		ClusterLock lock = this.clients.get(client).locks().tryAcquire(name, TIMEOUT);
 		if (lock == null) {
 			throw new IllegalStateException("No lock after " + TIMEOUT);
 		}

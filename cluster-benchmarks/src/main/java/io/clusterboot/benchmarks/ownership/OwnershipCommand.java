@@ -79,7 +79,7 @@ public final class OwnershipCommand implements Callable<Integer> {
 		return 0;
 	}
 
-	private LockSystem startLocks() {
+	private LockSystem startLocks() throws InterruptedException {
 		return switch (this.system) {
 			case clusterboot -> new ClusterBootLocks();
 			case redis -> new RedisLocks("127.0.0.1", this.redisPort);

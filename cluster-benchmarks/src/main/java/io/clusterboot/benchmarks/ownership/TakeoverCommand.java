@@ -68,7 +68,7 @@ public final class TakeoverCommand implements Callable<Integer> {
 		for (int round = 0; round < this.rounds; round++) {
 			Duration wait = SETTLE_TIME.plus(SPREAD.multipliedBy(round).dividedBy(this.rounds));
 			for (Fault fault : this.faults) {
-				for (Owner owner : Owner.values()) {
+				for (Role owner : Role.values()) {
 					Takeover takeover = new Takeover(this.topology, fault, owner, measure(fault, owner, wait));
 					out.println(JsonMapper.shared().writeValueAsString(takeover));
 					out.flush();
@@ -78,12 +78,12 @@ public final class TakeoverCommand implements Callable<Integer> {
 		return 0;
 	}
 
-	private long measure(Fault fault, Owner role, Duration wait)
+	private long measure(Fault fault, Role role, Duration wait)
 			throws IOException, InterruptedException, TimeoutException {
 		try (MemberProcesses processes = new MemberProcesses()) {
 			List<Member> members = startCluster(processes);
 			Member leader = processes.next(Event.LEADS).member();
-			Member owner = (role == Owner.leader) ? leader
+			Member owner = (role == Role.leader) ? leader
 					: members.stream().filter((member) -> !member.equals(leader)).findFirst().orElseThrow();
 			claim(owner);
 			processes.next(Event.STARTED);
@@ -148,15 +148,8 @@ public final class TakeoverCommand implements Callable<Integer> {
 
 	}
 
-	/** The role of the member that owns the singleton. */
-	enum Owner {
-
-		follower, leader
-
-	}
-
 	/** The result of one failure. */
-	record Takeover(Topology topology, Fault fault, Owner owner, long millis) {
+	record Takeover(Topology topology, Fault fault, Role owner, long millis) {
 	}
 
 }

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.clusterboot.ClusterState;
-import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.benchmarks.ownership.SingletonMember.Event;
@@ -57,12 +55,7 @@ public final class TakeoverMember {
 	}
 
 	private static void run(ClusterNode node, int members) throws IOException, InterruptedException {
-		ClusterState state = node.cluster().state();
-		while (!isComplete(state, members)) {
-			Thread.sleep(10);
-			state = node.cluster().state();
-		}
-		if (state.self().equals(state.leader())) {
+		if (Formation.awaitRole(node, members) == Role.leader) {
 			SingletonMember.report(Event.LEADS);
 		}
 		SingletonMember.report(Event.READY);
@@ -70,11 +63,6 @@ public final class TakeoverMember {
 			node.ownership().claim("job", new ReportingOwner());
 			System.in.transferTo(OutputStream.nullOutputStream());
 		}
-	}
-
-	private static boolean isComplete(ClusterState state, int members) {
-		return state.agreed() && state.leader() != null
-				&& state.members().stream().filter((member) -> member.status() == MemberStatus.UP).count() == members;
 	}
 
 }
