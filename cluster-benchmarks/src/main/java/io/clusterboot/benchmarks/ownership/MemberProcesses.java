@@ -61,7 +61,7 @@ final class MemberProcesses implements AutoCloseable {
 	private void read(Member member) {
 		try (BufferedReader lines = member.process().inputReader()) {
 			lines.lines().forEach((line) -> {
-				String[] words = line.split(" ");
+				String[] words = line.split(" ", 2);
 				queue(Event.valueOf(words[0])).add(new Report(member, Long.parseLong(words[1])));
 			});
 		}
