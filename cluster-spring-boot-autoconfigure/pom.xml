@@ -143,6 +143,12 @@
 		</dependency>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-stores</artifactId>
 			<type>test-jar</type>
 			<scope>test</scope>

@@ -6,6 +6,7 @@
 		</encoder>
 	</appender>
 	<logger name="io.clusterboot" level="INFO"/>
+	<logger name="org.springframework.context" level="ERROR"/>
 	<root level="WARN">
 		<appender-ref ref="CONSOLE"/>
 	</root>
