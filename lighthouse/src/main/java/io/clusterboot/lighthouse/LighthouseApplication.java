@@ -9,7 +9,7 @@ import org.springframework.context.annotation.PropertySource;
  * address. It starts a web server only if {@code server.port} is set.
  */
 @SpringBootApplication
-@PropertySource("classpath:lighthouse.properties")
+@PropertySource(name = "clusterLighthouseDefaults", value = "classpath:lighthouse.properties")
 public class LighthouseApplication {
 
 	public static void main(String[] args) {

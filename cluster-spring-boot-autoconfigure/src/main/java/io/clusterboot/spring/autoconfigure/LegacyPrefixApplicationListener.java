@@ -3,6 +3,8 @@ package io.clusterboot.spring.autoconfigure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,11 @@ final class LegacyPrefixApplicationListener
 
 	/** Names below {@code cluster} that other software uses as well. */
 	private static final String COMMON_NAMES = "(?i)(name|host|port|roles|metadata)\\b.*";
+
+	private static final String TRANSLATED_SOURCE = "clusterLegacyPrefix ";
+
+	/** The sources in which Cluster Boot and its lighthouse set properties themselves. */
+	private static final Set<String> OWN_SOURCES = Set.of(IsolatedTestEnvironmentPostProcessor.PROPERTY_SOURCE_NAME, "clusterLighthouseDefaults");
 
 	/** Runs after all environment post processors and the start of logging. */
 	@Override
@@ -63,7 +70,7 @@ final class LegacyPrefixApplicationListener
 						OriginTrackedValue.of(translation.value(), new LegacyOrigin(translation.from())));
 		}
 		sources.forEach((source, properties) -> environment.getPropertySources()
-			.addAfter(source, new OriginTrackedMapPropertySource("clusterLegacyPrefix " + source, properties, true)));
+			.addAfter(source, new OriginTrackedMapPropertySource(TRANSLATED_SOURCE + source, properties, true)));
 		String renamed = legacy.translations()
 			.stream()
 			.map((translation) -> translation.from().writtenName() + " to clusterboot." + translation.name())
@@ -89,6 +96,7 @@ final class LegacyPrefixApplicationListener
 		}
 		LegacyProperties legacy = LegacyProperties.of(ours, environment);
 		List<SourcedProperty> current = currentProperties(environment);
+		requireNoneOutranked(current);
 		List<SourcedProperty> ignored = legacy.translations()
 			.stream()
 			.filter((translation) -> current.stream().noneMatch((other) -> isSame(translation, other, environment)))
@@ -111,6 +119,20 @@ final class LegacyPrefixApplicationListener
 	}
 
 	/**
+	 * A present property that was added late shows that the old ones should not have
+	 * applied. Conditions have already read them, so they cannot be taken back.
+	 */
+	private static void requireNoneOutranked(List<SourcedProperty> current) {
+		Predicate<SourcedProperty> written = (property) -> !property.source().startsWith(TRANSLATED_SOURCE);
+		current.stream().dropWhile(written).filter(written).findFirst().ifPresent((late) -> {
+			throw new InvalidSettingException(late.writtenName(),
+					"is in a source that is added late, such as @PropertySource, and properties with the deprecated "
+							+ "prefix 'cluster' have been applied before. Rename those. If they are not meant for Cluster Boot, "
+							+ "set clusterboot.enabled=true in application.yml");
+		});
+	}
+
+	/**
 	 * Nothing is lost if the counterpart has the same value, as with
 	 * <code>clusterboot.seed-nodes=${CLUSTER_SEED_NODES}</code>.
 	 */
@@ -130,7 +152,7 @@ final class LegacyPrefixApplicationListener
 	private static List<SourcedProperty> currentProperties(Environment environment) {
 		return SourcedProperty.findAll("clusterboot", environment)
 			.stream()
-			.filter((property) -> !property.source().equals(IsolatedTestEnvironmentPostProcessor.PROPERTY_SOURCE_NAME))
+			.filter((property) -> !OWN_SOURCES.contains(property.source()))
 			.toList();
 	}
 

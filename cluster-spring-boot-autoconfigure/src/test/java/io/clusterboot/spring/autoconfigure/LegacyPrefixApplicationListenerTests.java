@@ -155,6 +155,23 @@ class LegacyPrefixApplicationListenerTests {
 	}
 
 	@Test
+	void presentPropertyInALateSourceIsNotOutranked() throws IOException {
+		write("late.properties", "clusterboot.seed-nodes=c:3");
+		this.application.sources(WithPropertySource.class);
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> run(SEEDS, "--late=" + this.directory.resolve("late.properties").toUri()))
+			.withMessageContainingAll("clusterboot.seed-nodes", "clusterboot.enabled=true");
+	}
+
+	@Test
+	void anyPresentPropertyKeepsTheOldPrefixForOtherSoftware() throws IOException {
+		write("late.properties", "clusterboot.seed-nodes=c:3");
+		this.application.sources(WithPropertySource.class);
+		assertThat(properties(SEEDS, "--clusterboot.enabled=true", "--late=" + this.directory.resolve("late.properties").toUri()).seedNodes())
+			.containsExactly(new NodeAddress("c", 3));
+	}
+
+	@Test
 	void clusterCanBeDisabled() {
 		assertThat(run(SEEDS, "CLUSTER_ENABLED=false").containsBean("clusterPropertiesCheck")).isFalse();
 	}
@@ -226,9 +243,9 @@ class LegacyPrefixApplicationListenerTests {
 				rows.stream().map((row) -> "--cluster." + row[0]).toArray(String[]::new));
 		assertThat(context.getBean(ClusterProperties.class).minMembersByRole()).isEqualTo(Map.of("web", 2));
 		assertThat(context.getBean(ClusterMessagingProperties.class).service().concurrency()).isEqualTo(4);
-		String[] warning = output.getAll().split("These have no counterpart");
+		String[] warning = output.getAll().split("These have no counterpart", -1);
 		assertThat(rows).allSatisfy(
-				(row) -> assertThat(warning[row[1].equals("-") ? 1 : 0]).contains("cluster." + row[0].split("=")[0]));
+				(row) -> assertThat(warning[row[1].equals("-") ? 1 : 0]).contains("cluster." + row[0].split("=", 2)[0]));
 	}
 
 	private static String variable(String name) {

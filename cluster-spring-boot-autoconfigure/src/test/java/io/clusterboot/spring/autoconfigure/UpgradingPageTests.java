@@ -51,7 +51,7 @@ class UpgradingPageTests {
 			.skip(1)
 			.takeWhile((line) -> !line.startsWith("#"))
 			.filter((line) -> line.startsWith("| "))
-			.flatMap((row) -> pattern.matcher(row.split("\\|")[2]).results())
+			.flatMap((row) -> pattern.matcher(row.split("\\|", -1)[2]).results())
 			.map((match) -> match.group(1))
 			.toList();
 	}
