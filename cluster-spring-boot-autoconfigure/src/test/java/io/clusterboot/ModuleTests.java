@@ -59,9 +59,10 @@ class ModuleTests {
 	/** Classes of the auto-configuration that are of no such kind, with their reason. */
 	private static final Map<String, String> FURTHER_WIRING = Map.of("ClusterPreinitializingApplicationListener",
 			"loads the classes of the beans", "ClusterTargetConfigurer", "configures Spring Boot's gRPC clients",
-			"JdbcLeaseStore", "is released in this package, and only delegates", "LegacyPrefixApplicationListener", "translates properties", "LegacyProperties", "translates properties", "SourcedProperty", "is a property", "LoopbackAddressCheck",
-			"checks properties", "ResolvedSettings", "is the result of the properties", "VoteExpiry",
-			"is the type of a property", "WitnessCheck", "checks properties");
+			"JdbcLeaseStore", "is released in this package, and only delegates", "LegacyPrefixApplicationListener",
+			"translates properties", "LegacyProperties", "translates properties", "SourcedProperty", "is a property",
+			"LoopbackAddressCheck", "checks properties", "ResolvedSettings", "is the result of the properties",
+			"VoteExpiry", "is the type of a property", "WitnessCheck", "checks properties");
 
 	@Test
 	void eachModuleUsesOnlyTheModulesBelowIt() {

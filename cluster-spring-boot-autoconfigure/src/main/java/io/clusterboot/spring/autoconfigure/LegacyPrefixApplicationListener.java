@@ -37,7 +37,8 @@ final class LegacyPrefixApplicationListener
 	private static final String TRANSLATED_SOURCE = "clusterLegacyPrefix ";
 
 	/** The sources in which Cluster Boot and its lighthouse set properties themselves. */
-	private static final Set<String> OWN_SOURCES = Set.of(IsolatedTestEnvironmentPostProcessor.PROPERTY_SOURCE_NAME, "clusterLighthouseDefaults");
+	private static final Set<String> OWN_SOURCES = Set.of(IsolatedTestEnvironmentPostProcessor.PROPERTY_SOURCE_NAME,
+			"clusterLighthouseDefaults");
 
 	/** Runs after all environment post processors and the start of logging. */
 	@Override

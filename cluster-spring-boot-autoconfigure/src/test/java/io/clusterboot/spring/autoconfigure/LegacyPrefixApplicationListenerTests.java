@@ -167,8 +167,9 @@ class LegacyPrefixApplicationListenerTests {
 	void anyPresentPropertyKeepsTheOldPrefixForOtherSoftware() throws IOException {
 		write("late.properties", "clusterboot.seed-nodes=c:3");
 		this.application.sources(WithPropertySource.class);
-		assertThat(properties(SEEDS, "--clusterboot.enabled=true", "--late=" + this.directory.resolve("late.properties").toUri()).seedNodes())
-			.containsExactly(new NodeAddress("c", 3));
+		assertThat(properties(SEEDS, "--clusterboot.enabled=true",
+				"--late=" + this.directory.resolve("late.properties").toUri())
+			.seedNodes()).containsExactly(new NodeAddress("c", 3));
 	}
 
 	@Test
@@ -244,8 +245,8 @@ class LegacyPrefixApplicationListenerTests {
 		assertThat(context.getBean(ClusterProperties.class).minMembersByRole()).isEqualTo(Map.of("web", 2));
 		assertThat(context.getBean(ClusterMessagingProperties.class).service().concurrency()).isEqualTo(4);
 		String[] warning = output.getAll().split("These have no counterpart", -1);
-		assertThat(rows).allSatisfy(
-				(row) -> assertThat(warning[row[1].equals("-") ? 1 : 0]).contains("cluster." + row[0].split("=", 2)[0]));
+		assertThat(rows).allSatisfy((row) -> assertThat(warning[row[1].equals("-") ? 1 : 0])
+			.contains("cluster." + row[0].split("=", 2)[0]));
 	}
 
 	private static String variable(String name) {
