@@ -53,8 +53,8 @@ public abstract class AbstractPublicApiTests {
 		Files.createDirectories(ACTUAL.getParent());
 		Files.writeString(ACTUAL, actual);
 		assertThat(actual)
-			.as("The public API has changed. If that is intended, update the listing and commit it:\n\n"
-					+ "    cp %s %s\n", ACTUAL.toAbsolutePath(), LISTING.toAbsolutePath())
+			.as("The public API has changed. If that is intended, update the listing and commit it:%n%n    cp %s %s%n",
+					ACTUAL.toAbsolutePath(), LISTING.toAbsolutePath())
 			.isEqualTo(Files.readString(LISTING));
 	}
 
