@@ -165,11 +165,11 @@ class LegacyPrefixApplicationListenerTests {
 
 	@Test
 	void anyPresentPropertyKeepsTheOldPrefixForOtherSoftware() throws IOException {
-		write("late.properties", "clusterboot.seed-nodes=c:3");
+		write("late.properties", "clusterboot.min-members=3");
 		this.application.sources(WithPropertySource.class);
-		assertThat(properties(SEEDS, "--clusterboot.enabled=true",
-				"--late=" + this.directory.resolve("late.properties").toUri())
-			.seedNodes()).containsExactly(new NodeAddress("c", 3));
+		String late = "--late=" + this.directory.resolve("late.properties").toUri();
+		ClusterProperties properties = properties(SEEDS, "--cluster.min-members=2", "--clusterboot.enabled=true", late);
+		assertThat(properties.minMembers()).isEqualTo(3);
 	}
 
 	@Test
