@@ -165,11 +165,11 @@ class LegacyPrefixApplicationListenerTests {
 
 	@Test
 	void anyPresentPropertyKeepsTheOldPrefixForOtherSoftware() throws IOException {
-		write("late.properties", "clusterboot.min-members=3");
+		write("late.properties", "clusterboot.name=shop");
 		this.application.sources(WithPropertySource.class);
 		String late = "--late=" + this.directory.resolve("late.properties").toUri();
-		ClusterProperties properties = properties(SEEDS, "--cluster.min-members=2", "--clusterboot.enabled=true", late);
-		assertThat(properties.minMembers()).isEqualTo(3);
+		ClusterProperties properties = properties(SEEDS, "--cluster.name=db", "--clusterboot.enabled=true", late);
+		assertThat(properties.name()).isEqualTo("shop");
 	}
 
 	@Test
