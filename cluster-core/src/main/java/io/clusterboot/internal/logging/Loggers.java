@@ -5,25 +5,30 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The loggers of the cluster. Their names are fixed and do not depend on the classes that
- * write the lines, as users configure them in {@code logging.level}.
+ * write the lines, as users configure them in {@code logging.level}. All that they write
+ * is {@link Printable}, so a line can quote any text.
  */
 public final class Loggers {
 
 	/**
 	 * Members that join, leave or are unreachable, leaders, and this node's life cycle.
 	 */
-	public static final Logger MEMBERSHIP = LoggerFactory.getLogger("io.clusterboot.membership");
+	public static final Logger MEMBERSHIP = named("io.clusterboot.membership");
 
 	/** Connections, refused requests, TLS and host names. */
-	public static final Logger NETWORK = LoggerFactory.getLogger("io.clusterboot.network");
+	public static final Logger NETWORK = named("io.clusterboot.network");
 
 	/** Handlers, workers and lost messages. */
-	public static final Logger MESSAGING = LoggerFactory.getLogger("io.clusterboot.messaging");
+	public static final Logger MESSAGING = named("io.clusterboot.messaging");
 
 	/** Owners of singletons and locks. */
-	public static final Logger OWNERSHIP = LoggerFactory.getLogger("io.clusterboot.ownership");
+	public static final Logger OWNERSHIP = named("io.clusterboot.ownership");
 
 	private Loggers() {
+	}
+
+	private static Logger named(String name) {
+		return new PrintableLogger(LoggerFactory.getLogger(name));
 	}
 
 }

@@ -65,14 +65,14 @@ final class NearMisses {
 		for (String role : roles) {
 			if (!role.isBlank() && SEVERAL_ROLES.matcher(role).find()) {
 				Loggers.MEMBERSHIP.warn("clusterboot.roles has the role '{}'. For several roles, write "
-						+ "web,pricing, with commas and without brackets or quotation marks", printable(role));
+						+ "web,pricing, with commas and without brackets or quotation marks", role);
 			}
 		}
 		checkMissingPorts(seedNodes, binder);
 		String name = binder.bind("clusterboot.name", String.class).orElse("");
 		if (!name.equals(name.strip())) {
 			Loggers.MEMBERSHIP.warn("clusterboot.name '{}' begins or ends with a space. This node joins only nodes "
-					+ "whose name has the same spaces", printable(name));
+					+ "whose name has the same spaces", name);
 		}
 	}
 
@@ -88,7 +88,7 @@ final class NearMisses {
 				Loggers.MEMBERSHIP.warn(
 						"The seed node {} has no port, so it is this node itself, on port {}. "
 								+ "To join other replicas on this machine, list them with their ports",
-						seed.strip(), printable(port));
+						seed.strip(), port);
 			}
 		}
 	}
@@ -98,7 +98,7 @@ final class NearMisses {
 		Matcher prefix = PREFIX.matcher(name);
 		if (prefix.lookingAt() && !prefix.group().matches("(?i)cluster-?boot[._]")) {
 			String rest = name.substring(prefix.end());
-			warnUnused(name, "Did you mean " + (variable ? "CLUSTERBOOT_" : "clusterboot.") + printable(rest) + "?");
+			warnUnused(name, "Did you mean " + (variable ? "CLUSTERBOOT_" : "clusterboot.") + rest + "?");
 		}
 	}
 
@@ -106,7 +106,7 @@ final class NearMisses {
 		boolean service = SERVICE_VARIABLE.matcher(name).matches()
 				|| values(name).anyMatch((value) -> value.startsWith("tcp://"));
 		if (!service && !isUsedInPlaceholder(name)) {
-			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}", printable(name), hint);
+			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}", name, hint);
 		}
 	}
 
@@ -127,10 +127,6 @@ final class NearMisses {
 			.stream()
 			.filter(EnumerablePropertySource.class::isInstance)
 			.map((source) -> (EnumerablePropertySource<?>) source) : Stream.empty();
-	}
-
-	private static String printable(String text) {
-		return text.replaceAll("\\p{Cntrl}", " ");
 	}
 
 }

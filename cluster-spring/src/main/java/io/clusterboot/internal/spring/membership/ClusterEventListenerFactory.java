@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 import io.clusterboot.ClusterEvent;
+import io.clusterboot.internal.logging.Loggers;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -53,7 +54,7 @@ public final class ClusterEventListenerFactory implements EventListenerFactory, 
 				super.processEvent(event);
 			}
 			catch (Exception ex) {
-				this.logger.error("Listener " + getTargetMethod() + " failed on " + event, ex);
+				Loggers.MEMBERSHIP.error("Listener {} failed on {}", getTargetMethod(), event, ex);
 			}
 		}
 
