@@ -2,6 +2,7 @@ package io.clusterboot.messaging;
 
 import io.clusterboot.ClusterException;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Printable;
 
 /**
  * The handler of an ask threw an exception. Its stack trace is in the log of the member.
@@ -24,8 +25,8 @@ public final class HandlerFailedException extends ClusterException {
 	 * @param failureMessage its message
 	 */
 	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage) {
-		super("Handler '" + handler + "' at " + member.address() + " failed with " + failureType + ": "
-				+ failureMessage);
+		super(Printable.of("Handler '" + handler + "' at " + member.address() + " failed with " + failureType + ": "
+				+ failureMessage));
 		this.member = member;
 		this.handler = handler;
 		this.failureType = failureType;

@@ -1,6 +1,7 @@
 package io.clusterboot.messaging;
 
 import io.clusterboot.ClusterException;
+import io.clusterboot.internal.logging.Printable;
 
 /**
  * A message was not handled, or it is unknown whether it was; see {@link #reason}.
@@ -28,7 +29,7 @@ public final class UndeliveredException extends ClusterException {
 	 * @param mayBeHandled whether the receiver may still have handled the message
 	 */
 	public UndeliveredException(Reason reason, String message, boolean mayBeHandled) {
-		super(message);
+		super(Printable.of(message));
 		this.reason = reason;
 		this.mayBeHandled = mayBeHandled;
 	}
