@@ -2,21 +2,23 @@ package io.clusterboot.spring.autoconfigure.integration;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
+import io.clusterboot.internal.spring.integration.OwnedRoles;
 import io.clusterboot.internal.spring.integration.RoleLeadership;
+import io.clusterboot.internal.spring.integration.RoleRuntimeHints;
 import io.clusterboot.ownership.Ownership;
+import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
-import org.springframework.integration.support.SmartLifecycleRoleController;
-import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
@@ -28,6 +30,7 @@ import org.springframework.integration.support.locks.LockRegistry;
 @ConditionalOnClass(LockRegistry.class)
 @ConditionalOnBean({ DefaultClusterLocks.class, Ownership.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.integration.enabled", matchIfMissing = true)
+@ImportRuntimeHints(RoleRuntimeHints.class)
 public final class ClusterIntegrationAutoConfiguration {
 
 	@Bean
@@ -37,10 +40,23 @@ public final class ClusterIntegrationAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(LockRegistryLeaderInitiator.class)
-	RoleLeadership clusterRoleLeadership(ObjectProvider<SmartLifecycleRoleController> roles, Ownership ownership,
-			ApplicationEventPublisher publisher) {
-		return new RoleLeadership(roles, ownership, publisher);
+	OwnedRoles clusterOwnedRoles(ApplicationContext context, Ownership ownership, ClusterSettings settings) {
+		return new OwnedRoles(context, ownership, settings.shutdownTimeout());
+	}
+
+	@Bean
+	RoleLeadership clusterRoleLeadership(OwnedRoles roles, Ownership ownership, ClusterSettings settings) {
+		return new RoleLeadership(roles, ownership, settings.shutdownTimeout());
+	}
+
+	@Bean
+	SmartLifecycle clusterRoleGuard(OwnedRoles roles) {
+		return roles.guard();
+	}
+
+	@Bean
+	SmartLifecycle clusterRoleStartCheck(OwnedRoles roles) {
+		return roles.explicitStartCheck();
 	}
 
 }

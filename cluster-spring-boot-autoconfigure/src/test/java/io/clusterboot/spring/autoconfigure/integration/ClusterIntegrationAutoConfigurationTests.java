@@ -1,18 +1,24 @@
 package io.clusterboot.spring.autoconfigure.integration;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.dao.CannotAcquireLockException;
@@ -110,6 +116,69 @@ class ClusterIntegrationAutoConfigurationTests {
 					await().until(() -> other.allEndpointsRunning("importer"));
 				});
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	void aPausedContextHandsItsRolesOverAfterTheRunningPollAndTakesPartAgain() {
+		handOverAndReturn(ConfigurableApplicationContext::pause, ConfigurableApplicationContext::restart);
+	}
+
+	private void handOverAndReturn(Consumer<ConfigurableApplicationContext> stop,
+			Consumer<ConfigurableApplicationContext> start) {
+		SlowFiles.polling.set(0);
+		SlowFiles.overlapped.set(false);
+		ApplicationContextRunner runner = this.contextRunner.withUserConfiguration(SlowFiles.class);
+		runner.run((first) -> {
+			await().until(() -> first.getBean(SlowFiles.class).polls.get() > 0);
+			runner.withPropertyValues("clusterboot.seed-nodes=" + first.getBean(Cluster.class).self().address())
+				.run((second) -> {
+					await().until(() -> second.getBean(Cluster.class).state().leader() != null);
+					assertThat(second.getBean(SlowFiles.class).polls).hasValue(0);
+					first.pause();
+					await().until(() -> second.getBean(SlowFiles.class).polls.get() > 0);
+					first.restart();
+					assertThat(first.getBean(SmartLifecycleRoleController.class).noEndpointsRunning("importer"))
+						.isTrue();
+					stop.accept(second);
+					awaitNextPoll(first);
+					start.accept(second);
+					first.pause();
+					awaitNextPoll(second);
+				});
+		});
+		assertThat(SlowFiles.overlapped).isFalse();
+	}
+
+	private static void awaitNextPoll(ConfigurableApplicationContext context) {
+		AtomicInteger polls = context.getBean(SlowFiles.class).polls;
+		int before = polls.get();
+		await().atMost(Duration.ofSeconds(30)).until(() -> polls.get() > before);
+	}
+
+	/** Is nearly always in a poll that ignores interruptions. */
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class SlowFiles {
+
+		static final AtomicInteger polling = new AtomicInteger();
+
+		static final AtomicBoolean overlapped = new AtomicBoolean();
+
+		final AtomicInteger polls = new AtomicInteger();
+
+		@InboundChannelAdapter(channel = "nullChannel", poller = @Poller(fixedDelay = "1"))
+		@Role("importer")
+		String next() {
+			this.polls.incrementAndGet();
+			if (polling.incrementAndGet() > 1) {
+				overlapped.set(true);
+			}
+			String file = new CompletableFuture<String>().completeOnTimeout("file", 700, TimeUnit.MILLISECONDS).join();
+			polling.decrementAndGet();
+			return file;
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,99 +1,93 @@
 package io.clusterboot.internal.spring.integration;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
 import io.clusterboot.ownership.KeyClaim;
-import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.ownership.Ownership;
 
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.integration.leader.Context;
-import org.springframework.integration.leader.event.OnGrantedEvent;
-import org.springframework.integration.leader.event.OnRevokedEvent;
-import org.springframework.integration.support.SmartLifecycleRoleController;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
- * Lets one member run the endpoints of each role of Spring Integration. It publishes the
- * events on which {@link SmartLifecycleRoleController} starts and stops them.
+ * Lets one member run the endpoints of each role of Spring Integration. It claims the
+ * roles while the context runs, and hands them over when the context pauses or stops.
  */
-public final class RoleLeadership implements ApplicationListener<ContextRefreshedEvent> {
+public final class RoleLeadership implements SmartLifecycle {
 
-	private static final String PREFIX = "role:";
-
-	/** Spring Integration defines the controller after the conditions were evaluated. */
-	private final ObjectProvider<SmartLifecycleRoleController> roles;
+	private final OwnedRoles roles;
 
 	private final Ownership ownership;
 
-	private final ApplicationEventPublisher publisher;
+	private final Duration timeout;
 
-	private boolean started;
+	private final List<KeyClaim> claims = new ArrayList<>();
 
-	public RoleLeadership(ObjectProvider<SmartLifecycleRoleController> roles, Ownership ownership,
-			ApplicationEventPublisher publisher) {
+	/** Completes when the claims from before the last stop have ended. */
+	private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
+
+	private boolean running;
+
+	/**
+	 * Creates the leadership of a context.
+	 * @param roles its roles
+	 * @param ownership grants the roles
+	 * @param timeout how long a hand-over may delay the context
+	 */
+	public RoleLeadership(OwnedRoles roles, Ownership ownership, Duration timeout) {
 		this.roles = roles;
 		this.ownership = ownership;
-		this.publisher = publisher;
+		this.timeout = timeout;
 	}
 
 	@Override
-	public void onApplicationEvent(ContextRefreshedEvent event) {
-		if (!this.started) {
-			this.started = true;
-			this.roles.ifAvailable((controller) -> controller.getRoles()
-				.forEach((role) -> this.ownership.claim(PREFIX + role, new RoleOwner(role))));
+	public synchronized void start() {
+		this.roles.all().forEach(OwnedRole::checkStopped);
+		this.running = true;
+		if (this.handedOver.isDone()) {
+			claim();
+		}
+		else {
+			this.handedOver = this.handedOver.thenRun(this::claim);
 		}
 	}
 
-	private final class RoleOwner implements KeyOwner {
-
-		private final String role;
-
-		private RoleOwner(String role) {
-			this.role = role;
+	private synchronized void claim() {
+		if (this.running && this.claims.isEmpty()) {
+			this.roles.all().forEach((role) -> this.claims.add(this.ownership.claim(role.key(), role)));
 		}
+	}
 
-		@Override
-		public void onGranted(KeyClaim claim) {
-			try {
-				RoleLeadership.this.publisher
-					.publishEvent(new OnGrantedEvent(RoleLeadership.this, context(claim), this.role));
-			}
-			catch (RuntimeException | Error ex) {
-				// some endpoints may have started, and another member takes over
-				onRevoked(claim);
-				throw ex;
-			}
+	@Override
+	public void stop() {
+		handOver().join();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // a claim reports its own failures
+	public void stop(Runnable callback) {
+		handOver().whenComplete((done, failure) -> callback.run());
+	}
+
+	/** After the timeout the context goes on, and the claims end with their work. */
+	private synchronized CompletableFuture<Void> handOver() {
+		this.running = false;
+		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("cluster-role-");
+		threads.setDaemon(true);
+		for (KeyClaim claim : this.claims) {
+			this.handedOver = CompletableFuture.allOf(this.handedOver,
+					CompletableFuture.runAsync(claim::close, threads));
 		}
+		this.claims.clear();
+		return this.handedOver.copy().completeOnTimeout(null, this.timeout.toMillis(), TimeUnit.MILLISECONDS);
+	}
 
-		@Override
-		public void onRevoked(KeyClaim claim) {
-			RoleLeadership.this.publisher
-				.publishEvent(new OnRevokedEvent(RoleLeadership.this, context(claim), this.role));
-		}
-
-		private Context context(KeyClaim claim) {
-			return new Context() {
-
-				@Override
-				public boolean isLeader() {
-					return claim.isOwner();
-				}
-
-				@Override
-				public void yield() {
-					RoleLeadership.this.ownership.move(claim.key(), null);
-				}
-
-				@Override
-				public String getRole() {
-					return RoleOwner.this.role;
-				}
-
-			};
-		}
-
+	@Override
+	public synchronized boolean isRunning() {
+		return this.running;
 	}
 
 }

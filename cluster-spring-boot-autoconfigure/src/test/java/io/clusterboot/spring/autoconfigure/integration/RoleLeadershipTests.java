@@ -1,0 +1,476 @@
+package io.clusterboot.spring.autoconfigure.integration;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.spring.integration.OwnedRoles;
+import io.clusterboot.internal.spring.integration.RoleLeadership;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.KeyOwner;
+import io.clusterboot.ownership.OwnedKey;
+import io.clusterboot.ownership.Ownership;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.context.ApplicationContextException;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.dsl.IntegrationFlow;
+import org.springframework.integration.dsl.IntegrationFlowBuilder;
+import org.springframework.integration.dsl.MessageChannels;
+import org.springframework.integration.dsl.PollerSpec;
+import org.springframework.integration.dsl.Pollers;
+import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
+import org.springframework.integration.leader.event.LeaderEventPublisher;
+import org.springframework.integration.support.SmartLifecycleRoleController;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.integration.support.locks.DefaultLockRegistry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link RoleLeadership} with real endpoints. The test plays the leader.
+ */
+class RoleLeadershipTests {
+
+	private static final String ROLE = "importer";
+
+	private static final String KEY = "role:importer";
+
+	private static final Executor THREADS = new SimpleAsyncTaskExecutor();
+
+	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+
+	private final Map<String, Claim> claims = new ConcurrentHashMap<>();
+
+	private final AtomicInteger polls = new AtomicInteger();
+
+	private final CountDownLatch working = new CountDownLatch(1);
+
+	private final CountDownLatch interrupted = new CountDownLatch(1);
+
+	private final Semaphore mayEnd = new Semaphore(0);
+
+	private Duration timeout = Duration.ofMinutes(1);
+
+	@AfterEach
+	void close() {
+		endWork();
+		this.context.close();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void keepsTheRoleUntilItsWorkHasEnded(Flow flow) throws Exception {
+		Claim claim = startWork(flow);
+		CompletableFuture<Void> released = claim.revoke();
+		assertNotDone(released);
+		assertThat(this.interrupted.getCount()).as("not interrupted").isOne();
+		endWork();
+		released.get(10, TimeUnit.SECONDS);
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+		assertNoPolls();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void interruptsWorkIfTheLeaseIsLost(Flow flow) throws Exception {
+		Claim claim = startWork(flow);
+		claim.owner = false;
+		assertInterruptsAndWaits(claim.revoke());
+	}
+
+	@Test
+	void interruptsWorkIfTheLeaseIsLostDuringTheHandOver() throws Exception {
+		Claim claim = startWork(Flow.POLLER_WITH_EXECUTOR);
+		CompletableFuture<Void> released = claim.revoke();
+		assertNotDone(released);
+		claim.revoking.get(10, TimeUnit.SECONDS).interrupt();
+		assertInterruptsAndWaits(released);
+	}
+
+	@Test
+	void interruptsWorkAfterTheTimeout() throws Exception {
+		this.timeout = Duration.ofMillis(10);
+		assertInterruptsAndWaits(startWork(Flow.POLLER_WITH_EXECUTOR).revoke());
+	}
+
+	@Test
+	void doesNotPollWhileTheLeaderIsSilent() throws Exception {
+		Claim claim = startWork(Flow.POLLER);
+		claim.owner = false;
+		endWork();
+		assertNoPolls();
+		claim.owner = true;
+		awaitPoll();
+	}
+
+	@Test
+	void keepsTheAdviceOfAPollerAndWaitsForIt() throws Exception {
+		MethodInterceptor commit = (poll) -> {
+			Object message = poll.proceed();
+			work();
+			return message;
+		};
+		start(source(Pollers.fixedDelay(5).advice(commit)).nullChannel());
+		Claim claim = grant();
+		assertThat(this.working.await(10, TimeUnit.SECONDS)).isTrue();
+		assertNotDone(claim.revoke());
+	}
+
+	@Test
+	void endpointsWithAutoStartupWaitForTheRole() throws Exception {
+		start(flow(Flow.CONSUMER_WITH_EXECUTOR));
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+		assertThat(this.polls).hasValue(0);
+		grant();
+		assertThat(controller().allEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
+	void explicitStartLetsNoPollerWork() {
+		// It gives the poller time, before the last phase stops it.
+		this.context.registerBean("slowStart", SmartLifecycle.class, () -> new Component(false) {
+
+			@Override
+			public void start() {
+				assertNoPolls();
+			}
+
+		});
+		start(flow(Flow.POLLER));
+		this.context.start();
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+		assertThat(this.polls).hasValue(0);
+	}
+
+	@Test
+	void explicitStartFailsIfARoleHasAnEndpointWithoutPolls() {
+		start(flow(Flow.CONSUMER_WITH_EXECUTOR));
+		assertThatExceptionOfType(ApplicationContextException.class).isThrownBy(this.context::start)
+			.havingRootCause()
+			.withMessageContainingAll("[handler] of the role 'importer'", "context.restart()");
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
+	void startFailsIfAnotherComponentOfARoleStartsAutomatically() {
+		this.context.registerBean(Component.class, () -> {
+			Component component = new Component(true);
+			controller().addLifecycleToRole(ROLE, component);
+			return component;
+		});
+		assertThatExceptionOfType(ApplicationContextException.class).isThrownBy(() -> start(flow(Flow.POLLER)))
+			.havingRootCause()
+			.withMessageContaining("of the role 'importer' would run on each member");
+	}
+
+	@Test
+	void claimsTheRoleAgainWhenWorkOutlastsAPause() throws Exception {
+		this.timeout = Duration.ofMillis(10);
+		Claim first = startWork(Flow.POLLER_WITH_EXECUTOR);
+		this.context.pause();
+		this.context.restart();
+		assertThat(this.claims).containsEntry(KEY, first);
+		endWork();
+		await(() -> this.claims.getOrDefault(KEY, first) != first);
+		grant();
+		awaitPoll();
+	}
+
+	@Test
+	void backsOffForTheInitiatorOfALockRegistry() {
+		this.context.registerBean(LockRegistryLeaderInitiator.class,
+				() -> new LockRegistryLeaderInitiator(new DefaultLockRegistry()));
+		assertBacksOff();
+	}
+
+	@Test
+	void backsOffForAnyBeanThatTakesAPublisherOfLeaderEvents() {
+		this.context.registerBean(OtherInitiator.class, OtherInitiator::new);
+		assertBacksOff();
+	}
+
+	@Test
+	void backsOffForAPublisherOfLeaderEvents() {
+		this.context.registerBean(LeaderEventPublisher.class, () -> new DefaultLeaderEventPublisher());
+		assertBacksOff();
+	}
+
+	private void assertBacksOff() {
+		start(flow(Flow.POLLER));
+		assertThat(this.claims).isEmpty();
+		endWork();
+		awaitPoll();
+	}
+
+	private void assertInterruptsAndWaits(CompletableFuture<Void> released) throws Exception {
+		assertThat(this.interrupted.await(10, TimeUnit.SECONDS)).as("interrupted").isTrue();
+		assertNotDone(released);
+		endWork();
+		released.get(10, TimeUnit.SECONDS);
+	}
+
+	private static void assertNotDone(CompletableFuture<Void> released) {
+		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> released.get(100, TimeUnit.MILLISECONDS));
+	}
+
+	private void assertNoPolls() {
+		int before = this.polls.get();
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(10))
+			.during(Duration.ofMillis(50))
+			.until(() -> this.polls.get() == before);
+	}
+
+	private void awaitPoll() {
+		int before = this.polls.get();
+		await(() -> this.polls.get() > before);
+	}
+
+	private static void await(Callable<Boolean> condition) {
+		Awaitility.await().pollInterval(Duration.ofMillis(5)).until(condition);
+	}
+
+	private Claim startWork(Flow flow) throws Exception {
+		start(flow(flow));
+		Claim claim = grant();
+		assertThat(this.working.await(10, TimeUnit.SECONDS)).as("working").isTrue();
+		return claim;
+	}
+
+	private Claim grant() throws Exception {
+		Claim claim = this.claims.get(KEY);
+		claim.grant();
+		return claim;
+	}
+
+	private IntegrationFlow flow(Flow flow) {
+		PollerSpec poller = Pollers.fixedDelay(5);
+		return switch (flow) {
+			case POLLER -> source(poller).handle((message) -> work()).get();
+			case ENDLESS_POLLER -> source(poller.maxMessagesPerPoll(-1)).handle((message) -> work()).get();
+			case POLLER_WITH_EXECUTOR -> source(poller.taskExecutor(THREADS)).handle((message) -> work()).get();
+			case CONSUMER_WITH_EXECUTOR -> source(poller).channel(MessageChannels.executor(THREADS))
+				.handle((message) -> work(), (endpoint) -> endpoint.id("handler").role(ROLE))
+				.get();
+		};
+	}
+
+	private IntegrationFlowBuilder source(PollerSpec poller) {
+		Supplier<Integer> next = this.polls::incrementAndGet;
+		return IntegrationFlow.fromSupplier(next, (endpoint) -> endpoint.role(ROLE).poller(poller));
+	}
+
+	/** Notices an interruption, but ends only when the test lets it. */
+	private void work() {
+		this.working.countDown();
+		while (true) {
+			try {
+				this.mayEnd.acquire();
+				this.mayEnd.release();
+				return;
+			}
+			catch (InterruptedException ex) {
+				this.interrupted.countDown();
+			}
+		}
+	}
+
+	private void endWork() {
+		this.mayEnd.release();
+	}
+
+	private SmartLifecycleRoleController controller() {
+		return this.context.getBean(SmartLifecycleRoleController.class);
+	}
+
+	private void start(IntegrationFlow flow) {
+		Leader leader = new Leader();
+		OwnedRoles roles = new OwnedRoles(this.context, leader, this.timeout);
+		this.context.register(Integration.class);
+		this.context.registerBean("flow", IntegrationFlow.class, () -> flow);
+		this.context.registerBean(OwnedRoles.class, () -> roles);
+		this.context.registerBean(RoleLeadership.class, () -> new RoleLeadership(roles, leader, this.timeout));
+		this.context.registerBean("guard", SmartLifecycle.class, roles::guard);
+		this.context.registerBean("check", SmartLifecycle.class, roles::explicitStartCheck);
+		this.context.refresh();
+	}
+
+	enum Flow {
+
+		POLLER, ENDLESS_POLLER, POLLER_WITH_EXECUTOR, CONSUMER_WITH_EXECUTOR
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class Integration {
+
+	}
+
+	static class Component implements SmartLifecycle {
+
+		private final boolean autoStartup;
+
+		private final AtomicBoolean running = new AtomicBoolean();
+
+		Component(boolean autoStartup) {
+			this.autoStartup = autoStartup;
+		}
+
+		@Override
+		public void start() {
+			this.running.set(true);
+		}
+
+		@Override
+		public void stop() {
+			this.running.set(false);
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running.get();
+		}
+
+		@Override
+		public boolean isAutoStartup() {
+			return this.autoStartup;
+		}
+
+		@Override
+		public int getPhase() {
+			return DEFAULT_PHASE - 1;
+		}
+
+	}
+
+	static class OtherInitiator extends Component {
+
+		OtherInitiator() {
+			super(true);
+		}
+
+		public void setLeaderEventPublisher(LeaderEventPublisher publisher) {
+			// only its signature matters
+		}
+
+	}
+
+	private final class Leader implements Ownership {
+
+		@Override
+		public KeyClaim claim(String key, KeyOwner owner) {
+			Claim claim = new Claim(key, owner);
+			assertThat(RoleLeadershipTests.this.claims.putIfAbsent(key, claim)).as("former claim").isNull();
+			return claim;
+		}
+
+		@Override
+		public CompletableFuture<List<OwnedKey>> owners() {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public CompletableFuture<Void> move(String key, @Nullable NodeAddress member) {
+			throw new UnsupportedOperationException();
+		}
+
+	}
+
+	private final class Claim implements KeyClaim {
+
+		private final String key;
+
+		private final KeyOwner role;
+
+		private final CompletableFuture<Thread> revoking = new CompletableFuture<>();
+
+		private volatile boolean owner;
+
+		private volatile boolean granted;
+
+		private Claim(String key, KeyOwner role) {
+			this.key = key;
+			this.role = role;
+		}
+
+		void grant() throws Exception {
+			this.granted = true;
+			this.owner = true;
+			this.role.onGranted(this);
+		}
+
+		CompletableFuture<Void> revoke() {
+			this.granted = false;
+			return new SimpleAsyncTaskExecutor().submitCompletable(() -> {
+				this.revoking.complete(Thread.currentThread());
+				this.role.onRevoked(this);
+				return null;
+			});
+		}
+
+		@Override
+		public void close() {
+			if (this.granted) {
+				revoke().join();
+			}
+			RoleLeadershipTests.this.claims.remove(this.key);
+		}
+
+		@Override
+		public String key() {
+			return this.key;
+		}
+
+		@Override
+		public boolean isOwner() {
+			return this.owner;
+		}
+
+		@Override
+		public long token() {
+			return 1;
+		}
+
+		@Override
+		public String checkpoint() {
+			return "";
+		}
+
+		@Override
+		public boolean isHandedOver() {
+			return true;
+		}
+
+		@Override
+		public boolean saveCheckpoint(String text) {
+			throw new UnsupportedOperationException();
+		}
+
+	}
+
+}

@@ -1,0 +1,46 @@
+package io.clusterboot.internal.spring.integration;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs an action in the first phase of each start of a context. Without
+ * {@code autoStartup}, only {@code context.start()} runs it.
+ */
+final class FirstPhaseAction implements SmartLifecycle {
+
+	private final boolean autoStartup;
+
+	private final Runnable action;
+
+	FirstPhaseAction(boolean autoStartup, Runnable action) {
+		this.autoStartup = autoStartup;
+		this.action = action;
+	}
+
+	@Override
+	public void start() {
+		this.action.run();
+	}
+
+	@Override
+	public void stop() {
+		// it never runs
+	}
+
+	/** Spring starts only beans that do not run. */
+	@Override
+	public boolean isRunning() {
+		return false;
+	}
+
+	@Override
+	public boolean isAutoStartup() {
+		return this.autoStartup;
+	}
+
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
+	}
+
+}

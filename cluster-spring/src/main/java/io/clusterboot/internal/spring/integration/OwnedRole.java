@@ -1,0 +1,207 @@
+package io.clusterboot.internal.spring.integration;
+
+import java.time.Duration;
+import java.util.Set;
+
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.KeyOwner;
+import io.clusterboot.ownership.Ownership;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.leader.event.OnRevokedEvent;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.support.ExecutorChannelInterceptor;
+
+/**
+ * One role of Spring Integration. It publishes the events on which Spring Integration
+ * starts and stops the endpoints. An endpoint stops without waiting for its work, so this
+ * class keeps track of the work, and returns the key when it has ended.
+ */
+final class OwnedRole implements KeyOwner {
+
+	private final String name;
+
+	private final RoleEndpoints endpoints;
+
+	private final ApplicationEventPublisher publisher;
+
+	private final Ownership ownership;
+
+	private final Duration timeout;
+
+	private final RunningWork work = new RunningWork();
+
+	private final MethodInterceptor polls = this::poll;
+
+	private final MessageTracker messages = new MessageTracker();
+
+	/** The claim under which a poll may begin; null if none may. */
+	private volatile @Nullable KeyClaim polling;
+
+	/** Whether the endpoints are meant to run. */
+	private boolean owned;
+
+	OwnedRole(String name, RoleEndpoints endpoints, ApplicationEventPublisher publisher, Ownership ownership,
+			Duration timeout) {
+		this.name = name;
+		this.endpoints = endpoints;
+		this.publisher = publisher;
+		this.ownership = ownership;
+		this.timeout = timeout;
+	}
+
+	String key() {
+		return "role:" + this.name;
+	}
+
+	void guard() {
+		this.endpoints.guard(this.polls, this.messages);
+	}
+
+	synchronized void stopUnlessOwned() {
+		if (!this.owned) {
+			this.endpoints.stopEndpoints();
+		}
+	}
+
+	/** Only a poller can be kept from working once it has been started. */
+	void checkExplicitStart() {
+		Set<String> unguarded = this.endpoints.withoutPolls();
+		if (!unguarded.isEmpty()) {
+			throw new IllegalStateException("context.start() would start " + unguarded + " of the role '" + this.name
+					+ "' on each member. Use context.restart(), which leaves them to the owner of the role");
+		}
+	}
+
+	/** Fails if the context has started a component that is not an endpoint. */
+	synchronized void checkStopped() {
+		stopUnlessOwned();
+		Set<String> running = this.owned ? Set.of() : this.endpoints.running();
+		if (!running.isEmpty()) {
+			throw new IllegalStateException(running + " of the role '" + this.name
+					+ "' would run on each member. Return false from isAutoStartup()");
+		}
+	}
+
+	/** A result of null tells the poller that there are no messages. */
+	private @Nullable Object poll(MethodInvocation poll) throws Throwable {
+		// Before the check, so that a hand-over either waits for this poll or prevents
+		// it.
+		this.work.enter();
+		try {
+			KeyClaim claim = this.polling;
+			return (claim != null && claim.isOwner()) ? poll.proceed() : null;
+		}
+		finally {
+			this.work.exit();
+		}
+	}
+
+	@Override
+	public void onGranted(KeyClaim claim) {
+		// The application may have added endpoints, or replaced the advice of one.
+		guard();
+		setOwned(true);
+		this.polling = claim;
+		try {
+			this.publisher.publishEvent(new OnGrantedEvent(this, new RoleContext(claim), this.name));
+		}
+		catch (RuntimeException | Error ex) {
+			// some endpoints may have started, and another member takes over
+			onRevoked(claim);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Polls end before the endpoints stop, because their messages may need the other
+	 * endpoints, and because stopping a poller interrupts it.
+	 */
+	@Override
+	public void onRevoked(KeyClaim claim) {
+		this.polling = null;
+		boolean inTime = endsInTime(claim);
+		if (!inTime) {
+			this.work.interrupt();
+		}
+		setOwned(false);
+		try {
+			this.publisher.publishEvent(new OnRevokedEvent(this, new RoleContext(claim), this.name));
+		}
+		finally {
+			// A listener may have failed before Spring Integration got the event.
+			this.endpoints.stopAll();
+			if (!inTime || !endsInTime(claim)) {
+				this.work.interruptAndAwaitEnd();
+			}
+		}
+	}
+
+	/** Returns false if the lease or the timeout ends before the running work. */
+	private boolean endsInTime(KeyClaim claim) {
+		try {
+			return claim.isOwner() && this.work.awaitEnd(this.timeout);
+		}
+		catch (InterruptedException ex) {
+			return false;
+		}
+	}
+
+	private synchronized void setOwned(boolean owned) {
+		this.owned = owned;
+	}
+
+	/**
+	 * Counts a message that an executor handles as work. On a channel without an
+	 * executor, a message is part of the work of its sender.
+	 */
+	private final class MessageTracker implements ExecutorChannelInterceptor {
+
+		@Override
+		public Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
+			OwnedRole.this.work.enter();
+			return message;
+		}
+
+		@Override
+		public void afterMessageHandled(Message<?> message, MessageChannel channel, MessageHandler handler,
+				@Nullable Exception ex) {
+			OwnedRole.this.work.exit();
+		}
+
+	}
+
+	private final class RoleContext implements Context {
+
+		private final KeyClaim claim;
+
+		private RoleContext(KeyClaim claim) {
+			this.claim = claim;
+		}
+
+		@Override
+		public boolean isLeader() {
+			return this.claim.isOwner();
+		}
+
+		@Override
+		@SuppressWarnings("FutureReturnValueIgnored") // without another member, it stays
+		public void yield() {
+			OwnedRole.this.ownership.move(this.claim.key(), null);
+		}
+
+		@Override
+		public String getRole() {
+			return OwnedRole.this.name;
+		}
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.clusterboot.internal.spring.integration;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.ownership.Ownership;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.integration.support.SmartLifecycleRoleController;
+
+/**
+ * Finds the roles of Spring Integration, and keeps the context from running their
+ * endpoints. There are none if the application elects leaders in another way.
+ */
+public final class OwnedRoles implements ApplicationListener<ContextStartedEvent> {
+
+	private final ApplicationContext context;
+
+	private final Ownership ownership;
+
+	private final Duration timeout;
+
+	private final Map<String, OwnedRole> roles = new LinkedHashMap<>();
+
+	/**
+	 * Creates the roles of a context.
+	 * @param context has the endpoints, and receives the events
+	 * @param ownership moves a role that yields
+	 * @param timeout how long running work may delay a hand-over before it is interrupted
+	 */
+	public OwnedRoles(ApplicationContext context, Ownership ownership, Duration timeout) {
+		this.context = context;
+		this.ownership = ownership;
+		this.timeout = timeout;
+	}
+
+	/** Returns a bean that guards the endpoints before the context starts them. */
+	public SmartLifecycle guard() {
+		return new FirstPhaseAction(true, this::guardRoles);
+	}
+
+	/**
+	 * Returns a bean that fails {@code context.start()} if this would run an endpoint on
+	 * each member. That method ignores {@code autoStartup}.
+	 */
+	public SmartLifecycle explicitStartCheck() {
+		return new FirstPhaseAction(false, this::checkExplicitStart);
+	}
+
+	private synchronized void guardRoles() {
+		// Spring Integration defines the controller after the conditions were evaluated.
+		SmartLifecycleRoleController controller = this.context.getBeanProvider(SmartLifecycleRoleController.class)
+			.getIfAvailable();
+		if (controller == null || controller.getRoles().isEmpty()) {
+			return;
+		}
+		List<String> initiators = LeaderInitiators.in(this.context);
+		if (!initiators.isEmpty()) {
+			Loggers.OWNERSHIP.info("The roles of Spring Integration are left to the beans {}", initiators);
+			return;
+		}
+		for (String name : controller.getRoles()) {
+			OwnedRole role = this.roles.computeIfAbsent(name, (key) -> new OwnedRole(name,
+					new RoleEndpoints(name, controller, this.context), this.context, this.ownership, this.timeout));
+			role.guard();
+			// Consumers without an output channel start in the first phase too.
+			role.stopUnlessOwned();
+		}
+	}
+
+	private synchronized void checkExplicitStart() {
+		guardRoles();
+		this.roles.values().forEach(OwnedRole::checkExplicitStart);
+	}
+
+	/** Stops the pollers that {@code context.start()} has started. None has polled. */
+	@Override
+	public synchronized void onApplicationEvent(ContextStartedEvent event) {
+		this.roles.values().forEach(OwnedRole::stopUnlessOwned);
+	}
+
+	synchronized List<OwnedRole> all() {
+		return List.copyOf(this.roles.values());
+	}
+
+}

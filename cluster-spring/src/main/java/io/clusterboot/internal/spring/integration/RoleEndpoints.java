@@ -1,0 +1,115 @@
+package io.clusterboot.internal.spring.integration;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import org.aopalliance.aop.Advice;
+
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.integration.channel.AbstractExecutorChannel;
+import org.springframework.integration.endpoint.AbstractEndpoint;
+import org.springframework.integration.endpoint.AbstractPollingEndpoint;
+import org.springframework.integration.endpoint.EventDrivenConsumer;
+import org.springframework.integration.support.SmartLifecycleRoleController;
+import org.springframework.messaging.support.ChannelInterceptor;
+
+/**
+ * The components that Spring Integration has in one role: its endpoints, and other
+ * lifecycle beans that the application has added.
+ */
+final class RoleEndpoints {
+
+	/** The property of a poller that has a setter, but no getter. */
+	private static final String ADVICE_CHAIN = "adviceChain";
+
+	private final String role;
+
+	private final SmartLifecycleRoleController controller;
+
+	private final ListableBeanFactory beans;
+
+	RoleEndpoints(String role, SmartLifecycleRoleController controller, ListableBeanFactory beans) {
+		this.role = role;
+		this.controller = controller;
+		this.beans = beans;
+	}
+
+	/**
+	 * Keeps the context from starting the endpoints, and intercepts their work. Calling
+	 * it again adds nothing twice.
+	 * @param polls surrounds each poll, with the handling of its message
+	 * @param messages is added to a consumer's channel that may have an executor
+	 */
+	void guard(Advice polls, ChannelInterceptor messages) {
+		for (AbstractEndpoint endpoint : endpoints()) {
+			endpoint.setAutoStartup(false);
+			if (endpoint instanceof AbstractPollingEndpoint poller) {
+				advise(poller, polls);
+			}
+			else if (endpoint instanceof EventDrivenConsumer consumer
+					&& consumer.getInputChannel() instanceof AbstractExecutorChannel channel
+					&& !channel.getInterceptors().contains(messages)) {
+				channel.addInterceptor(messages);
+			}
+		}
+	}
+
+	/** The advice comes first, so that it also surrounds the commit of a transaction. */
+	private static void advise(AbstractPollingEndpoint poller, Advice first) {
+		List<Advice> chain = new ArrayList<>(List.of(first));
+		if (new DirectFieldAccessor(poller).getPropertyValue(ADVICE_CHAIN) instanceof Collection<?> present) {
+			present.stream().map(Advice.class::cast).filter((advice) -> !advice.equals(first)).forEach(chain::add);
+		}
+		poller.setAdviceChain(chain);
+	}
+
+	/** Returns the names of the components that do their work without polls. */
+	Set<String> withoutPolls() {
+		Set<String> names = new HashSet<>(names());
+		endpoints().stream()
+			.filter(AbstractPollingEndpoint.class::isInstance)
+			.forEach((poller) -> names.remove(poller.getComponentName()));
+		return names;
+	}
+
+	/** Returns the names of the components that run. */
+	Set<String> running() {
+		Set<String> names = new HashSet<>();
+		this.controller.getEndpointsRunningStatus(this.role).forEach((name, running) -> {
+			if (running) {
+				names.add(name);
+			}
+		});
+		return names;
+	}
+
+	/** Stops the endpoints, but no other components. */
+	void stopEndpoints() {
+		endpoints().forEach(AbstractEndpoint::stop);
+	}
+
+	void stopAll() {
+		if (!this.controller.noEndpointsRunning(this.role)) {
+			this.controller.stopLifecyclesInRole(this.role);
+		}
+	}
+
+	/** The controller reveals only the names of its components. */
+	private List<AbstractEndpoint> endpoints() {
+		Set<String> names = names();
+		return this.beans.getBeansOfType(AbstractEndpoint.class, false, true)
+			.values()
+			.stream()
+			.filter((endpoint) -> names.contains(endpoint.getComponentName()))
+			.toList();
+	}
+
+	private Set<String> names() {
+		return this.controller.getEndpointsRunningStatus(this.role).keySet();
+	}
+
+}
