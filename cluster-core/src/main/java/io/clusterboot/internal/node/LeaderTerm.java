@@ -13,8 +13,9 @@ package io.clusterboot.internal.node;
  * {@link Long#MAX_VALUE} if it needs no votes
  * @param renewedAt when the node last requested votes that a majority granted;
  * {@link Long#MAX_VALUE} if it needs no votes
+ * @param first whether the cluster has never had another leader
  */
-public record LeaderTerm(long number, long since, long until, long renewedAt) {
+public record LeaderTerm(long number, long since, long until, long renewedAt, boolean first) {
 
 	/** Whether a majority of the voters has seen that the node is the leader. */
 	public boolean isAcknowledged() {

@@ -91,6 +91,9 @@ final class Leadership {
 	/** The current term of this node as the leader; null if it does not lead. */
 	private @Nullable LeaderTerm term;
 
+	/** Whether the group has had no leader, or only this node. */
+	private boolean first;
+
 	private long collectAt;
 
 	private long recheckAt = Long.MIN_VALUE;
@@ -140,7 +143,7 @@ final class Leadership {
 		}
 		if (before == null || before.until() != until || before.since() != since) {
 			this.term = new LeaderTerm((before != null) ? before.number() : group.version(), since, until,
-					this.election.renewedAt(until));
+					this.election.renewedAt(until), this.first);
 		}
 	}
 
@@ -177,6 +180,9 @@ final class Leadership {
 		}
 		SortedSet<NodeId> unreachable = this.lastVerdict.unreachable();
 		MemberTable members = this.membership.tables().members();
+		if (!this.membership.self.equals(members.group().leader())) {
+			this.first = members.group().isNew();
+		}
 		boolean agreedUntilNow = this.agreement.holds();
 		boolean candidate = this.election.isCandidate();
 		observePrimary(!lost && Leader.isPrimary(members, unreachable), now);

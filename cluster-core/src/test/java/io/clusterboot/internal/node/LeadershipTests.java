@@ -41,6 +41,17 @@ class LeadershipTests {
 	}
 
 	@Test
+	void theLeaderOfANewGroupKnowsThatItIsTheFirst() {
+		VotedMember member = formedAfterListeningFor(60_000, SETTINGS);
+		for (int now = 0; now < 3; now++) {
+			member.seenByAll();
+			member.act(now);
+		}
+		member.leadership.updateTerm(3);
+		assertThat(member.leadership.term()).extracting(LeaderTerm::first).isEqualTo(true);
+	}
+
+	@Test
 	void aTermBeginsWhenAMajorityHasSeenItAndEndsWithTheVotes() {
 		VotedMember member = established().votedBy(2);
 		member.act(0);
@@ -48,13 +59,13 @@ class LeadershipTests {
 		member.act(1);
 		member.leadership.updateTerm(1);
 		LeaderTerm announced = member.leadership.term();
-		assertThat(announced).isEqualTo(new LeaderTerm(member.group().version(), Long.MAX_VALUE, 2500, 0));
+		assertThat(announced).isEqualTo(new LeaderTerm(member.group().version(), Long.MAX_VALUE, 2500, 0, false));
 		member.seenByAll();
 		member.leadership.updateTerm(2);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 2500, 0));
+		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 2500, 0, false));
 		member.act(1000);
 		member.leadership.updateTerm(1000);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 3500, 1000));
+		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 3500, 1000, false));
 		member.leadership.updateTerm(3500);
 		assertThat(member.leadership.term()).isNull();
 	}

@@ -11,6 +11,10 @@ interface ClaimListener {
 		return true;
 	}
 
+	/** Comes directly before {@link #onGranted}. */
+	default void onVacancy(Vacancy vacancy) {
+	}
+
 	/** See {@link SessionOutput.Granted}. */
 	void onGranted(long token, Checkpoint checkpoint, boolean released);
 

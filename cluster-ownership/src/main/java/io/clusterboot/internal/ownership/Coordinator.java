@@ -86,6 +86,11 @@ public final class Coordinator {
 
 	private final Map<KeyId, Key> keys = new HashMap<>();
 
+	private final FreedLocks freed = new FreedLocks();
+
+	/** Whether this node has granted a lock, in any of its terms. */
+	private boolean grantedLock;
+
 	/** Until when members of another group may own keys, if that group had a leader. */
 	private long otherGroupUntil = Long.MIN_VALUE;
 
@@ -229,10 +234,10 @@ public final class Coordinator {
 			onClaim(session, claim, known == null, changed, now);
 		}
 		for (Message.Release release : report.released()) {
-			release(session, release.number(), release.checkpoint(), changed);
+			release(session, release.number(), release.checkpoint(), changed, now);
 		}
 		if (report.complete()) {
-			removeMissing(session, report, changed);
+			removeMissing(session, report, changed, now);
 			this.unheard.remove(from.address());
 		}
 		changed.forEach((key) -> assign(key, now));
@@ -345,18 +350,18 @@ public final class Coordinator {
 		return now - session.reportedAt < RECENT_MS && this.watch.isAvailable(session.member.address());
 	}
 
-	private void removeMissing(RemoteSession session, Message.Report report, Set<Key> changed) {
+	private void removeMissing(RemoteSession session, Message.Report report, Set<Key> changed, long now) {
 		Set<Long> reported = new HashSet<>();
 		report.claims().forEach((claim) -> reported.add(claim.number()));
 		session.revoked.retainAll(reported);
 		for (Long number : List.copyOf(session.claims.keySet())) {
 			if (!reported.contains(number)) {
-				release(session, number, Checkpoint.NONE, changed);
+				release(session, number, Checkpoint.NONE, changed, now);
 			}
 		}
 	}
 
-	private void release(RemoteSession session, long number, Checkpoint checkpoint, Set<Key> changed) {
+	private void release(RemoteSession session, long number, Checkpoint checkpoint, Set<Key> changed, long now) {
 		Claim claim = session.claims.remove(number);
 		if (claim == null) {
 			return;
@@ -366,10 +371,17 @@ public final class Coordinator {
 			key.checkpoint = checkpoint;
 		}
 		if (key.owner == claim) {
-			key.free(true);
+			free(key, true, now);
 		}
 		key.waiting.remove(claim);
 		changed.add(key);
+	}
+
+	private void free(Key key, boolean released, long now) {
+		key.free(released);
+		if (key.id.kind == ClaimKind.LOCK) {
+			this.freed.onFreed(key.id.name, now);
+		}
 	}
 
 	/** Gives a key without an owner to one of the processes that wait for it. */
@@ -400,6 +412,7 @@ public final class Coordinator {
 		key.token = ++this.highest;
 		key.recalled = false;
 		key.target = null;
+		this.grantedLock |= next.kind == ClaimKind.LOCK;
 		next.session.grants.add(next);
 		announceTo(next);
 		if (wasPostponed || next.kind == ClaimKind.SINGLETON) {
@@ -433,6 +446,10 @@ public final class Coordinator {
 			this.unheard.removeIf((address) -> now >= this.watch.mayOwnUntil(address, term.since()));
 			this.everyOwnerKnown = now >= term.since() + Lease.END
 					|| (this.unheard.isEmpty() && isEveryMemberKnown(now));
+			if (this.everyOwnerKnown && (!term.first() || this.grantedLock)) {
+				// locks of a former term may have been released unnoticed
+				this.freed.incompleteUntil(Math.min(now, term.since() + Lease.END));
+			}
 		}
 		return this.everyOwnerKnown;
 	}
@@ -471,7 +488,7 @@ public final class Coordinator {
 		Set<Key> changed = new LinkedHashSet<>();
 		for (RemoteSession session : this.sessions.values()) {
 			if (!session.claims.isEmpty() && now >= expiry(session)) {
-				expire(session, changed);
+				expire(session, changed, now);
 			}
 		}
 		this.sessions.values()
@@ -514,10 +531,10 @@ public final class Coordinator {
 		return session.reportedAt + Lease.waitFor(ended ? Lease.VALIDITY : Lease.VALIDITY + Lease.GRACE_PERIOD);
 	}
 
-	private static void expire(RemoteSession session, Set<Key> changed) {
+	private void expire(RemoteSession session, Set<Key> changed, long now) {
 		for (Claim claim : session.claims.values()) {
 			if (claim.key.owner == claim) {
-				claim.key.free(false);
+				free(claim.key, false, now);
 			}
 			claim.key.waiting.remove(claim);
 			changed.add(claim.key);
@@ -583,7 +600,7 @@ public final class Coordinator {
 
 	private void answer(long now) {
 		for (RemoteSession session : this.toAnswer) {
-			this.output.accept(session.member, session.answer(this.highest, now));
+			this.output.accept(session.member, session.answer(this.highest, this.freed, now));
 		}
 		this.toAnswer.clear();
 	}
@@ -630,11 +647,12 @@ public final class Coordinator {
 				.count();
 		}
 
-		private Message.Answer answer(long highest, long now) {
+		private Message.Answer answer(long highest, FreedLocks freed, long now) {
 			List<Message.Grant> granted = this.grants.stream()
 				.filter((claim) -> claim.key.owner == claim)
 				.map((claim) -> new Message.Grant(claim.number, claim.key.token, claim.key.checkpoint,
-						claim.key.released))
+						claim.key.released,
+						(claim.kind == ClaimKind.LOCK) ? freed.vacancy(claim.key.id.name, now) : Vacancy.UNKNOWN))
 				.toList();
 			this.grants.clear();
 			List<Long> recalled = new ArrayList<>();

@@ -111,8 +111,9 @@ public sealed interface Message {
 	 * @param checkpoint what the former owners have recorded
 	 * @param released whether the former owner has released the key; otherwise it crashed
 	 * or lost its lease
+	 * @param vacancy for how long a lock has been free
 	 */
-	record Grant(long number, long token, Checkpoint checkpoint, boolean released) {
+	record Grant(long number, long token, Checkpoint checkpoint, boolean released, Vacancy vacancy) {
 	}
 
 	/**

@@ -72,7 +72,9 @@ final class MessageConverter {
 				.setNumber(grant.number())
 				.setToken(grant.token())
 				.setCheckpoint(toWire(grant.checkpoint()))
-				.setReleased(grant.released()));
+				.setReleased(grant.released())
+				.setVacantFor(grant.vacancy().millis())
+				.setHeldBefore(grant.vacancy().heldBefore()));
 		}
 		answer.keys().forEach((key) -> wire.addKeys(toWire(key)));
 		return wire.build();
@@ -116,13 +118,12 @@ final class MessageConverter {
 	}
 
 	static Message.Answer fromWire(OwnershipAnswer wire) {
-		return new Message.Answer(wire.getRegistration(), wire.getNumber(), wire.getSentAt(), wire.getHighest(),
-				wire.getGrantsList()
-					.stream()
-					.map((grant) -> new Message.Grant(grant.getNumber(), grant.getToken(),
-							fromWire(grant.getCheckpoint()), grant.getReleased()))
-					.toList(),
-				wire.getRevokedList(), wire.getRecalledList(), wire.getWaitingList(),
+		return new Message.Answer(wire.getRegistration(), wire.getNumber(), wire.getSentAt(), wire.getHighest(), wire
+			.getGrantsList()
+			.stream()
+			.map((grant) -> new Message.Grant(grant.getNumber(), grant.getToken(), fromWire(grant.getCheckpoint()),
+					grant.getReleased(), new Vacancy(grant.getVacantFor(), grant.getHeldBefore())))
+			.toList(), wire.getRevokedList(), wire.getRecalledList(), wire.getWaitingList(),
 				wire.getKeysList().stream().map(MessageConverter::fromWire).toList());
 	}
 

@@ -260,7 +260,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 			this.afterSession.add(() -> send(send.to(), MessageConverter.toWire(send.report())));
 		}
 		else if (output instanceof SessionOutput.Granted granted) {
-			listener(granted.claim()).onGranted(granted.token(), granted.checkpoint(), granted.released());
+			ClaimListener listener = listener(granted.claim());
+			listener.onVacancy(granted.vacancy());
+			listener.onGranted(granted.token(), granted.checkpoint(), granted.released());
 		}
 		else if (output instanceof SessionOutput.Waiting waiting) {
 			listener(waiting.claim()).onWaiting();

@@ -196,8 +196,8 @@ public final class Session {
 			claim.token = grant.token();
 			claim.since = now;
 			claim.checkpoint = grant.checkpoint();
-			this.output
-				.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(), grant.released()));
+			this.output.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(),
+					grant.released(), grant.vacancy()));
 		}
 	}
 

@@ -17,8 +17,10 @@ public sealed interface SessionOutput {
 	 * @param checkpoint what the former owners have recorded
 	 * @param released whether the former owner has released the key; otherwise it crashed
 	 * or lost its lease
+	 * @param vacancy for how long a lock has been free
 	 */
-	record Granted(long claim, long token, Checkpoint checkpoint, boolean released) implements SessionOutput {
+	record Granted(long claim, long token, Checkpoint checkpoint, boolean released,
+			Vacancy vacancy) implements SessionOutput {
 	}
 
 	/** Another process owns the key of a new claim, so the claim has to wait. */

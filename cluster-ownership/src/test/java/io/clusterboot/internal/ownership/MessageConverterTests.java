@@ -34,7 +34,7 @@ class MessageConverterTests {
 			List.of(new Message.Release(4, CHECKPOINT)));
 
 	private static final Message.Answer ANSWER = new Message.Answer(2, 3, 4, 5,
-			List.of(new Message.Grant(2, 10, CHECKPOINT, true)), List.of(5L), List.of(1L), List.of(6L),
+			List.of(new Message.Grant(2, 10, CHECKPOINT, true, Vacancy.UNKNOWN)), List.of(5L), List.of(1L), List.of(6L),
 			List.of(new Message.KeyState("invoices", new NodeAddress("node", 1001), 9, 7, CHECKPOINT, true,
 					ClaimKind.SINGLETON)));
 
@@ -47,6 +47,14 @@ class MessageConverterTests {
 		}
 		Files.write(ACTUAL, actual);
 		assertThat(actual).isEqualTo(Files.readAllLines(RECORDED));
+	}
+
+	@Test
+	void aGrantKeepsItsVacancy() {
+		Message.Answer answer = new Message.Answer(2, 3, 4, 5,
+				List.of(new Message.Grant(2, 10, Checkpoint.NONE, true, new Vacancy(70, true))), List.of(), List.of(),
+				List.of(), List.of());
+		assertThat(MessageConverter.fromWire((OwnershipAnswer) MessageConverter.toWire(answer))).isEqualTo(answer);
 	}
 
 	@Test

@@ -147,8 +147,8 @@ class OwnershipProtocolTests {
 		this.processes.deliver();
 		this.processes.lead(3);
 		grant.run();
-		assertThat(this.processes.get(2).outputs)
-			.contains(new SessionOutput.Granted(late, this.processes.get(2).token(late), Checkpoint.NONE, true));
+		assertThat(this.processes.get(2).outputs).contains(new SessionOutput.Granted(late,
+				this.processes.get(2).token(late), Checkpoint.NONE, true, Vacancy.UNKNOWN));
 		assertThat(this.processes.get(2).token(late)).isGreaterThan(2L << 20);
 	}
 
@@ -200,7 +200,7 @@ class OwnershipProtocolTests {
 		Processes.Process process = this.processes.get(3);
 		long second = process.claim(SINGLETON, "job");
 		long now = this.processes.now;
-		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true);
+		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true, Vacancy.UNKNOWN);
 		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20), now);
 		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
 				List.of(), List.of(), List.of(), List.of()), now);

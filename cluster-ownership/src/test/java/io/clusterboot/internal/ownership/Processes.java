@@ -63,6 +63,9 @@ final class Processes {
 
 	private int leader = 1;
 
+	/** Whether only node 1 has been the leader. */
+	private boolean first = true;
+
 	private long terms;
 
 	private long leadsSince;
@@ -91,11 +94,13 @@ final class Processes {
 	/** Makes a process the leader; 0 for none. */
 	void lead(int number) {
 		this.leader = number;
+		this.first &= number <= 1;
 		this.terms++;
 		this.leadsSince = this.now;
 		this.all.values().forEach((process) -> process.coordinator.onTerm(null));
 		if (number != 0) {
-			get(number).coordinator.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE, Long.MAX_VALUE));
+			get(number).coordinator
+				.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE, Long.MAX_VALUE, this.first));
 		}
 		publish();
 	}
@@ -107,7 +112,7 @@ final class Processes {
 
 	void vote(long validity) {
 		get(this.leader).coordinator
-			.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + validity, this.now));
+			.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + validity, this.now, this.first));
 	}
 
 	void quorum(QuorumMode mode, Voter... voters) {
