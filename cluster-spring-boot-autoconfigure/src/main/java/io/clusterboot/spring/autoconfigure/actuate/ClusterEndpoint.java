@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,12 +19,17 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.spring.jobs.ClusterJobs;
+import io.clusterboot.internal.spring.jobs.JobCommand;
+import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.spring.jobs.JobStatus;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
@@ -38,12 +44,18 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * {@link Endpoint @Endpoint} to expose the state of the cluster as seen by this node.
  * With {@code management.endpoint.cluster.access=unrestricted}, it also has operations
  * that make a member leave, declare a member DOWN, make the group of this node the
- * primary one, or move a singleton.
+ * primary one, move a singleton, or run, pause and resume a job.
  */
 @Endpoint(id = "cluster", defaultAccess = Access.READ_ONLY)
 public class ClusterEndpoint {
 
 	private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
+
+	/** Longer than a command for a job takes to fail with its own reason. */
+	private static final Duration JOB_COMMAND_TIMEOUT = Duration.ofSeconds(6);
+
+	/** The key with which sanitizing functions receive the exception of a run. */
+	private static final String FAILURE_KEY = "clusterboot.job.failure";
 
 	private static final Duration DRAIN_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -57,14 +69,16 @@ public class ClusterEndpoint {
 
 	private final Sanitizer sanitizer;
 
+	private @Nullable ClusterJobs jobs;
+
 	/**
 	 * Create a new endpoint.
 	 * @param cluster the cluster
 	 * @param ownership the singletons and locks of the cluster; null if this node has
 	 * none
 	 * @param messenger the messaging of this node; null if it has none
-	 * @param sanitizingFunctions functions that mask values in the metadata of members.
-	 * Values that look like credentials are always masked
+	 * @param sanitizingFunctions functions that mask values in the metadata of members,
+	 * and the exceptions of jobs. Values that look like credentials are always masked
 	 */
 	public ClusterEndpoint(Cluster cluster, @Nullable Ownership ownership, @Nullable Messenger messenger,
 			Iterable<SanitizingFunction> sanitizingFunctions) {
@@ -75,6 +89,14 @@ public class ClusterEndpoint {
 		sanitizingFunctions.forEach(functions::add);
 		functions.add(SanitizingFunction.sanitizeValue().ifLikelyCredential());
 		this.sanitizer = new Sanitizer(functions);
+	}
+
+	/**
+	 * Not in the constructor, so that an endpoint of the application has the jobs too.
+	 */
+	@Autowired(required = false)
+	void setClusterJobs(ClusterJobs jobs) {
+		this.jobs = jobs;
 	}
 
 	/**
@@ -150,21 +172,28 @@ public class ClusterEndpoint {
 	 * votes of all missing seed nodes. If these nodes are still running, there are two
 	 * primary groups.</li>
 	 * <li>{@code move} moves a singleton to another member.</li>
+	 * <li>{@code run} starts a job now, {@code pause} skips its scheduled runs, and
+	 * {@code resume} ends the pause.</li>
 	 * </ul>
 	 * Returns when the command was accepted.
 	 * @param operation the operation
-	 * @param singleton the name of the singleton to move
+	 * @param singleton the name of the singleton to move, or that of the job. The name of
+	 * a singleton stands for all its jobs
 	 * @param to the address of the member that runs the singleton next, as host:port; by
 	 * default any other member
 	 * @return the cluster after the command
 	 * @throws NotMemberException if this node is not a member of a cluster
-	 * @throws NotPrimaryException if the operation is {@code move} and there is no leader
+	 * @throws NotPrimaryException if the operation is not {@code take-over} and there is
+	 * no leader
 	 */
 	@WriteOperation
 	public ClusterDescriptor command(String operation, @Nullable String singleton, @Nullable String to) {
 		Runnable action = switch (Command.ForCluster.parse(operation)) {
 			case TAKE_OVER -> () -> await(this.cluster.takeOver());
 			case MOVE -> () -> move(singleton, to);
+			case RUN -> () -> execute(JobCommand.RUN, singleton);
+			case PAUSE -> () -> execute(JobCommand.PAUSE, singleton);
+			case RESUME -> () -> execute(JobCommand.RESUME, singleton);
 		};
 		action.run();
 		return cluster();
@@ -180,6 +209,44 @@ public class ClusterEndpoint {
 
 	TrafficDescriptor traffic() {
 		return TrafficDescriptor.of((this.messenger != null) ? this.messenger.traffic() : List.of());
+	}
+
+	JobDescriptor.Overview describeJobs() {
+		return new JobDescriptor.Overview(describe((this.jobs != null) ? this.jobs.jobs() : List.of(), false));
+	}
+
+	@Nullable JobDescriptor describeJob(String name) {
+		return (this.jobs != null) ? this.jobs.job(name).map((job) -> describe(List.of(job), true).get(0)).orElse(null)
+				: null;
+	}
+
+	private List<JobDescriptor> describe(List<JobStatus> jobs, boolean withRuns) {
+		Map<String, NodeAddress> owners = new HashMap<>();
+		List<OwnedKey> keys = jobs.stream().anyMatch(ClusterEndpoint::mayHaveSilentOwner) ? owners() : null;
+		if (keys != null) {
+			keys.stream().filter((key) -> !key.lock()).forEach((key) -> owners.put(key.key(), key.owner()));
+		}
+		return jobs.stream()
+			.map((job) -> JobDescriptor.of(job, mayHaveSilentOwner(job) ? owners.get(job.singleton()) : null, withRuns,
+					(failure) -> CredentialMask.apply(sanitize(FAILURE_KEY, failure))))
+			.toList();
+	}
+
+	/** A member of the first release runs jobs, but does not report them. */
+	private static boolean mayHaveSilentOwner(JobStatus job) {
+		return job.state() == JobStatus.State.NO_OWNER;
+	}
+
+	private void execute(JobCommand command, @Nullable String job) {
+		if (job == null || job.isEmpty()) {
+			throw new InvalidEndpointRequestException("The name of the job is missing",
+					"'singleton' must be the name of a job, or that of a singleton for all its jobs");
+		}
+		if (this.jobs == null) {
+			throw new JobCommandException(JobCommandException.Reason.REFUSED,
+					"This node has no messaging, so it knows no jobs. Send the command to another one");
+		}
+		await(this.jobs.execute(command, job), JOB_COMMAND_TIMEOUT);
 	}
 
 	private static NodeAddress require(String address) {
@@ -215,21 +282,25 @@ public class ClusterEndpoint {
 		}
 	}
 
+	private static void await(CompletableFuture<?> command) {
+		await(command, COMMAND_TIMEOUT);
+	}
+
 	/**
 	 * Throws the exception with which the node rejected the command, or
 	 * {@link CompletionException} if it did not respond.
 	 */
-	private static void await(CompletableFuture<?> command) {
+	private static void await(CompletableFuture<?> command, Duration timeout) {
 		try {
-			command.get(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			command.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new CompletionException("Interrupted while waiting for the command", ex);
 		}
 		catch (TimeoutException ex) {
-			throw new CompletionException(
-					"The node did not accept the command within " + COMMAND_TIMEOUT.toSeconds() + " s", ex);
+			throw new CompletionException("The node did not accept the command within " + timeout.toSeconds() + " s",
+					ex);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof RuntimeException rejection) {

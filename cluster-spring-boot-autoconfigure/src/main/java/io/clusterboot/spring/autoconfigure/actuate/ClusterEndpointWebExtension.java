@@ -16,7 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
-@RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class })
+@RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
+		JobDescriptor.Overview.class })
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;
@@ -30,8 +31,9 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Describe a member, the history or the messages of this node.
-	 * @param address the address of a member, {@code history} or {@code traffic}
+	 * Describe a member, the history, the jobs or the messages of this node.
+	 * @param address the address of a member, {@code history}, {@code jobs} or
+	 * {@code traffic}
 	 * @return the description; null if there is no such member
 	 */
 	@ReadOperation
@@ -40,10 +42,10 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Explain why a node is or is not a member.
-	 * @param address the address of the node, as host:port
-	 * @param question {@code why}
-	 * @return the explanation; null for another question
+	 * Explain why a node is or is not a member, or describe a job with its runs.
+	 * @param address the address of the node, as host:port, or {@code jobs}
+	 * @param question {@code why}, or the id of the job
+	 * @return the description; null for another question or an unknown job
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody explain(@Selector String address, @Selector String question) {
@@ -62,9 +64,11 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Make the group of this node the primary one, or move a singleton.
-	 * @param operation {@code take-over} or {@code move}
-	 * @param singleton the name of the singleton to move
+	 * Make the group of this node the primary one, move a singleton, or run, pause or
+	 * resume a job.
+	 * @param operation {@code take-over}, {@code move}, {@code run}, {@code pause} or
+	 * {@code resume}
+	 * @param singleton the name of the singleton to move, or that of the job
 	 * @param to the address of the member that runs the singleton next
 	 * @return an empty response, or the problem
 	 */

@@ -52,7 +52,7 @@ sealed interface Command {
 	/** A command without a path. */
 	enum ForCluster implements Command {
 
-		TAKE_OVER("take-over"), MOVE("move");
+		TAKE_OVER("take-over"), MOVE("move"), RUN("run"), PAUSE("pause"), RESUME("resume");
 
 		private final String operation;
 

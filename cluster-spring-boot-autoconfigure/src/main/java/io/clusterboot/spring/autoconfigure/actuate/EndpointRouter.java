@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
+import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,12 @@ final class EndpointRouter {
 		}
 		catch (NotMemberException | NotPrimaryException | UndeliveredException ex) {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage()), HTTP_CONFLICT);
+		}
+		catch (JobCommandException ex) {
+			return new WebEndpointResponse<>(new Problem(ex.getMessage()), switch (ex.getReason()) {
+				case UNKNOWN_JOB -> WebEndpointResponse.STATUS_NOT_FOUND;
+				case REFUSED, UNCONFIRMED -> HTTP_CONFLICT;
+			});
 		}
 		catch (InvalidEndpointRequestException ex) {
 			return new WebEndpointResponse<>(new Problem(ex.getMessage() + ": " + ex.getReason()),

@@ -26,9 +26,15 @@ sealed interface Query {
 			case 1 -> Optional.of(switch (path[0]) {
 				case "history" -> new History();
 				case "traffic" -> new Traffic();
+				case "jobs" -> new Jobs();
 				default -> new MemberAt(path[0]);
 			});
-			case 2 -> path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
+			case 2 -> {
+				if (path[0].equals("jobs")) {
+					yield Optional.of(new Job(JobId.toName(path[1])));
+				}
+				yield path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
+			}
 			default -> Optional.empty();
 		};
 	}
@@ -59,6 +65,26 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.traffic();
+		}
+
+	}
+
+	/** All jobs, each with its last run. */
+	record Jobs() implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.describeJobs();
+		}
+
+	}
+
+	/** One job with all its known runs. */
+	record Job(String name) implements Query {
+
+		@Override
+		public @Nullable OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.describeJob(this.name);
 		}
 
 	}

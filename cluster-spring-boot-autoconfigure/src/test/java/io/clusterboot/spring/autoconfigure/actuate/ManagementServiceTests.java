@@ -30,6 +30,8 @@ class ManagementServiceTests {
 			''                      | 200 | members
 			history                 | 200 | entries
 			traffic                 | 200 | peers
+			jobs                    | 200 | jobs
+			jobs/report             | 404 |
 			127.0.0.1:7947          | 200 | upNumber
 			127.0.0.1:7947/why      | 200 | answer
 			127.0.0.1:7950/why      | 200 | answer
@@ -69,7 +71,8 @@ class ManagementServiceTests {
 					history          | explode   | 400 | Invalid address 'history': The address must have the form host:port
 					127.0.0.1:7947/x | down      | 400 | Invalid address '127.0.0.1:7947/x': The address must have the form host:port
 					""               | move      | 400 | Cannot move the singleton 'report': 'singleton' must be its name, and 'to' the address of a member in the form host:port
-					""               | down      | 400 | Unknown operation 'down': The operation must be 'take-over' or 'move'; 'leave' and 'down' require the address of a member in the path
+					""               | run       | 409 | This node has no messaging, so it knows no jobs. Send the command to another one
+					""               | down      | 400 | Unknown operation 'down': The operation must be 'take-over', 'move', 'run', 'pause' or 'resume'; 'leave' and 'down' require the address of a member in the path
 					""")
 	void rejectsACommand(String path, String operation, int status, String message) {
 		JsonNode response = call(true, command(path, operation));
