@@ -12,6 +12,18 @@
 	<description>Command line that shows and changes a cluster</description>
 
 	<dependencies>
+		<!-- Escapes the text of users in the same way as the nodes. -->
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-core</artifactId>
+			<version>${project.version}</version>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
 		<dependency>
 			<groupId>com.google.code.gson</groupId>
 			<artifactId>gson</artifactId>
@@ -67,6 +79,14 @@
 						<configuration>
 							<createDependencyReducedPom>false</createDependencyReducedPom>
 							<outputFile>${project.build.directory}/clusterctl.jar</outputFile>
+							<filters>
+								<filter>
+									<artifact>io.clusterboot:cluster-core</artifact>
+									<includes>
+										<include>io/clusterboot/internal/logging/Printable.class</include>
+									</includes>
+								</filter>
+							</filters>
 							<transformers>
 								<transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
 									<mainClass>io.clusterboot.ctl.Clusterctl</mainClass>

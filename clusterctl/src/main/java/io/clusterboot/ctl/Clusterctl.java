@@ -9,20 +9,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands of {@code clusterctl}. */
 @Command(name = "clusterctl", description = "Shows and changes a cluster.",
@@ -60,14 +62,24 @@ public final class Clusterctl {
 			.setErr(err)
 			.registerConverter(Duration.class, Clusterctl::duration)
 			.registerConverter(Address.class, Address::new)
+			.setParameterExceptionHandler((failure, arguments) -> explainUsage(failure, err))
 			.setExecutionExceptionHandler((failure, command, arguments) -> {
 				if (!(failure instanceof CommandException expected)) {
 					throw failure;
 				}
-				err.println(expected.getMessage());
+				write(err, expected.lines);
 				return expected.exitCode;
 			})
 			.execute(args);
+	}
+
+	/** Does what picocli does, but escapes the arguments that the message repeats. */
+	private static int explainUsage(ParameterException failure, PrintWriter err) {
+		write(err, List.of(String.valueOf(failure.getMessage())));
+		if (!UnmatchedArgumentException.printSuggestions(failure, err)) {
+			failure.getCommandLine().usage(err);
+		}
+		return CommandException.USAGE;
 	}
 
 	private static Duration duration(String text) {
@@ -90,15 +102,16 @@ public final class Clusterctl {
 			}
 		}
 		if (clusters.isEmpty()) {
-			throw new CommandException(CommandException.NO_ANSWER, String.join("\n", problems));
+			throw new CommandException(CommandException.NO_ANSWER, problems);
 		}
 		List<JsonObject> rows = clusters.stream().map(Report::summary).toList();
 		problems.addAll(Report.problems(clusters));
 		JsonObject status = new JsonObject();
 		status.add("nodes", array(rows));
 		status.add("problems", array(problems.stream().map(JsonPrimitive::new).toList()));
-		print(status, Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up", "agreed")
-				+ (problems.isEmpty() ? "" : "\n\n" + String.join("\n", problems)));
+		print(status, paragraphs(
+				Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up", "agreed"),
+				problems));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
 	}
 
@@ -122,7 +135,7 @@ public final class Clusterctl {
 	int why(@Parameters(paramLabel = "ADDRESS") Address address) {
 		JsonObject explanation = read(address.text + "/why");
 		print(explanation,
-				(Report.text(explanation, "answer") + "\n\n" + lines(Report.list(explanation, "history"))).strip());
+				paragraphs(List.of(Report.text(explanation, "answer")), lines(Report.list(explanation, "history"))));
 		return explanation.get("member").getAsBoolean() ? 0 : CommandException.FAILED;
 	}
 
@@ -137,7 +150,7 @@ public final class Clusterctl {
 			.filter((entry) -> Instant.parse(Report.text(entry, "time")).isAfter(from))
 			.filter((entry) -> types == null || types.contains(Report.text(entry, "type")))
 			.toList();
-		print(array(entries), entries.isEmpty() ? "No entries" : lines(entries));
+		print(array(entries), entries.isEmpty() ? List.of("No entries") : lines(entries));
 	}
 
 	@Command(description = "Prints the last ten entries of the history, and then each new one.")
@@ -151,7 +164,7 @@ public final class Clusterctl {
 			for (JsonObject entry : entries) {
 				Instant time = Instant.parse(Report.text(entry, "time"));
 				if (!known.contains(entry) && time.isAfter(from)) {
-					print(entry, Report.line(entry));
+					print(entry, List.of(Report.line(entry)));
 					from = time.minusSeconds(10);
 				}
 			}
@@ -163,7 +176,7 @@ public final class Clusterctl {
 			}
 			catch (CommandException ex) {
 				if (answered) {
-					this.err.println(ex.getMessage() + ". Retrying");
+					write(this.err, List.of(ex.getMessage() + ". Retrying"));
 				}
 				answered = false;
 			}
@@ -268,7 +281,7 @@ public final class Clusterctl {
 				failures.add(String.valueOf(ex.getMessage()));
 			}
 		}
-		throw new CommandException(CommandException.NO_ANSWER, String.join("\n", failures));
+		throw new CommandException(CommandException.NO_ANSWER, failures);
 	}
 
 	/**
@@ -281,8 +294,17 @@ public final class Clusterctl {
 		this.connection.nodes().get(0).call(address.text, command);
 	}
 
-	private static String lines(List<JsonObject> entries) {
-		return entries.stream().map(Report::line).collect(Collectors.joining("\n"));
+	private static List<String> lines(List<JsonObject> entries) {
+		return entries.stream().map(Report::line).toList();
+	}
+
+	private static List<String> paragraphs(List<String> first, List<String> second) {
+		List<String> lines = new ArrayList<>(first);
+		if (!second.isEmpty()) {
+			lines.add("");
+			lines.addAll(second);
+		}
+		return lines;
 	}
 
 	private static JsonArray array(List<? extends JsonElement> elements) {
@@ -294,11 +316,19 @@ public final class Clusterctl {
 	private void printResult(String message) {
 		JsonObject result = new JsonObject();
 		result.addProperty("message", message);
-		print(result, message);
+		print(result, List.of(message));
 	}
 
-	private void print(JsonElement json, String text) {
-		this.out.println(this.json ? json.toString() : text);
+	private void print(JsonElement json, List<String> lines) {
+		write(this.out, this.json ? List.of(json.toString()) : lines);
+	}
+
+	/**
+	 * All output passes here, so that no text of a user forges a line or a terminal
+	 * sequence. The escapes are also valid in JSON.
+	 */
+	private static void write(PrintWriter writer, List<String> lines) {
+		lines.forEach((line) -> writer.println(Printable.of(line)));
 	}
 
 	/** The cluster address of a node. */

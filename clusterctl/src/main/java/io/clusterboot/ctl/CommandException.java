@@ -1,5 +1,7 @@
 package io.clusterboot.ctl;
 
+import java.util.List;
+
 /** A command has failed, with a message for the operator and an exit code. */
 final class CommandException extends RuntimeException {
 
@@ -12,9 +14,17 @@ final class CommandException extends RuntimeException {
 
 	final int exitCode;
 
+	/** The message. A line break within a line is the text of a user. */
+	final transient List<String> lines;
+
 	CommandException(int exitCode, String message) {
-		super(message);
+		this(exitCode, List.of(message));
+	}
+
+	CommandException(int exitCode, List<String> lines) {
+		super(String.join(". ", lines));
 		this.exitCode = exitCode;
+		this.lines = List.copyOf(lines);
 	}
 
 }

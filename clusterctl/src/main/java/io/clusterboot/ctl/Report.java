@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.clusterboot.internal.logging.Printable;
 
 /** Reads and formats the answers of the endpoint. */
 final class Report {
@@ -22,14 +23,14 @@ final class Report {
 	}
 
 	/**
-	 * Returns a field as text without control characters; "-" if it is absent or empty.
+	 * Returns a field as it is printed; "-" if it is absent or empty.
 	 */
 	static String text(JsonObject object, String field) {
 		JsonElement value = object.get(field);
 		List<JsonElement> values = (value instanceof JsonArray array) ? array.asList()
 				: (value == null || value.isJsonNull()) ? List.of() : List.of(value);
 		String text = values.stream().map(JsonElement::getAsString).collect(Collectors.joining(", "));
-		return text.isEmpty() ? "-" : text.replaceAll("\\p{Cc}", " ");
+		return text.isEmpty() ? "-" : Printable.of(text);
 	}
 
 	static List<JsonObject> list(JsonObject object, String field) {
@@ -40,8 +41,8 @@ final class Report {
 		return array.asList().stream().map(JsonElement::getAsJsonObject).toList();
 	}
 
-	/** Returns a table with one column for each field. */
-	static String table(List<JsonObject> rows, String... fields) {
+	/** Returns the lines of a table with one column for each field. */
+	static List<String> table(List<JsonObject> rows, String... fields) {
 		String[] lines = new String[rows.size() + 1];
 		Arrays.fill(lines, "");
 		for (String field : fields) {
@@ -52,7 +53,7 @@ final class Report {
 				lines[i] += cells.get(i) + " ".repeat(width - cells.get(i).length());
 			}
 		}
-		return Stream.of(lines).map(String::stripTrailing).collect(Collectors.joining("\n"));
+		return Stream.of(lines).map(String::stripTrailing).toList();
 	}
 
 	static String line(JsonObject entry) {

@@ -77,6 +77,26 @@ class ClusterctlTests {
 		assertThat(this.authorization).isEqualTo("Basic YW5uOnNlY3JldA==");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "200, members, 2", "200, members --json, 1", "200, status, 2", "200, status --json, 1",
+			"409, down a:1, 1" })
+	void textOfANodeForgesNoLineAndNoTerminalSequence(int status, String command, int lines) {
+		String forged = "x\\n\\u001b[2J\\u009b\\u202e\\u2028";
+		this.status = status;
+		this.answers.addFirst(CLUSTER.replace("shop", forged)
+			.replace("pricing", forged)
+			.replace("\"agreed\"", "\"message\": \"" + forged + "\", \"agreed\""));
+		run(command);
+		assertThat(this.out.toString() + this.err).contains(forged).hasLineCount(lines);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "why x\n\033[2J", "leave x\n\033[2J:1 --json", "status -n x\n\033[2J", "x\n\033[2J" })
+	void anArgumentForgesNoLineAndNoTerminalSequence(String command) {
+		run(command);
+		assertThat(this.out.toString() + this.err).contains("x\\n\\u001b[2J").doesNotContain("\033");
+	}
+
 	@Test
 	void statusFailsIfNodesHaveDifferentLeaders() {
 		this.answers.add(CLUSTER.replace("a:1", "b:1"));
