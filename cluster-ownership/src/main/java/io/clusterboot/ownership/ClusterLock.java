@@ -2,7 +2,8 @@ package io.clusterboot.ownership;
 
 /**
  * A lock that a thread has acquired. If the leader of the cluster has not answered for 6
- * s, the lock is lost, and the thread is interrupted.
+ * s, the lock is lost, and the thread is interrupted. An {@link AsyncClusterLock} belongs
+ * to its handle instead.
  */
 public interface ClusterLock extends AutoCloseable {
 
@@ -17,12 +18,16 @@ public interface ClusterLock extends AutoCloseable {
 	long token();
 
 	/**
-	 * Returns whether the thread certainly holds the lock at this moment. It returns
-	 * false while the leader of the cluster has not answered for 2.5 s.
+	 * Returns whether the lock is certainly held at this moment. It returns false while
+	 * the leader of the cluster has not answered for 2.5 s.
 	 */
 	boolean isHeld();
 
-	/** Releases the lock. Does nothing if it was released or lost before. */
+	/**
+	 * Releases the lock. Does nothing if it was released before. Close a lost lock too,
+	 * because the leader may wait for that. Once the thread that acquired the lock has
+	 * ended, any thread can close it.
+	 */
 	@Override
 	void close();
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.standalone.ClusterNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -155,7 +156,8 @@ class ClusterLocksTests {
 	void aMemberLeavesWithALockThatItKeepsAfterItsWork() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
-		LockClaim lock = ((DefaultClusterLocks) second.locks()).acquire("invoice", LONG);
+		LockClaim lock = ((DefaultClusterLocks) second.locks()).tryClaim(LockName.ofKey("invoice"), LONG,
+				Duration.ZERO);
 		assertThat(lock).isNotNull();
 		CompletableFuture<Void> left = CompletableFuture.runAsync(second::close);
 		assertThat(left).as("work runs under the lock").isNotDone();
@@ -210,7 +212,36 @@ class ClusterLocksTests {
 		assertThat(lock).isNotNull();
 		second.cluster().leave();
 		TestNodes.await("the lease is overdue", () -> !lock.isHeld());
-		assertThat(((DefaultClusterLocks) second.locks()).release("invoice")).isTrue();
+		assertThat(((DefaultClusterLocks) second.locks()).release(LockName.ofKey("invoice"))).isTrue();
+	}
+
+	@Test
+	void anyThreadFreesTheLockOfAThreadThatHasEnded() throws Exception {
+		ClusterNode node = this.nodes.start();
+		FutureTask<ClusterLock> twice = new FutureTask<>(() -> {
+			node.locks().acquire("invoice", LONG);
+			return node.locks().acquire("invoice", LONG);
+		});
+		Thread holder = new Thread(twice);
+		holder.start();
+		holder.join();
+		assertThat(isFree(node)).isFalse();
+		twice.get().close();
+		assertThat(isFree(node)).isTrue();
+		assertThat(((DefaultClusterLocks) node.locks()).held()).isZero();
+	}
+
+	@Test
+	void aShortAttemptGetsAFreeLock() throws Exception {
+		this.nodes.start();
+		ClusterLocks locks = this.nodes.start().locks();
+		locks.acquire("first", LONG).close();
+		for (Duration timeout : List.of(Duration.ofNanos(1), Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE),
+				Duration.ofSeconds(Long.MAX_VALUE))) {
+			try (ClusterLock lock = locks.tryAcquire("invoice", timeout)) {
+				assertThat(lock).as("with %s", timeout).isNotNull();
+			}
+		}
 	}
 
 	@Test

@@ -1,5 +1,8 @@
 package io.clusterboot.ownership;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,21 @@ final class TestNodes implements AutoCloseable {
 					.selfMember()
 					.filter((member) -> member.status() == MemberStatus.UP)
 					.isPresent());
+		return node;
+	}
+
+	/** Starts a node whose only seed node does not run. */
+	ClusterNode startOutside() throws IOException {
+		int port;
+		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			port = free.getLocalPort();
+		}
+		ClusterNode node = ClusterNode.start(ClusterSettings.builder()
+			.name("outside")
+			.address(ANY_PORT)
+			.seedNodes(List.of(new NodeAddress("127.0.0.1", port)))
+			.build());
+		this.nodes.add(node);
 		return node;
 	}
 

@@ -161,6 +161,11 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		}
 	}
 
+	/** Returns whether {@link #join} was called. */
+	public synchronized boolean isJoining() {
+		return this.joining;
+	}
+
 	/**
 	 * Sets the listener for the final end of the membership: the node left, was removed,
 	 * found no cluster in time or failed, and does not rejoin.

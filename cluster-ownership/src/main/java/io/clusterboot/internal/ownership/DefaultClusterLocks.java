@@ -2,132 +2,223 @@ package io.clusterboot.internal.ownership;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 
+import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link ClusterLocks} of a node. */
+/**
+ * The {@link ClusterLocks} of a node. It keeps the locks that belong to threads, and
+ * leaves the others to {@link AsyncLocks}.
+ */
 public final class DefaultClusterLocks implements ClusterLocks {
 
-	private final OwnershipRuntime runtime;
+	private final NodeStart start;
 
-	/** The locks that threads of this process hold, by name. */
-	private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+	private final LockAttempts attempts;
 
-	private final LongAdder attempts = new LongAdder();
-
-	private final LongAdder waitNanos = new LongAdder();
+	private final AsyncLocks async;
 
 	/**
-	 * Creates the locks of a node.
+	 * The locks that threads of this process hold. A thread that has lost a lock keeps
+	 * its entry until it releases the lock, although another thread may hold it by then.
+	 */
+	private final Map<Holder, Hold> holds = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates the locks of a node, on the thread that lets the node join afterwards.
 	 * @param runtime its session
 	 */
 	public DefaultClusterLocks(OwnershipRuntime runtime) {
-		this.runtime = runtime;
+		this.start = new NodeStart(runtime::isJoining, System::nanoTime);
+		this.attempts = new LockAttempts(runtime, this.start);
+		this.async = new AsyncLocks(this.attempts);
 	}
 
-	/** Returns how many locks threads of this member hold. */
+	/** Returns the start of this node, to which a framework reports its own one. */
+	public NodeStart start() {
+		return this.start;
+	}
+
+	/** Returns how many locks threads and handles of this member hold. */
 	public int held() {
-		return this.holds.size();
+		return this.holds.size() + this.async.held();
 	}
 
 	/** Returns how often this member has tried to acquire a lock. */
 	public long attempts() {
-		return this.attempts.sum();
+		return this.attempts.count();
 	}
 
 	/** Returns for how long this member has waited for locks in total, in ns. */
 	public double waitNanos() {
-		return this.waitNanos.sum();
+		return this.attempts.waitNanos();
 	}
 
 	@Override
 	public @Nullable ClusterLock tryAcquire(String name, Duration timeout) throws InterruptedException {
+		return tryAcquire(LockName.checked(name), timeout);
+	}
+
+	/** See {@link #tryAcquire(String, Duration)}. */
+	public @Nullable ClusterLock tryAcquire(LockName name, Duration timeout) throws InterruptedException {
+		ClusterLock again = reenter(name);
+		if (again != null) {
+			return again;
+		}
+		LockClaim claim = tryClaim(name, timeout, Duration.ZERO);
+		return (claim != null) ? hold(claim) : null;
+	}
+
+	@Override
+	public ClusterLock acquire(String name, Duration timeout) throws InterruptedException {
+		return acquire(LockName.checked(name), timeout);
+	}
+
+	/** See {@link #acquire(String, Duration)}. */
+	public ClusterLock acquire(LockName name, Duration timeout) throws InterruptedException {
+		ClusterLock again = reenter(name);
+		if (again != null) {
+			return again;
+		}
+		LockClaim claim = await(name, timeout, Duration.ZERO);
+		Refusal refusal = this.attempts.end(claim);
+		if (refusal != null) {
+			throw refusal.toException(name, claim.waitedNanos());
+		}
+		return hold(claim);
+	}
+
+	@Override
+	public CompletableFuture<AsyncClusterLock> acquireAsync(String name, Duration timeout) {
+		return this.async.acquire(LockName.checked(name), timeout);
+	}
+
+	/**
+	 * Acquires a lock that is not reentrant, and that any thread can release. If it is
+	 * lost, the current thread is interrupted.
+	 * @param name the name
+	 * @param timeout how long to wait; {@link Duration#ZERO} to try only once
+	 * @param overdue for how long a wait for the first leader has delayed this call; the
+	 * lock must have been free since then
+	 * @return the lock; null if it was not acquired
+	 * @throws InterruptedException if the thread was interrupted
+	 */
+	public @Nullable LockClaim tryClaim(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
+		LockClaim claim = await(name, timeout, overdue);
+		return (this.attempts.end(claim) == null) ? claim : null;
+	}
+
+	private LockClaim await(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
+		Thread thread = Thread.currentThread();
+		LockClaim claim = this.attempts.prepare(name, timeout, overdue, thread, () -> LockSupport.unpark(thread));
+		claim.start();
+		boolean ended = false;
+		try {
+			claim.await();
+			ended = true;
+			return claim;
+		}
+		finally {
+			if (!ended) {
+				this.attempts.abandon(claim);
+			}
+		}
+	}
+
+	/** Returns a further handle if the current thread holds the lock. */
+	private @Nullable ClusterLock reenter(LockName name) throws InterruptedException {
 		if (Thread.interrupted()) {
 			throw new InterruptedException();
 		}
-		Hold held = this.holds.get(name);
-		if (held != null && held.isOf(Thread.currentThread())) {
-			held.count++;
-			return new Handle(held);
-		}
-		LockClaim claim = acquire(name, timeout);
-		if (claim == null) {
+		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
+		if (hold == null) {
 			return null;
 		}
-		Hold hold = new Hold(claim);
-		this.holds.put(name, hold);
+		if (hold.claim.isLost()) {
+			// after a short outage the leader still waits for this release
+			hold.claim.release();
+			return null;
+		}
+		hold.count++;
+		return new Handle(hold);
+	}
+
+	private ClusterLock hold(LockClaim claim) {
+		Holder holder = new Holder(claim.name(), Thread.currentThread());
+		Hold hold = new Hold(holder, claim);
+		hold.outer = this.holds.put(holder, hold);
 		return new Handle(hold);
 	}
 
 	/**
-	 * Acquires a lock that any thread can release. If it is lost, the current thread is
-	 * interrupted.
-	 * @param name the name
-	 * @param timeout how long to wait; {@link Duration#ZERO} to try only once
-	 * @return the lock; null if it was not free in time
-	 * @throws InterruptedException if the thread was interrupted
-	 */
-	public @Nullable LockClaim acquire(String name, Duration timeout) throws InterruptedException {
-		KeyNames.check(name);
-		long begun = System.nanoTime();
-		LockClaim claim = new LockClaim(name, this.runtime);
-		boolean acquired = false;
-		try {
-			acquired = claim.await(timeout);
-		}
-		finally {
-			if (!acquired) {
-				claim.release();
-			}
-			this.attempts.increment();
-			this.waitNanos.add(System.nanoTime() - begun);
-		}
-		return acquired ? claim : null;
-	}
-
-	/**
-	 * Releases a lock that the current thread has acquired last.
+	 * Releases a lock that the current thread has acquired last, or whose thread has
+	 * ended.
 	 * @param name the name
 	 * @return whether the thread has held the lock until now
-	 * @throws IllegalMonitorStateException if the thread has not acquired the lock
+	 * @throws IllegalMonitorStateException if there is no such lock
 	 */
-	public boolean release(String name) {
-		Hold hold = this.holds.get(name);
-		if (hold == null || hold.thread != Thread.currentThread()) {
-			throw new IllegalMonitorStateException("This thread does not hold lock '" + name + "'");
+	public boolean release(LockName name) {
+		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
+		if (hold == null) {
+			hold = this.holds.values()
+				.stream()
+				.filter((other) -> other.holder.name().equals(name) && !other.holder.thread().isAlive())
+				.findAny()
+				.orElseThrow(() -> new IllegalMonitorStateException(
+						Printable.of("This thread does not hold lock '" + name + "'")));
 		}
 		release(hold);
 		return !hold.claim.isLost();
 	}
 
+	/** A thread that has ended cannot release its other acquisitions, so they end too. */
 	private void release(Hold hold) {
-		if (--hold.count == 0) {
-			this.holds.remove(hold.claim.name(), hold);
+		if (hold.holder.thread() != Thread.currentThread()) {
+			Hold innermost = this.holds.remove(hold.holder);
+			if (innermost != null) {
+				innermost.claim.release();
+			}
+		}
+		else if (--hold.count == 0) {
+			this.holds.computeIfPresent(hold.holder, (holder, innermost) -> innermost.open());
 			hold.claim.release();
 		}
+	}
+
+	private record Holder(LockName name, Thread thread) {
 	}
 
 	/** A lock that a thread holds, and how often it has acquired it. */
 	private static final class Hold {
 
+		private final Holder holder;
+
 		private final LockClaim claim;
 
-		private final Thread thread = Thread.currentThread();
-
-		/** Used by the thread only. */
+		/** Changed by the thread only. */
 		private int count = 1;
 
-		private Hold(LockClaim claim) {
+		/** The lost hold within which the thread has acquired the lock anew. */
+		private @Nullable Hold outer;
+
+		private Hold(Holder holder, LockClaim claim) {
+			this.holder = holder;
 			this.claim = claim;
 		}
 
-		private boolean isOf(Thread other) {
-			return this.thread == other && !this.claim.isLost();
+		/** Returns the innermost hold that the thread has not released. */
+		private @Nullable Hold open() {
+			if (this.count > 0) {
+				return this;
+			}
+			return (this.outer != null) ? this.outer.open() : null;
 		}
 
 	}
@@ -145,7 +236,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		@Override
 		public String name() {
-			return this.hold.claim.name();
+			return this.hold.claim.name().text();
 		}
 
 		@Override
@@ -160,8 +251,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		@Override
 		public void close() {
-			if (this.hold.thread != Thread.currentThread()) {
-				throw new IllegalMonitorStateException("Lock '" + name() + "' belongs to " + this.hold.thread);
+			Thread owner = this.hold.holder.thread();
+			if (owner != Thread.currentThread() && owner.isAlive()) {
+				throw new IllegalMonitorStateException(Printable.of("Lock '" + name() + "' belongs to " + owner
+						+ ". For a lock that any thread can close, use acquireAsync"));
 			}
 			if (this.closed.compareAndSet(false, true)) {
 				release(this.hold);

@@ -3,7 +3,7 @@ package io.clusterboot.internal.ownership;
 /** Checks the names of keys and locks. */
 final class KeyNames {
 
-	private static final int MAX_LENGTH = 255;
+	static final int MAX_LENGTH = 255;
 
 	private KeyNames() {
 	}

@@ -1,85 +1,119 @@
 package io.clusterboot.internal.ownership;
 
-import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
-import org.slf4j.event.Level;
+import io.clusterboot.internal.ownership.LockTimeout.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /** A lock that this process waits for or holds. */
 public final class LockClaim implements ClaimListener {
 
-	private static final Duration LONGEST_TIMEOUT = Duration.ofDays(365);
+	private final LockName name;
 
-	/** How long an attempt without a timeout waits for the leader. */
-	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
-
-	private static final RateLimitedLog LOG = new RateLimitedLog(Loggers.OWNERSHIP);
-
-	private final String name;
+	private final LockTimeout timeout;
 
 	private final OwnershipRuntime runtime;
 
-	private final Thread thread = Thread.currentThread();
+	/** The thread that is interrupted if the lock is lost; null if a handle holds it. */
+	private final @Nullable Thread thread;
 
-	/**
-	 * Whether the thread works under the lock, and is interrupted if the lock is lost.
-	 */
+	private final Runnable onChange;
+
+	private final long begun = System.nanoTime();
+
+	/** Whether work runs under the lock. */
 	private boolean working = true;
 
-	private final long number;
+	private volatile long number;
 
 	private volatile long token;
 
-	/** Whether another process has the lock at present. */
+	private volatile Verdict verdict = Verdict.ACCEPTED;
+
+	/** Whether the leader has answered that the lock has another holder. */
 	private volatile boolean waiting;
 
 	private volatile boolean lost;
 
+	private volatile boolean stopped;
+
 	private boolean released;
 
-	/** Claims a lock for the current thread. */
-	LockClaim(String name, OwnershipRuntime runtime) {
+	/**
+	 * Prepares a claim.
+	 * @param onChange runs after an answer or a loss, outside of all monitors, and must
+	 * return at once
+	 */
+	LockClaim(LockName name, LockTimeout timeout, OwnershipRuntime runtime, @Nullable Thread thread,
+			Runnable onChange) {
 		this.name = name;
+		this.timeout = timeout;
 		this.runtime = runtime;
-		this.number = runtime.claim(ClaimKind.LOCK, name, this);
+		this.thread = thread;
+		this.onChange = onChange;
 	}
 
-	/** Waits until this process holds the lock. Returns false if that takes too long. */
-	boolean await(Duration timeout) throws InterruptedException {
-		boolean once = timeout.isZero() || timeout.isNegative();
-		Duration longest = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
-		long deadline = System.nanoTime() + (once ? ANSWER_TIMEOUT : longest).toNanos();
-		while (this.token == 0 && !this.lost && !(once && this.waiting)) {
-			long left = deadline - System.nanoTime();
-			if (left <= 0) {
-				if (once) {
-					LOG.log(Level.WARN, "no-answer",
-							"Lock '" + this.name + "' was not acquired, because no leader granted it within "
-									+ ANSWER_TIMEOUT.toSeconds()
-									+ " s. A job that needs the lock may be skipped on all members");
-				}
-				return false;
-			}
+	/** Asks the leader for the lock. */
+	void start() {
+		this.number = this.runtime.claim(ClaimKind.LOCK, this.name.text(), this);
+	}
+
+	/** Waits until the attempt has ended. The claim must unpark the current thread. */
+	void await() throws InterruptedException {
+		for (long left = nanosLeft(); left > 0; left = nanosLeft()) {
 			LockSupport.parkNanos(this, left);
 			if (Thread.interrupted()) {
 				throw new InterruptedException();
 			}
 		}
-		return this.token != 0 && !this.lost;
+	}
+
+	/** Returns how long the attempt continues; 0 or less if it has ended. */
+	long nanosLeft() {
+		return (this.token != 0 || this.lost) ? 0 : this.timeout.limit(this.waiting) - waitedNanos();
+	}
+
+	long waitedNanos() {
+		return System.nanoTime() - this.begun;
+	}
+
+	/** Returns why the attempt has ended without the lock; null if it has the lock. */
+	@Nullable Refusal refusal() {
+		if (this.stopped) {
+			return Refusal.STOPPED;
+		}
+		if (this.token != 0 && !this.lost) {
+			return switch (this.verdict) {
+				case ACCEPTED -> null;
+				case HELD_MEANWHILE -> Refusal.HELD_MEANWHILE;
+				case UNPROVEN -> Refusal.UNPROVEN;
+			};
+		}
+		// without a lease, the answer of the leader is outdated
+		return (this.waiting && this.runtime.isValid()) ? Refusal.HELD : Refusal.unanswered(this.runtime.state());
+	}
+
+	/** Whether a leader has granted the lock, or answered that it is held. */
+	boolean isAnswered() {
+		return this.token != 0 || this.waiting;
+	}
+
+	@Override
+	public void onVacancy(Vacancy vacancy) {
+		this.verdict = this.timeout.judge(vacancy, this.waiting, waitedNanos());
 	}
 
 	@Override
 	public void onGranted(long token, Checkpoint checkpoint, boolean released) {
 		this.token = token;
-		this.runtime.wakeUp(this.thread);
+		this.runtime.afterSession(this.onChange);
 	}
 
 	@Override
 	public void onWaiting() {
 		this.waiting = true;
-		this.runtime.wakeUp(this.thread);
+		this.runtime.afterSession(this.onChange);
 	}
 
 	@Override
@@ -89,23 +123,25 @@ public final class LockClaim implements ClaimListener {
 			Loggers.OWNERSHIP
 				.warn("Lock '{}' is lost, because its lease has expired. The leader of the cluster did not "
 						+ "answer in time, or this process was paused", this.name);
-			if (this.working) {
+			if (this.working && this.thread != null) {
 				this.thread.interrupt();
 			}
+			this.runtime.afterSession(this.onChange);
 		}
 	}
 
 	@Override
 	public synchronized void onStopped() {
 		boolean held = this.token != 0 && !this.lost && !this.released;
+		this.stopped = true;
 		this.lost = true;
-		if (held && this.working && this.thread != Thread.currentThread()) {
+		if (held && this.working && this.thread != null && this.thread != Thread.currentThread()) {
 			this.thread.interrupt();
 		}
-		this.runtime.wakeUp(this.thread);
+		this.runtime.afterSession(this.onChange);
 	}
 
-	public String name() {
+	LockName name() {
 		return this.name;
 	}
 

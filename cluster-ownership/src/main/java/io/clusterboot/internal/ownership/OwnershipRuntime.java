@@ -9,7 +9,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 
 import io.clusterboot.Cluster;
@@ -223,6 +222,15 @@ public final class OwnershipRuntime implements AutoCloseable {
 		return inSession((now) -> this.session.record(claim, checkpoint, now));
 	}
 
+	ClusterState state() {
+		return this.cluster.state();
+	}
+
+	/** See {@link ClusterRuntime#isJoining}. */
+	boolean isJoining() {
+		return this.cluster.isJoining();
+	}
+
 	/** See {@link Session#isValid}. */
 	boolean isValid() {
 		synchronized (this.sessionLock) {
@@ -246,11 +254,11 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/**
-	 * Wakes a thread up as soon as it can use the session. Only a {@link ClaimListener}
-	 * may call this.
+	 * Runs an action as soon as it can use the session. Only a {@link ClaimListener} may
+	 * call this.
 	 */
-	void wakeUp(Thread thread) {
-		this.afterSession.add(() -> LockSupport.unpark(thread));
+	void afterSession(Runnable action) {
+		this.afterSession.add(action);
 	}
 
 	/** Runs inside the lock, so that a listener is notified in order. */

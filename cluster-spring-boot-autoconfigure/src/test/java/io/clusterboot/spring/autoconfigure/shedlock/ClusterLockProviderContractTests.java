@@ -6,6 +6,7 @@ import java.util.Optional;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -57,7 +58,8 @@ class ClusterLockProviderContractTests extends AbstractExtensibleLockProviderInt
 
 	private static Optional<LockClaim> tryLock(String lockName) {
 		try {
-			LockClaim lock = context.getBean(DefaultClusterLocks.class).acquire("shedlock:" + lockName, Duration.ZERO);
+			LockClaim lock = context.getBean(DefaultClusterLocks.class)
+				.tryClaim(LockName.ofKey("shedlock:" + lockName), Duration.ZERO, Duration.ZERO);
 			if (lock != null) {
 				lock.release();
 			}

@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure.shedlock;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 import io.clusterboot.Cluster;
@@ -39,6 +41,26 @@ class ClusterLockProviderTests {
 				.orElseThrow();
 		}
 		assertThat(lock.extend(minute, Duration.ZERO)).isEmpty();
+	}
+
+	@Test
+	void acceptsAllNamesAndTimesThatShedLockAccepts() {
+		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--clusterboot.port=0",
+				"--spring.main.web-application-type=none")) {
+			await().until(() -> context.getBean(Cluster.class).isLeader());
+			LockProvider provider = context.getBean(LockProvider.class);
+			for (String name : List.of(" ", "n".repeat(255), "n".repeat(5000))) {
+				for (Duration time : List.of(Duration.ofMillis(Long.MAX_VALUE), ChronoUnit.FOREVER.getDuration())) {
+					LockConfiguration configuration = new LockConfiguration(Instant.now(), name, time, time.negated());
+					SimpleLock lock = provider.lock(configuration)
+						.orElseThrow()
+						.extend(time, Duration.ZERO)
+						.orElseThrow();
+					assertThat(provider.lock(configuration)).isEmpty();
+					lock.unlock();
+				}
+			}
+		}
 	}
 
 	@Test

@@ -1,22 +1,25 @@
 package io.clusterboot.internal.spring.integration;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.ownership.LockName;
+import io.clusterboot.ownership.LockNotAcquiredException;
 
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.util.Assert;
 
 /**
  * {@link LockRegistry} that uses the locks of the cluster.
  */
 public final class ClusterLockRegistry implements LockRegistry<Lock> {
-
-	private static final Duration LONG = Duration.ofDays(365);
 
 	private final DefaultClusterLocks locks;
 
@@ -26,14 +29,15 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 
 	@Override
 	public Lock obtain(Object lockKey) {
-		return new RegistryLock(lockKey.toString());
+		Assert.notNull(lockKey, "'lockKey' must not be null");
+		return new RegistryLock(LockName.ofKey(lockKey.toString()));
 	}
 
 	private final class RegistryLock implements Lock {
 
-		private final String name;
+		private final LockName name;
 
-		private RegistryLock(String name) {
+		private RegistryLock(LockName name) {
 			this.name = name;
 		}
 
@@ -60,9 +64,11 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 
 		@Override
 		public void lockInterruptibly() throws InterruptedException {
-			if (!tryLock(LONG)) {
-				throw new CannotAcquireLockException(
-						"Lock '" + this.name + "' was not acquired, because this member leaves the cluster");
+			try {
+				ClusterLockRegistry.this.locks.acquire(this.name, ChronoUnit.FOREVER.getDuration());
+			}
+			catch (LockNotAcquiredException ex) {
+				throw translate(ex);
 			}
 		}
 
@@ -79,11 +85,20 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 
 		@Override
 		public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-			return tryLock(Duration.of(time, unit.toChronoUnit()));
+			return tryLock(Duration.ofNanos(unit.toNanos(time)));
 		}
 
 		private boolean tryLock(Duration timeout) throws InterruptedException {
-			return ClusterLockRegistry.this.locks.tryAcquire(this.name, timeout) != null;
+			try {
+				return ClusterLockRegistry.this.locks.tryAcquire(this.name, timeout) != null;
+			}
+			catch (LockNotAcquiredException ex) {
+				throw translate(ex);
+			}
+		}
+
+		private static CannotAcquireLockException translate(LockNotAcquiredException failure) {
+			return new CannotAcquireLockException(failure.getMessage(), failure);
 		}
 
 		/**
@@ -92,7 +107,7 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 		@Override
 		public void unlock() {
 			if (!ClusterLockRegistry.this.locks.release(this.name)) {
-				throw new ConcurrentModificationException("Lock '" + this.name
+				throw new ConcurrentModificationException("Lock '" + Printable.of(this.name.text())
 						+ "' was lost before it was released. Another thread may have changed what it protects");
 			}
 		}
@@ -104,7 +119,7 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 
 		@Override
 		public String toString() {
-			return "ClusterLock[" + this.name + "]";
+			return "ClusterLock[" + Printable.of(this.name.text()) + "]";
 		}
 
 	}

@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.LockName;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -20,7 +23,11 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 
 	private static final String PREFIX = "shedlock:";
 
+	private static final Duration ENDLESS = Duration.ofDays(365_000);
+
 	private final DefaultClusterLocks locks;
+
+	private final Backlog backlog = new Backlog(System::nanoTime);
 
 	public ClusterLockProvider(DefaultClusterLocks locks) {
 		this.locks = locks;
@@ -29,8 +36,18 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
 		try {
-			LockClaim claim = this.locks.acquire(PREFIX + configuration.getName(), Duration.ZERO);
-			return (claim != null) ? Optional.of(new ClusterSimpleLock(configuration, claim)) : Optional.empty();
+			String job = configuration.getName();
+			boolean starting = this.locks.start().awaitsFirstLeader();
+			long begun = System.nanoTime();
+			LockClaim claim = this.locks.tryClaim(LockName.ofKey(PREFIX + job), Duration.ZERO,
+					this.backlog.overdue(job));
+			if (starting) {
+				this.backlog.onWaited(job, Duration.ofNanos(System.nanoTime() - begun));
+			}
+			if (claim == null) {
+				return Optional.empty();
+			}
+			return Optional.of(new ClusterSimpleLock(starting ? fromNow(configuration) : configuration, claim));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -38,10 +55,28 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		}
 	}
 
+	/** The wait for the first leader must not use up the times of the lock. */
+	private static LockConfiguration fromNow(LockConfiguration configuration) {
+		return new LockConfiguration(ClockProvider.now(), configuration.getName(), configuration.getLockAtMostFor(),
+				configuration.getLockAtLeastFor());
+	}
+
+	/** Returns the end of a time, which may be beyond the range of an instant. */
+	private static Instant end(Duration time, Supplier<Instant> end) {
+		if (time.compareTo(ENDLESS) > 0) {
+			return Instant.MAX;
+		}
+		return (time.compareTo(ENDLESS.negated()) < 0) ? Instant.MIN : end.get();
+	}
+
 	/** A lock that is released between its minimum and its maximum time. */
 	private static final class ClusterSimpleLock extends AbstractSimpleLock {
 
 		private final LockClaim claim;
+
+		private final Instant atMostUntil;
+
+		private final Instant atLeastUntil;
 
 		/** Completes at the end of the maximum time; cancelled before that. */
 		private final CompletableFuture<Void> timeout;
@@ -49,21 +84,24 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		private ClusterSimpleLock(LockConfiguration configuration, LockClaim claim) {
 			super(configuration);
 			this.claim = claim;
-			this.timeout = releaseAt(configuration.getLockAtMostUntil());
+			this.atMostUntil = end(configuration.getLockAtMostFor(), configuration::getLockAtMostUntil);
+			this.atLeastUntil = end(configuration.getLockAtLeastFor(), configuration::getLockAtLeastUntil);
+			this.timeout = releaseAt(this.atMostUntil);
 		}
 
 		private CompletableFuture<Void> releaseAt(Instant time) {
 			CompletableFuture<Void> end = new CompletableFuture<>();
 			end.thenRunAsync(this.claim::release);
-			return end.completeOnTimeout(null, Duration.between(Instant.now(), time).toMillis(), TimeUnit.MILLISECONDS);
+			return end.completeOnTimeout(null,
+					TimeUnit.MILLISECONDS.convert(Duration.between(ClockProvider.now(), time)), TimeUnit.MILLISECONDS);
 		}
 
 		@Override
 		protected void doUnlock() {
 			if (this.timeout.cancel(false)) {
-				if (this.lockConfiguration.getLockAtLeastUntil().isAfter(Instant.now())) {
+				if (this.atLeastUntil.isAfter(ClockProvider.now())) {
 					this.claim.keep();
-					releaseAt(this.lockConfiguration.getLockAtLeastUntil());
+					releaseAt(this.atLeastUntil);
 				}
 				else {
 					this.claim.release();
@@ -73,7 +111,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 
 		@Override
 		protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
-			boolean expired = !Instant.now().isBefore(this.lockConfiguration.getLockAtMostUntil());
+			boolean expired = !ClockProvider.now().isBefore(this.atMostUntil);
 			if (this.timeout.cancel(false) && !expired && !this.claim.isLost()) {
 				return Optional.of(new ClusterSimpleLock(configuration, this.claim));
 			}

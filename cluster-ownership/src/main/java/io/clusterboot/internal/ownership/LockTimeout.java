@@ -1,0 +1,66 @@
+package io.clusterboot.internal.ownership;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How long an attempt waits for a lock, and which grant it accepts. Times are ns from the
+ * begin of the attempt.
+ *
+ * @param forHolder how long it waits for another holder
+ * @param forFirstLeader how long it waits for the first leader; 0 if it does not
+ * @param overdue for how long a wait for the first leader has delayed its begin
+ */
+record LockTimeout(long forHolder, long forFirstLeader, long overdue) {
+
+	/** How long each attempt waits at least for the answer of the leader. */
+	static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/** Accepts any duration. A long one is cut to 292 years. */
+	static LockTimeout of(Duration timeout, long forFirstLeader, Duration overdue) {
+		return new LockTimeout(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), forFirstLeader, overdue.toNanos());
+	}
+
+	/**
+	 * Returns when the attempt ends.
+	 * @param held whether the leader has answered that the lock has another holder
+	 */
+	long limit(boolean held) {
+		return held ? this.forHolder : Math.max(this.forHolder, Math.max(ANSWER_NANOS, this.forFirstLeader));
+	}
+
+	/**
+	 * Judges a grant. An attempt that has outlasted its timeout for the sake of the first
+	 * leader would repeat a job that another member has finished meanwhile. So it needs
+	 * the proof that the lock has been free all the time.
+	 * @param held as for {@link #limit}
+	 */
+	Verdict judge(Vacancy vacancy, boolean held, long waited) {
+		long due = this.overdue + waited;
+		if ((this.forFirstLeader == 0 && this.overdue == 0) || due <= this.forHolder) {
+			return Verdict.ACCEPTED;
+		}
+		if (vacancy.millis() > Lease.waitFor(TimeUnit.NANOSECONDS.toMillis(due))) {
+			return Verdict.ACCEPTED;
+		}
+		if (held || vacancy.heldBefore()) {
+			return Verdict.HELD_MEANWHILE;
+		}
+		// each attempt may take this long, so it is no later than any other
+		return (due <= ANSWER_NANOS) ? Verdict.ACCEPTED : Verdict.UNPROVEN;
+	}
+
+	/** Whether an attempt uses its grant. */
+	enum Verdict {
+
+		ACCEPTED,
+
+		/** The lock had another holder while the attempt waited. */
+		HELD_MEANWHILE,
+
+		/** The leader does not know whether the lock had another holder. */
+		UNPROVEN
+
+	}
+
+}

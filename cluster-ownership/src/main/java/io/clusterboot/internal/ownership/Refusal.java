@@ -1,0 +1,67 @@
+package io.clusterboot.internal.ownership;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.ownership.LockNotAcquiredException;
+import io.clusterboot.ownership.LockNotAcquiredException.Reason;
+import org.slf4j.event.Level;
+
+/**
+ * Why an attempt did not get its lock, with the text for the log and for the exception.
+ */
+enum Refusal {
+
+	HELD(Reason.HELD, Level.DEBUG, "it has another holder"),
+
+	HELD_MEANWHILE(Reason.HELD, Level.DEBUG, "it had another holder while this member waited for its first leader"),
+
+	NO_LEADER(Reason.NO_LEADER, Level.WARN,
+			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
+
+	UNPROVEN(Reason.NO_LEADER, Level.WARN,
+			"this member has waited for its first leader, which does not know whether the lock had another "
+					+ "holder meanwhile. A job that needs the lock may be skipped on all members"),
+
+	NOT_JOINED(Reason.NOT_JOINED, Level.WARN, "this node has not joined a cluster within %s s"),
+
+	NOT_STARTED(Reason.NOT_STARTED, Level.DEBUG,
+			"the cluster has not started yet, and cannot start while this thread waits. It starts after the beans "
+					+ "are initialized and the web server runs. Acquire the lock in an ApplicationRunner, or in a "
+					+ "listener for the ApplicationReadyEvent"),
+
+	STOPPED(Reason.STOPPED, Level.INFO, "this member leaves the cluster");
+
+	private final Reason reason;
+
+	private final Level level;
+
+	private final String cause;
+
+	Refusal(Reason reason, Level level, String cause) {
+		this.reason = reason;
+		this.level = level;
+		this.cause = cause;
+	}
+
+	/** Returns why no leader has granted a lock to a node in this state. */
+	static Refusal unanswered(ClusterState state) {
+		MemberStatus status = state.selfMember().map(Member::status).orElse(null);
+		// only a leader admits members, so its absence is the cause
+		boolean joins = state.leader() != null && (status == MemberStatus.JOINING || status == MemberStatus.WEAKLY_UP);
+		return (status == null || joins) ? NOT_JOINED : NO_LEADER;
+	}
+
+	Level level() {
+		return this.level;
+	}
+
+	String describe(LockName name, long waitedNanos) {
+		return "Lock '" + name + "' was not acquired, because " + this.cause.formatted(Math.round(waitedNanos / 1e9));
+	}
+
+	LockNotAcquiredException toException(LockName name, long waitedNanos) {
+		return new LockNotAcquiredException(this.reason, describe(name, waitedNanos));
+	}
+
+}

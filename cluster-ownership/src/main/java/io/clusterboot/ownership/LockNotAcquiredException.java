@@ -1,0 +1,52 @@
+package io.clusterboot.ownership;
+
+import io.clusterboot.ClusterException;
+import io.clusterboot.internal.logging.Printable;
+
+/** A lock was not acquired; see {@link #reason}. */
+public final class LockNotAcquiredException extends ClusterException {
+
+	private final Reason reason;
+
+	/**
+	 * Creates the exception.
+	 * @param reason why
+	 * @param message the name of the lock and the reason as text
+	 */
+	public LockNotAcquiredException(Reason reason, String message) {
+		super(Printable.of(message));
+		this.reason = reason;
+	}
+
+	/** Returns why the lock was not acquired. */
+	public Reason reason() {
+		return this.reason;
+	}
+
+	/** Why a lock was not acquired. */
+	public enum Reason {
+
+		/**
+		 * The lock had another holder. This is the only reason from which you can
+		 * conclude that the work is done elsewhere.
+		 */
+		HELD,
+
+		/** No leader granted the lock in time. It may be free. */
+		NO_LEADER,
+
+		/** This node is not a full member of a cluster: not yet, or no longer. */
+		NOT_JOINED,
+
+		/**
+		 * The calling thread has yet to start the cluster, as in a method with
+		 * {@code @PostConstruct}, so waiting has no effect.
+		 */
+		NOT_STARTED,
+
+		/** This node leaves its cluster or has stopped. It gets no further locks. */
+		STOPPED
+
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link NodeStart}.
+ */
+class NodeStartTests {
+
+	private boolean joining;
+
+	private long now = -7;
+
+	private final NodeStart start = new NodeStart(() -> this.joining, () -> this.now);
+
+	@Test
+	void beforeTheJoinOnlyOtherThreadsCanWait() {
+		assertThat(this.start.needsCurrentThread()).isTrue();
+		assertThat(CompletableFuture.supplyAsync(this.start::needsCurrentThread).join()).isFalse();
+		assertThat(this.start.firstLeaderWait()).isEqualTo(NodeStart.FIRST_LEADER_NANOS);
+		this.joining = true;
+		assertThat(this.start.needsCurrentThread()).isFalse();
+	}
+
+	@Test
+	void theAttemptsOfAStartShareOneWait() {
+		this.start.onApplicationStarting();
+		assertThat(this.start.awaitsFirstLeader()).isTrue();
+		this.now += 1000;
+		this.joining = true;
+		assertThat(this.start.firstLeaderWait()).isEqualTo(NodeStart.FIRST_LEADER_NANOS);
+		this.now += NodeStart.FIRST_LEADER_NANOS - 5;
+		assertThat(this.start.firstLeaderWait()).isEqualTo(5);
+		this.now += 6;
+		assertThat(this.start.firstLeaderWait()).isZero();
+	}
+
+	@Test
+	void noAttemptWaitsAfterTheStart() {
+		this.joining = true;
+		this.start.onApplicationStarting();
+		this.start.onApplicationReady();
+		assertThat(this.start.awaitsFirstLeader()).isFalse();
+	}
+
+	@Test
+	void noAttemptWaitsForASecondLeader() {
+		this.joining = true;
+		this.start.onApplicationStarting();
+		this.start.onAnswer();
+		assertThat(this.start.awaitsFirstLeader()).isFalse();
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.clusterboot.ownership;
+
+import java.time.Duration;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.clusterboot.ownership.LockNotAcquiredException.Reason;
+import io.clusterboot.standalone.ClusterNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests that an attempt to acquire a lock reports why it has failed.
+ */
+class LockReasonsTests {
+
+	private static final Duration LONG = Duration.ofSeconds(30);
+
+	private final TestNodes nodes = new TestNodes();
+
+	@AfterEach
+	void stop() {
+		this.nodes.close();
+	}
+
+	@Test
+	void anotherHolderAndTheEndOfTheNodeAreReasons() throws Exception {
+		ClusterNode node = this.nodes.start();
+		AsyncClusterLock lock = node.locks().acquireAsync("a\nb", LONG).get();
+		assertRefused(node, Reason.HELD, "it has another holder");
+		lock.close();
+		node.close();
+		assertRefused(node, Reason.STOPPED, "this member leaves the cluster");
+	}
+
+	@Test
+	void aNodeOutsideOfAClusterLogsThatItHasNotJoined() throws Exception {
+		ClusterNode node = this.nodes.startOutside();
+		Logger logger = (Logger) LoggerFactory.getLogger("io.clusterboot.ownership");
+		ListAppender<ILoggingEvent> lines = new ListAppender<>();
+		lines.start();
+		logger.addAppender(lines);
+		try {
+			assertThat(node.locks().tryAcquire("a\nb", Duration.ZERO)).isNull();
+		}
+		finally {
+			logger.detachAppender(lines);
+		}
+		assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage)
+			.singleElement()
+			.asString()
+			.startsWith("Lock 'a\\nb' was not acquired, because this node has not joined a cluster within");
+	}
+
+	@Test
+	@Tag("slow")
+	void aMemberWithoutALeaderDoesNotReportAnotherHolder() throws Exception {
+		ClusterNode seed = this.nodes.start(Duration.ZERO);
+		ClusterNode node = this.nodes.start(Duration.ZERO);
+		node.locks().acquire("first", LONG).close();
+		seed.close();
+		TestNodes.await("there is no leader", () -> node.cluster().state().leader() == null);
+		assertRefused(node, Reason.NO_LEADER, "no leader granted it");
+	}
+
+	private static void assertRefused(ClusterNode node, Reason reason, String cause) {
+		assertThatExceptionOfType(LockNotAcquiredException.class)
+			.isThrownBy(() -> node.locks().acquire("a\nb", Duration.ZERO))
+			.withMessageStartingWith("Lock 'a\\nb' was not acquired, because " + cause)
+			.matches((failure) -> failure.reason() == reason);
+	}
+
+}
