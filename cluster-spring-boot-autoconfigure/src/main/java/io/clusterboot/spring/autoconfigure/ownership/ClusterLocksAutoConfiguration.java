@@ -1,0 +1,27 @@
+package io.clusterboot.spring.autoconfigure.ownership;
+
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.spring.locks.ApplicationStartListener;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for locks during the start of the
+ * application.
+ */
+@AutoConfiguration(after = ClusterOwnershipAutoConfiguration.class)
+@ConditionalOnBean(OwnershipServices.class)
+public final class ClusterLocksAutoConfiguration {
+
+	@Bean
+	@Lazy(false)
+	ApplicationStartListener clusterApplicationStartListener(OwnershipServices services, ApplicationContext context) {
+		return new ApplicationStartListener(services.locks().start(), context);
+	}
+
+}
