@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -62,6 +64,7 @@ public final class Clusterctl {
 			.setErr(err)
 			.registerConverter(Duration.class, Clusterctl::duration)
 			.registerConverter(Address.class, Address::new)
+			.registerConverter(Name.class, Name::new)
 			.setParameterExceptionHandler((failure, arguments) -> explainUsage(failure, err))
 			.setExecutionExceptionHandler((failure, command, arguments) -> {
 				if (!(failure instanceof CommandException expected)) {
@@ -93,9 +96,11 @@ public final class Clusterctl {
 	int status() {
 		List<JsonObject> clusters = new ArrayList<>();
 		List<String> problems = new ArrayList<>();
+		List<Node> answering = new ArrayList<>();
 		for (Node node : this.connection.nodes()) {
 			try {
 				clusters.add(node.call("", null));
+				answering.add(node);
 			}
 			catch (CommandException ex) {
 				problems.add(String.valueOf(ex.getMessage()));
@@ -109,10 +114,24 @@ public final class Clusterctl {
 		JsonObject status = new JsonObject();
 		status.add("nodes", array(rows));
 		status.add("problems", array(problems.stream().map(JsonPrimitive::new).toList()));
+		List<String> jobProblems = jobProblems(answering.get(0));
+		status.add("jobProblems", array(jobProblems.stream().map(JsonPrimitive::new).toList()));
 		print(status, paragraphs(
 				Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up", "agreed"),
-				problems));
+				Stream.concat(problems.stream(), jobProblems.stream()).toList()));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
+	}
+
+	/** Does not affect the exit code, by which scripts judge the members. */
+	private static List<String> jobProblems(Node node) {
+		try {
+			long count = jobsIfKnown(node).stream().filter(JobReport::hasProblem).count();
+			return (count == 0) ? List.of() : List
+				.of(((count == 1) ? "A job needs" : count + " jobs need") + " attention: clusterctl jobs --problems");
+		}
+		catch (CommandException ex) {
+			return List.of("The state of the jobs is unknown: " + ex.getMessage());
+		}
 	}
 
 	@Command(description = "Lists the members.")
@@ -123,12 +142,99 @@ public final class Clusterctl {
 
 	@Command(description = "Lists the singletons and their owners.")
 	void singletons() {
+		printOwners("singletons");
+	}
+
+	@Command(description = "Lists the locks and their holders, those that are held longest first.")
+	void locks() {
+		if (printOwners("locks") >= Report.MAX_LOCKS) {
+			write(this.err, List.of("The node lists only the " + Report.MAX_LOCKS + " locks that are held longest"));
+		}
+	}
+
+	/** Returns the number of rows. */
+	private int printOwners(String field) {
 		JsonObject cluster = read("");
-		if (!(cluster.get("singletons") instanceof JsonArray)) {
+		if (!Report.knowsOwners(cluster, field)) {
 			throw new CommandException(CommandException.FAILED, "No leader knows the owners at the moment");
 		}
-		List<JsonObject> singletons = Report.list(cluster, "singletons");
-		print(array(singletons), Report.table(singletons, "name", "owner", "since", "token"));
+		List<JsonObject> owners = Report.list(cluster, field);
+		print(array(owners), Report.table(owners, "name", "owner", "since", "token"));
+		return owners.size();
+	}
+
+	@Command(description = "Moves a singleton to another member, after its running work has ended.")
+	void move(@Parameters(paramLabel = "SINGLETON") Name singleton, @Option(names = "--to", paramLabel = "ADDRESS",
+			description = "The next owner. Default: any other member") @Nullable Address to) {
+		JsonObject cluster = firstNode().call("", null);
+		JsonObject command = command("move");
+		command.addProperty("singleton", singleton
+			.among(Report.knowsOwners(cluster, "singletons") ? Report.list(cluster, "singletons") : List.of()));
+		if (to != null) {
+			command.addProperty("to", to.text);
+		}
+		firstNode().call("", command);
+		printResult("'" + singleton.text() + "' moves to " + ((to != null) ? to.text : "another member"));
+	}
+
+	@Command(description = "Lists the jobs with their last and next run, or the last runs of one job.")
+	int jobs(
+			@Parameters(paramLabel = "JOB", arity = "0..1",
+					description = "A job, or a singleton for all its jobs.") @Nullable Name name,
+			@Option(names = "--problems",
+					description = "Only jobs that need attention. Exits with 1 if there is one.") boolean problems) {
+		List<JsonObject> all = askAny(Clusterctl::jobsOf);
+		List<JsonObject> jobs = (name != null) ? JobReport.named(all, name) : all;
+		if (name != null && jobs.isEmpty()) {
+			throw new CommandException(CommandException.FAILED, "No job has the name '" + name.text() + "'");
+		}
+		if (problems) {
+			List<JsonObject> troubled = jobs.stream().filter(JobReport::hasProblem).toList();
+			print(array(troubled),
+					troubled.isEmpty() ? List.of("No job needs attention") : JobReport.overview(troubled));
+			return troubled.isEmpty() ? 0 : CommandException.FAILED;
+		}
+		List<JsonObject> exact = jobs.stream().filter((job) -> name != null && name.matches(job, "name")).toList();
+		if (exact.size() == 1) {
+			JsonObject job = read("jobs/" + exact.get(0).get("id").getAsString());
+			print(job, JobReport.details(job));
+		}
+		else {
+			print(array(jobs), jobs.isEmpty() ? List.of("No jobs") : JobReport.overview(jobs));
+		}
+		return 0;
+	}
+
+	@Command(name = "run", description = "Starts a job now. Does not wait for its end.")
+	void runJob(@Parameters(paramLabel = "JOB") Name job) {
+		send("run", job);
+		printResult("'" + job.text() + "' has started");
+	}
+
+	@Command(description = "Skips the scheduled runs of a job until it is resumed.")
+	void pause(@Parameters(paramLabel = "JOB") Name job) {
+		send("pause", job);
+		printResult("'" + job.text() + "' is paused");
+	}
+
+	@Command(description = "Ends the pause of a job.")
+	void resume(@Parameters(paramLabel = "JOB") Name job) {
+		send("resume", job);
+		printResult("'" + job.text() + "' is resumed");
+	}
+
+	private static List<JsonObject> jobsOf(Node node) {
+		return Report.list(node.find("jobs").orElseThrow(() -> {
+			// fails with its own reason if the endpoint is missing altogether
+			node.call("", null);
+			return new CommandException(CommandException.NO_ANSWER,
+					node.name() + " is too old for this command: the first release reports no jobs. Ask a newer node");
+		}), "jobs");
+	}
+
+	/** Returns no jobs for a node of the first release. */
+	private static List<JsonObject> jobsIfKnown(Node node) {
+		return node.find("jobs").map((answer) -> Report.list(answer, "jobs")).orElse(List.of());
 	}
 
 	@Command(description = "Explains why a node is or is not a member.")
@@ -187,11 +293,18 @@ public final class Clusterctl {
 	void drain(@Parameters(paramLabel = "ADDRESS") Address address, @Option(names = "--timeout", paramLabel = "TIME",
 			defaultValue = "5m", description = "Default: 5m") Duration timeout) throws InterruptedException {
 		send("drain", address);
+		AtomicReference<String> shown = new AtomicReference<>("");
 		await(timeout, (cluster) -> {
 			List<JsonObject> members = Report.list(cluster, "members");
 			boolean knows = !members.isEmpty() || address.matches(cluster.getAsJsonObject("self"));
-			return (knows && members.stream().noneMatch(address::matches)) ? null
-					: address.text + " has not left yet. It continues to drain";
+			if (knows && members.stream().noneMatch(address::matches)) {
+				return null;
+			}
+			String work = RemainingWork.describe(address, cluster, () -> askAny(Clusterctl::jobsIfKnown));
+			if (!work.equals(shown.getAndSet(work))) {
+				write(this.err, List.of(address.text + " waits for " + work));
+			}
+			return address.text + " has not left yet. It continues to drain, and waits for " + work;
 		});
 		JsonObject explanation = read(address.text + "/why");
 		if (!hasLeft(Report.list(explanation, "history"))) {
@@ -270,12 +383,16 @@ public final class Clusterctl {
 		return Report.list(read("history"), "entries");
 	}
 
-	/** Returns the answer of the first node that has one. */
 	private JsonObject read(String path) {
+		return askAny((node) -> node.call(path, null));
+	}
+
+	/** Returns the answer of the first node that has one. */
+	private <T> T askAny(Function<Node, T> question) {
 		List<String> failures = new ArrayList<>();
 		for (Node node : this.connection.nodes()) {
 			try {
-				return node.call(path, null);
+				return question.apply(node);
 			}
 			catch (CommandException ex) {
 				failures.add(String.valueOf(ex.getMessage()));
@@ -285,13 +402,26 @@ public final class Clusterctl {
 	}
 
 	/**
-	 * Uses only the first node, because a command without an answer may have taken
-	 * effect.
+	 * Commands go only to this node, because one without an answer may have taken effect.
 	 */
+	private Node firstNode() {
+		return this.connection.nodes().get(0);
+	}
+
 	private void send(String operation, Address address) {
+		firstNode().call(address.text, command(operation));
+	}
+
+	private void send(String operation, Name job) {
+		JsonObject command = command(operation);
+		command.addProperty("singleton", job.among(jobsOf(firstNode())));
+		firstNode().call("", command);
+	}
+
+	private static JsonObject command(String operation) {
 		JsonObject command = new JsonObject();
 		command.addProperty("operation", operation);
-		this.connection.nodes().get(0).call(address.text, command);
+		return command;
 	}
 
 	private static List<String> lines(List<JsonObject> entries) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
+import java.util.Optional;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -40,6 +41,17 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 	 * @param command the command; null to read
 	 */
 	JsonObject call(String path, @Nullable JsonObject command) {
+		Answer answer = exchange(path, command);
+		return check(answer.status(), answer.body(), command != null);
+	}
+
+	/** Reads a path that the endpoint may not have; empty if it answers 404. */
+	Optional<JsonObject> find(String path) {
+		Answer answer = exchange(path, null);
+		return (answer.status() == 404) ? Optional.empty() : Optional.of(check(answer.status(), answer.body(), false));
+	}
+
+	private Answer exchange(String path, @Nullable JsonObject command) {
 		try {
 			return this.web ? callWebServer(path, command) : callClusterPort(path, command);
 		}
@@ -56,7 +68,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 		}
 	}
 
-	private JsonObject callWebServer(String path, @Nullable JsonObject command) throws IOException {
+	private Answer callWebServer(String path, @Nullable JsonObject command) throws IOException {
 		HttpUrl.Builder url = this.url.newBuilder();
 		if (this.url.encodedPath().equals("/")) {
 			url.addPathSegments("actuator/cluster");
@@ -73,7 +85,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 			request.post(RequestBody.create(command.toString(), MediaType.get("application/json")));
 		}
 		try (Response response = this.client.newCall(request.build()).execute()) {
-			return check(response.code(), parse(response.body().string()), command != null);
+			return new Answer(response.code(), parse(response.body().string()));
 		}
 	}
 
@@ -81,7 +93,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 	 * Makes a unary gRPC call. The gRPC library would take longer to start than the whole
 	 * command.
 	 */
-	private JsonObject callClusterPort(String path, @Nullable JsonObject command) throws IOException {
+	private Answer callClusterPort(String path, @Nullable JsonObject command) throws IOException {
 		JsonObject invocation = new JsonObject();
 		invocation.addProperty("path", path);
 		if (command != null) {
@@ -106,7 +118,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 				throw noAnswer("rejects the request: "
 						+ response.header("grpc-message", response.trailers().get("grpc-message")));
 			}
-			return check(answer.get("status").getAsInt(), answer.getAsJsonObject("body"), command != null);
+			return new Answer(answer.get("status").getAsInt(), answer.getAsJsonObject("body"));
 		}
 	}
 
@@ -145,6 +157,9 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 
 	private CommandException noAnswer(String predicate) {
 		return new CommandException(CommandException.NO_ANSWER, this.name + " " + predicate);
+	}
+
+	private record Answer(int status, @Nullable JsonObject body) {
 	}
 
 }

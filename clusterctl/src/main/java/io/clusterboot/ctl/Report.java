@@ -19,6 +19,9 @@ import io.clusterboot.internal.logging.Printable;
 /** Reads and formats the answers of the endpoint. */
 final class Report {
 
+	/** The number of locks that the endpoint lists at most. */
+	static final int MAX_LOCKS = 100;
+
 	private Report() {
 	}
 
@@ -39,6 +42,11 @@ final class Report {
 					"The answer has no '" + field + "'. Check that the URL is that of the cluster endpoint");
 		}
 		return array.asList().stream().map(JsonElement::getAsJsonObject).toList();
+	}
+
+	/** Returns whether a leader has listed the owners of "singletons" or "locks". */
+	static boolean knowsOwners(JsonObject cluster, String field) {
+		return cluster.get(field) instanceof JsonArray;
 	}
 
 	/** Returns the lines of a table with one column for each field. */

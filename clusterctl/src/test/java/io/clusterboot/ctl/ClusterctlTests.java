@@ -54,6 +54,10 @@ class ClusterctlTests {
 					.getBytes(StandardCharsets.UTF_8));
 			exchange.close();
 		});
+		this.server.createContext("/actuator/cluster/jobs", (exchange) -> {
+			exchange.sendResponseHeaders(404, -1);
+			exchange.close();
+		});
 		this.server.start();
 	}
 

@@ -1,0 +1,57 @@
+package io.clusterboot.ctl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import com.google.gson.JsonObject;
+import io.clusterboot.ctl.Clusterctl.Address;
+
+/** Describes what a member that drains still has. */
+final class RemainingWork {
+
+	private static final int MAX_NAMES = 10;
+
+	private RemainingWork() {
+	}
+
+	/**
+	 * Returns the work of a member as text.
+	 * @param jobs reads all jobs, if the member has a singleton
+	 */
+	static String describe(Address member, JsonObject cluster, Supplier<List<JsonObject>> jobs) {
+		if (!Report.knowsOwners(cluster, "singletons")) {
+			return "its work, which no leader knows at the moment";
+		}
+		List<JsonObject> singletons = ownedBy(member, Report.list(cluster, "singletons"));
+		List<JsonObject> locks = Report.list(cluster, "locks");
+		List<String> work = new ArrayList<>();
+		if (!singletons.isEmpty()) {
+			add(work, "running jobs", ownedBy(member, jobs.get()).stream().filter(JobReport::isRunning).toList());
+		}
+		add(work, "singletons", singletons);
+		add(work, "locks", ownedBy(member, locks));
+		if (locks.size() >= Report.MAX_LOCKS) {
+			work.add("any locks beyond the " + Report.MAX_LOCKS + " that the node lists");
+		}
+		return work.isEmpty() ? "the shutdown delay or the other members; it has no singleton and no lock"
+				: String.join("; ", work);
+	}
+
+	private static List<JsonObject> ownedBy(Address member, List<JsonObject> owned) {
+		return owned.stream().filter((entry) -> Report.text(entry, "owner").equalsIgnoreCase(member.text())).toList();
+	}
+
+	private static void add(List<String> work, String kind, List<JsonObject> entries) {
+		if (!entries.isEmpty()) {
+			String names = entries.stream()
+				.limit(MAX_NAMES)
+				.map((entry) -> "'" + Report.text(entry, "name") + "'")
+				.collect(Collectors.joining(", "));
+			work.add(kind + " " + names
+					+ ((entries.size() > MAX_NAMES) ? " and " + (entries.size() - MAX_NAMES) + " more" : ""));
+		}
+	}
+
+}

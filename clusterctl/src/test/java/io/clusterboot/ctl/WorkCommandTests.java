@@ -1,0 +1,189 @@
+package io.clusterboot.ctl;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the commands for jobs, singletons and locks against a web server with fixed
+ * answers.
+ */
+class WorkCommandTests {
+
+	private static final String CLUSTER = """
+			{ "name": "shop", "clusterId": "c1", "leader": "a:1", "agreed": true, "self": { "address": "a:1", "status": "UP" },
+			  "members": [ { "address": "a:1", "status": "UP", "reachable": true } ], "unreachable": [], "foreignClusters": [],
+			  "singletons": [ { "name": "bill", "owner": "a:1" }, { "name": "two\\nlines", "owner": "b:1" } ],
+			  "locks": [ %s ] }""";
+
+	private static final String LOCK = """
+			{ "name": "invoice-%d", "owner": "a:1", "since": "2026-01-02T03:04:05Z", "token": 7 }""";
+
+	private static final String FAILED_RUN = """
+			{ "due": "2026-01-02T02:00:00.004Z", "member": "a:1", "manual": true, "durationMillis": 61500,
+			  "outcome": "failed", "detail": "no disk\\n\\u001b[2J" }""";
+
+	private static final String FAILED_JOB = """
+			"id": "bill~5Bus~5D", "name": "bill[us]", "singleton": "bill", "schedule": "cron 0 0 2 * * *", "state": "idle",
+			"paused": true, "problems": [ "failed" ], "owner": "a:1", "nextRun": "2026-01-03T02:00:00Z", "lastRun": %s"""
+		.formatted(FAILED_RUN);
+
+	private static final String JOBS = """
+			{ "jobs": [
+			  { "name": "bill[eu]", "singleton": "bill", "state": "running", "paused": false, "problems": [], "owner": "a:1" },
+			  { %s },
+			  { "name": "two\\nlines", "singleton": "two\\nlines", "state": "unreported", "paused": false, "problems": [],
+			    "owner": "b:1" } ] }"""
+		.formatted(FAILED_JOB);
+
+	private final StringWriter out = new StringWriter();
+
+	private final StringWriter err = new StringWriter();
+
+	private final Map<String, String> answers = new ConcurrentHashMap<>(
+			Map.of("", CLUSTER.formatted(LOCK.formatted(1)), "/jobs", JOBS));
+
+	private final List<String> commands = new CopyOnWriteArrayList<>();
+
+	private HttpServer server;
+
+	@BeforeEach
+	void start() throws IOException {
+		this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		this.server.createContext("/actuator/cluster", this::answer);
+		this.server.start();
+	}
+
+	private void answer(HttpExchange exchange) throws IOException {
+		String answer = this.answers.get(exchange.getRequestURI().getPath().substring("/actuator/cluster".length()));
+		if (exchange.getRequestMethod().equals("POST")) {
+			this.commands.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+			exchange.sendResponseHeaders(204, -1);
+		}
+		else if (answer == null) {
+			exchange.sendResponseHeaders(404, -1);
+		}
+		else {
+			exchange.sendResponseHeaders(200, 0);
+			exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
+		}
+		exchange.close();
+	}
+
+	@AfterEach
+	void stop() {
+		this.server.stop(0);
+	}
+
+	@Test
+	void listsJobsWithProblemsFirst() {
+		assertThat(run("jobs")).isZero();
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				NAME        STATE         PROBLEMS  OWNER  LAST-RUN              OUTCOME  NEXT-RUN
+				bill[us]    idle, paused  failed    a:1    2026-01-02T02:00:00Z  failed   2026-01-03T02:00:00Z
+				bill[eu]    running       -         a:1    -                     -        -
+				two\\nlines  unreported    -         b:1    -                     -        -
+
+				unreported: the owner reports no runs. It is of the first release, or has just taken over
+				""");
+	}
+
+	@Test
+	void listsTheRunsOfOneJob() {
+		this.answers.put("/jobs/bill~5Bus~5D",
+				"""
+						{ %s, "runs": [ %s,
+						  { "due": "2026-01-01T02:00:00Z", "member": "b:1", "manual": false, "outcome": "skipped", "detail": "paused" } ] }"""
+					.formatted(FAILED_JOB, FAILED_RUN));
+		assertThat(run("jobs bill[us]")).isZero();
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				NAME      STATE         PROBLEMS  OWNER  ROLE  NEXT-RUN              SCHEDULE
+				bill[us]  idle, paused  failed    a:1    -     2026-01-03T02:00:00Z  cron 0 0 2 * * *
+
+				DUE                            MEMBER  DURATION  OUTCOME  DETAIL
+				2026-01-02T02:00:00Z (manual)  a:1     1m1s      failed   no disk\\n\\u001b[2J
+				2026-01-01T02:00:00Z           b:1     -         skipped  paused
+				""");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "jobs bill, 0, 3, bill[eu]", "jobs --problems, 1, 2, bill[us]",
+			"jobs bill[eu] --problems, 0, 1, No job needs attention", "jobs bil, 1, 1, No job has the name",
+			"status, 0, 4, A job needs attention", "locks, 0, 2, invoice-1  a:1    2026-01-02T03:04:05Z  7" })
+	void answersAQuestion(String command, int exitCode, int lines, String text) {
+		assertThat(run(command)).isEqualTo(exitCode);
+		assertThat(this.out.toString() + this.err).contains(text).hasLineCount(lines);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			run bill[us]       | {"operation":"run","singleton":"bill[us]"}
+			pause bill         | {"operation":"pause","singleton":"bill"}
+			resume two\\nlines | {"operation":"resume","singleton":"two\\nlines"}
+			move two\\nlines   | {"operation":"move","singleton":"two\\nlines"}
+			move bill --to b:1 | {"operation":"move","singleton":"bill","to":"b:1"}
+			""")
+	void sendsACommand(String command, String sent) {
+		assertThat(run(command)).isZero();
+		assertThat(this.commands).containsExactly(sent);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill" })
+	void tellsANodeThatIsTooOldFromAWrongUrl(String command) {
+		this.answers.remove("/jobs");
+		assertThat(run(command)).isEqualTo(3);
+		assertThat(this.err.toString()).contains("is too old");
+		this.err.getBuffer().setLength(0);
+		this.answers.clear();
+		assertThat(run(command)).isEqualTo(3);
+		assertThat(this.err.toString()).contains("Check the URL").doesNotContain("is too old");
+		assertThat(this.commands).isEmpty();
+	}
+
+	@Test
+	void drainShowsOnceWhatItWaitsFor() {
+		assertThat(run("drain a:1 --timeout 1s")).isEqualTo(1);
+		String work = "waits for running jobs 'bill[eu]'; singletons 'bill'; locks 'invoice-1'";
+		assertThat(this.err.toString().lines()).containsExactly("a:1 " + work,
+				"Timed out: a:1 has not left yet. It continues to drain, and " + work);
+		assertThat(this.out.toString()).isEmpty();
+	}
+
+	@Test
+	void saysThatAnOldNodeListsOnlySomeLocks() {
+		this.answers.remove("/jobs");
+		this.answers.put("",
+				CLUSTER.formatted(IntStream.range(0, 100).mapToObj(LOCK::formatted).collect(Collectors.joining(","))));
+		assertThat(run("locks")).isZero();
+		assertThat(run("drain a:1 --timeout 0s")).isEqualTo(1);
+		assertThat(this.err.toString()).contains("only the 100 locks", "waits for singletons 'bill'; locks",
+				"'invoice-9' and 90 more; any locks beyond the 100");
+	}
+
+	private int run(String command) {
+		return Clusterctl.run(new PrintWriter(this.out), new PrintWriter(this.err),
+				(command + " -n http://localhost:" + this.server.getAddress().getPort()).split(" "));
+	}
+
+}
