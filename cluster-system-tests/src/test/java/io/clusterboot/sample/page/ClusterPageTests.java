@@ -14,6 +14,8 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.spring.jobs.ClusterJobs;
+import io.clusterboot.internal.spring.jobs.JobStatus;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.sample.SampleApplication;
@@ -55,6 +57,9 @@ class ClusterPageTests {
 
 	@MockitoBean
 	private Ownership ownership;
+
+	@MockitoBean
+	private ClusterJobs jobs;
 
 	@LocalServerPort
 	private int port;
@@ -228,10 +233,13 @@ class ClusterPageTests {
 
 	@Test
 	void offersNoCommandsIfTheEndpointIsReadOnly() {
+		given(this.jobs.jobs()).willReturn(List.of(new JobStatus("report", "report", "", "fixed rate 1h",
+				JobStatus.State.NO_OWNER, false, false, null, null, List.of())));
 		this.cluster.publish();
 		Page page = open();
 		node(page, 7002).focus();
 		assertThat(page.locator("#actions")).isHidden();
+		assertThat(page.locator("#jobs button")).hasText(new String[] { "report" });
 	}
 
 	@Test

@@ -20,12 +20,26 @@ export function moveSingleton(singleton) {
 	confirm(`Move ${singleton}?`, "Its owner stops it, and another member runs it.", () => write([], { operation: "move", singleton }));
 }
 
+export function changeJob(operation, job, onAccepted) {
+	const [question, effect] = {
+		run: [`Run ${job} now?`, "Its owner starts a run, also if the job is paused. The schedule stays as it is."],
+		pause: [`Pause ${job}?`, "Scheduled runs are skipped until you resume the job. A run that has started continues."],
+		resume: [`Resume ${job}?`, "The job runs again when it is due. Skipped runs are not made up for."],
+	}[operation];
+	confirm(question, effect, () => write([], { operation, singleton: job }).then(onAccepted));
+}
+
 function confirm(question, effect, send) {
 	const dialog = byId("confirmation");
 	byId("question").textContent = question;
 	byId("effect").textContent = effect;
 	byId("failure").textContent = "";
 	byId("cancel").onclick = () => dialog.close();
-	byId("confirm").onclick = () => send().then(() => dialog.close(), (error) => byId("failure").textContent = error.message);
+	const button = byId("confirm");
+	button.onclick = () => {
+		// A double click must not run a job twice.
+		button.disabled = true;
+		send().then(() => dialog.close(), (error) => byId("failure").textContent = error.message).finally(() => button.disabled = false);
+	};
 	dialog.showModal();
 }

@@ -1,22 +1,28 @@
 import { EventList, drawDetails, drawMembers, drawOwners, drawVotes } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
+import { JobList } from "./jobs.js";
 import { Ring } from "./ring.js";
 import { drawTraffic, withRates } from "./traffic.js";
 
 const CLUSTER_INTERVAL_MILLIS = 1_000;
 const TRAFFIC_INTERVAL_MILLIS = 1_000;
 const HISTORY_INTERVAL_MILLIS = 2_000;
+const JOBS_INTERVAL_MILLIS = 1_000;
+/** The answer grows with the number of jobs, so the page asks less often. */
+const INTERVAL_PER_JOB_MILLIS = 2;
 
 const byId = (id) => document.getElementById(id);
 
 const ring = new Ring(byId("nodes"), byId("links"), select);
 const eventList = new EventList(byId("events"), byId("no-events"), byId("filter"), byId("announcement"));
+const jobList = new JobList(() => void refreshJobs());
 
 let cluster = null;
 let traffic = [];
 let selected = null;
 let pinned = false;
+let jobsTimer;
 
 async function refreshCluster() {
 	const answer = await read().catch(() => null);
@@ -34,6 +40,13 @@ async function refreshHistory() {
 		eventList.draw(history.entries);
 	}
 	setTimeout(refreshHistory, HISTORY_INTERVAL_MILLIS);
+}
+
+async function refreshJobs() {
+	const answer = await read("jobs").catch(() => null);
+	jobList.draw(answer?.jobs);
+	clearTimeout(jobsTimer);
+	jobsTimer = setTimeout(refreshJobs, JOBS_INTERVAL_MILLIS + jobList.size * INTERVAL_PER_JOB_MILLIS);
 }
 
 async function refreshTraffic() {
@@ -88,7 +101,7 @@ function draw() {
 function drawHeader(members) {
 	const up = members.filter((member) => member.status === "UP" && member.reachable).length;
 	const agreement = members.length === 0 ? "not in a cluster" : cluster.agreed ? "agreed" : "not agreed";
-	document.title = `${cluster.name}: ${up} of ${members.length} up`;
+	document.title = `${cluster.name}: ${up} of ${members.length} up${(jobList.troubled > 0) ? ", jobs need attention" : ""}`;
 	setText("name", cluster.name);
 	setText("identity", `${cluster.self.address} · cluster ${cluster.clusterId ?? "not yet formed"}`);
 	setText("agreement", agreement);
@@ -163,4 +176,5 @@ byId("why").addEventListener("submit", async (event) => {
 });
 refreshHistory();
 refreshCluster();
+refreshJobs();
 refreshTraffic();

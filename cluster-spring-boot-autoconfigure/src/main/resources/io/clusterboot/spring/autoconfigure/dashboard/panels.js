@@ -9,11 +9,11 @@ const COLOUR_OF_ENTRY = {
 	"removed": "REMOVED", "unreachable": "DOWN", "reachable": "UP", "foreign-cluster": "DOWN", "rejected": "DOWN",
 	"ended": "LEAVING", "primary-gained": "UP", "primary-lost": "DOWN",
 };
-const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
+export const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
 	second: "2-digit", hourCycle: "h23" });
 
 /** Shows one child for each item. Unchanged children stay, and keep the focus and the selection. */
-function drawItems(parent, items, create, keyOf = JSON.stringify) {
+export function drawItems(parent, items, create, keyOf = JSON.stringify) {
 	const wanted = new Map(items.map((item) => [keyOf(item), item]));
 	[...parent.children].filter((child) => !wanted.has(child.key)).forEach((child) => child.remove());
 	const kept = new Map([...parent.children].map((child) => [child.key, child]));
@@ -85,7 +85,7 @@ export function drawOwners(body, hint, singletons, locks) {
 	hint.hidden = rows.length > 0;
 }
 
-function row(header, ...cells) {
+export function row(header, ...cells) {
 	return element("tr", "", Object.assign(element("th", "", header), { scope: "row" }), ...cells);
 }
 
@@ -163,11 +163,11 @@ function entry(name, ...content) {
 	return [element("dt", "", name), element("dd", "", ...content)];
 }
 
-function code(text) {
+export function code(text) {
 	return element("span", "code", text);
 }
 
-function element(name, className, ...content) {
+export function element(name, className, ...content) {
 	const created = document.createElement(name);
 	created.className = className;
 	created.append(...content);
