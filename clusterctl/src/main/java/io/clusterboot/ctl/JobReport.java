@@ -84,7 +84,7 @@ final class JobReport {
 		row.addProperty("due", time(run, "due") + (run.get("manual").getAsBoolean() ? " (manual)" : ""));
 		if (run.has("durationMillis")) {
 			Duration duration = Duration.ofMillis(run.get("durationMillis").getAsLong());
-			Duration rounded = (duration.toMinutes() > 0) ? duration.withNanos(0) : duration;
+			Duration rounded = (duration.toMinutes() > 0) ? duration.truncatedTo(ChronoUnit.SECONDS) : duration;
 			row.addProperty("duration", rounded.toString().substring("PT".length()).toLowerCase(Locale.ROOT));
 		}
 		return row;
