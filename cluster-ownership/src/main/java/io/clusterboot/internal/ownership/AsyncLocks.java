@@ -114,7 +114,7 @@ final class AsyncLocks {
 		}
 
 		private void complete(CompletableFuture<AsyncClusterLock> result) {
-			Refusal refusal = AsyncLocks.this.attempts.end(this.claim);
+			LockRefusal refusal = AsyncLocks.this.attempts.end(this.claim);
 			if (refusal != null) {
 				result.completeExceptionally(refusal.toException(this.claim.name(), this.claim.waitedNanos()));
 				return;

@@ -88,7 +88,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 			return again;
 		}
 		LockClaim claim = await(name, timeout, Duration.ZERO);
-		Refusal refusal = this.attempts.end(claim);
+		LockRefusal refusal = this.attempts.end(claim);
 		if (refusal != null) {
 			throw refusal.toException(name, claim.waitedNanos());
 		}

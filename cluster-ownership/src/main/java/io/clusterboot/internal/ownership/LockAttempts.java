@@ -36,7 +36,7 @@ final class LockAttempts {
 	 */
 	LockClaim prepare(LockName name, Duration timeout, Duration overdue, @Nullable Thread thread, Runnable onChange) {
 		if (this.start.needsCurrentThread()) {
-			throw Refusal.NOT_STARTED.toException(name, 0);
+			throw LockRefusal.NOT_STARTED.toException(name, 0);
 		}
 		return new LockClaim(name, LockTimeout.of(timeout, this.start.firstLeaderWait(), overdue), this.runtime, thread,
 				onChange);
@@ -46,8 +46,8 @@ final class LockAttempts {
 	 * Ends an attempt whose time is over or that has its answer.
 	 * @return why the claim was released; null if it has its lock
 	 */
-	@Nullable Refusal end(LockClaim claim) {
-		Refusal refusal = claim.refusal();
+	@Nullable LockRefusal end(LockClaim claim) {
+		LockRefusal refusal = claim.refusal();
 		if (refusal == null) {
 			record(claim);
 			return null;

@@ -79,19 +79,20 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	/** Returns why the attempt has ended without the lock; null if it has the lock. */
-	@Nullable Refusal refusal() {
+	@Nullable LockRefusal refusal() {
 		if (this.stopped) {
-			return Refusal.STOPPED;
+			return LockRefusal.STOPPED;
 		}
 		if (this.token != 0 && !this.lost) {
 			return switch (this.verdict) {
 				case ACCEPTED -> null;
-				case HELD_MEANWHILE -> Refusal.HELD_MEANWHILE;
-				case UNPROVEN -> Refusal.UNPROVEN;
+				case HELD_MEANWHILE -> LockRefusal.HELD_MEANWHILE;
+				case UNPROVEN -> LockRefusal.UNPROVEN;
 			};
 		}
 		// without a lease, the answer of the leader is outdated
-		return (this.waiting && this.runtime.isValid()) ? Refusal.HELD : Refusal.unanswered(this.runtime.state());
+		return (this.waiting && this.runtime.isValid()) ? LockRefusal.HELD
+				: LockRefusal.unanswered(this.runtime.state());
 	}
 
 	/** Whether a leader has granted the lock, or answered that it is held. */

@@ -10,7 +10,7 @@ import org.slf4j.event.Level;
 /**
  * Why an attempt did not get its lock, with the text for the log and for the exception.
  */
-enum Refusal {
+enum LockRefusal {
 
 	HELD(Reason.HELD, Level.DEBUG, "it has another holder"),
 
@@ -38,14 +38,14 @@ enum Refusal {
 
 	private final String cause;
 
-	Refusal(Reason reason, Level level, String cause) {
+	LockRefusal(Reason reason, Level level, String cause) {
 		this.reason = reason;
 		this.level = level;
 		this.cause = cause;
 	}
 
 	/** Returns why no leader has granted a lock to a node in this state. */
-	static Refusal unanswered(ClusterState state) {
+	static LockRefusal unanswered(ClusterState state) {
 		MemberStatus status = state.selfMember().map(Member::status).orElse(null);
 		// only a leader admits members, so its absence is the cause
 		boolean joins = state.leader() != null && (status == MemberStatus.JOINING || status == MemberStatus.WEAKLY_UP);
