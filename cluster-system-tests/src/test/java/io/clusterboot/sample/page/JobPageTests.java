@@ -49,6 +49,7 @@ import static org.awaitility.Awaitility.await;
 @SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class, JobPageTests.FakeJobs.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "clusterboot.enabled=false", "management.endpoint.cluster.access=unrestricted" })
+@MockitoBean(types = TrafficController.class)
 @DirtiesContext
 @Tag("slow")
 class JobPageTests {
@@ -67,9 +68,6 @@ class JobPageTests {
 
 	@Autowired
 	private FakeJobs jobs;
-
-	@MockitoBean
-	private TrafficController trafficController;
 
 	@LocalServerPort
 	private int port;
