@@ -15,6 +15,9 @@ public enum Capability {
 	 * The member reads the announcements of other members, and keeps them out of
 	 * {@link Member#metadata()}.
 	 */
-	ANNOUNCEMENTS
+	ANNOUNCEMENTS,
+
+	/** The member reports the runs of its jobs, and does not run a job that is paused. */
+	JOBS
 
 }

@@ -36,6 +36,8 @@ class CapabilityLogTests {
 				state(UPDATED), state())
 			.forEach(this.log::observe);
 		assertThat(this.lines.list).extracting(ILoggingEvent::getFormattedMessage)
+			.hasSize(2 * Capability.values().length)
+			.filteredOn((line) -> line.contains("ANNOUNCEMENTS"))
 			.containsExactly(
 					"Not all members support ANNOUNCEMENTS: 1 of 2 do not announce it, such as 10.0.0.2:7946. "
 							+ "This is expected while members of an earlier build run",
