@@ -1,0 +1,196 @@
+package io.clusterboot.internal.spring.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.clusterboot.Capability;
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.ownership.v1.JobDescription;
+import io.clusterboot.internal.ownership.v1.JobOutcome;
+import io.clusterboot.internal.ownership.v1.JobRelation;
+import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.internal.spring.jobs.JobBoard.Presence;
+import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes what the jobs of this member do on the board that all members share, and reads
+ * it for operators.
+ */
+public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCloseable {
+
+	private static final int MAX_DETAIL_LENGTH = 200;
+
+	private final Cluster cluster;
+
+	private final SharedJobBoard board;
+
+	private final JobCommands commands;
+
+	private final String application;
+
+	private final long startedAt = System.currentTimeMillis();
+
+	/**
+	 * Creates the board of a node, before the node joins its cluster.
+	 * @param application the name that the replicas of this application share
+	 */
+	public DefaultClusterJobs(Cluster cluster, Messenger messenger, JobCommandHandler handler, String application) {
+		this.cluster = cluster;
+		this.board = new SharedJobBoard(cluster, messenger);
+		this.commands = new JobCommands(cluster, messenger, this.board, handler);
+		this.application = application;
+	}
+
+	@Override
+	public List<JobStatus> jobs() {
+		// one at a time, so that jobs do not wait for a long list
+		return this.board.read(JobBoard::names).stream().map(this::job).flatMap(Optional::stream).toList();
+	}
+
+	@Override
+	public Optional<JobStatus> job(String name) {
+		return this.board.read((board) -> Optional.ofNullable(board.status(name, Instant.now())));
+	}
+
+	@Override
+	public CompletableFuture<Void> execute(JobCommand command, String name) {
+		return this.commands.send(command, name);
+	}
+
+	@Override
+	public void onJobsChanged(Runnable action) {
+		AtomicReference<List<String>> known = new AtomicReference<>(this.board.read(JobBoard::names));
+		this.board.onChange(() -> {
+			List<String> names = this.board.read(JobBoard::names);
+			if (!names.equals(known.getAndSet(names))) {
+				action.run();
+			}
+		});
+	}
+
+	/** Runs an action when the result of {@link #removedSingletons} may have changed. */
+	public void onMembersChanged(Runnable action) {
+		this.board.onChange(action);
+	}
+
+	/**
+	 * Returns the singletons whose jobs a deployment has removed: no member has them, and
+	 * this member would, if it had the code of the replicas that started before it.
+	 * @param roles the roles of this member
+	 * @param disabled the singletons whose schedules are disabled on this member. They
+	 * count even if no member has reported them, as a member of the first release does
+	 * not
+	 */
+	public Set<String> removedSingletons(Set<String> roles, Set<String> disabled) {
+		Map<String, Presence> known = this.board.read(JobBoard::singletons);
+		Set<String> removed = new HashSet<>(disabled);
+		known.forEach((singleton, presence) -> {
+			JobDescription last = presence.description();
+			boolean successor = last.getApplication().equals(this.application)
+					&& last.getMemberStarted() < this.startedAt
+					&& (last.getRole().isEmpty() || roles.contains(last.getRole()));
+			if (successor && !presence.present()) {
+				removed.add(singleton);
+			}
+			else {
+				removed.remove(singleton);
+			}
+		});
+		return this.cluster.state().allSupport(Capability.JOBS) ? removed : Set.of();
+	}
+
+	/** Completes when the other members know of the last runs, or after a short time. */
+	public CompletableFuture<Void> flush() {
+		return this.board.flush();
+	}
+
+	@Override
+	public void onDeclared(String job, String singleton, String role, boolean canRun) {
+		JobDescription description = JobDescription.newBuilder()
+			.setSingleton(singleton)
+			.setRole(role)
+			.setApplication(this.application)
+			.setMemberStarted(this.startedAt)
+			.build();
+		this.board.change((board) -> board.declare(job, relation(canRun), description));
+	}
+
+	private static JobRelation relation(boolean canRun) {
+		return canRun ? JobRelation.JOB_RELATION_CAN_RUN : JobRelation.JOB_RELATION_HAS;
+	}
+
+	@Override
+	public void onWithdrawn(String job) {
+		this.board.change((board) -> board.disown(job, JobRelation.JOB_RELATION_NONE));
+	}
+
+	@Override
+	public void onOwned(String job, long token) {
+		this.board.change((board) -> board.own(job, token));
+	}
+
+	@Override
+	public void onReleased(String job, boolean canRun) {
+		this.board.change((board) -> board.disown(job, relation(canRun)));
+	}
+
+	@Override
+	public void onPlanned(String job, String schedule, @Nullable Instant nextRun, boolean paused) {
+		this.board.change((board) -> board.plan(job, schedule, nextRun, paused, Instant.now()));
+	}
+
+	@Override
+	public void onStarted(String job, long token, Instant due, Instant started, boolean manual) {
+		this.board.change((board) -> board.add(job,
+				run(token, due).setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
+					.setStarted(started.toEpochMilli())
+					.setManual(manual)));
+	}
+
+	@Override
+	public void onEnded(String job, Outcome outcome, Duration duration, String detail) {
+		JobOutcome result = switch (outcome) {
+			case RUNNING -> JobOutcome.JOB_OUTCOME_RUNNING;
+			case SUCCEEDED -> JobOutcome.JOB_OUTCOME_SUCCEEDED;
+			case FAILED -> JobOutcome.JOB_OUTCOME_FAILED;
+			case INTERRUPTED -> JobOutcome.JOB_OUTCOME_INTERRUPTED;
+			case SKIPPED -> JobOutcome.JOB_OUTCOME_SKIPPED;
+		};
+		this.board.change((board) -> board.amend(job,
+				(run) -> run.setOutcome(result).setDuration(duration.toMillis()).setDetail(shorten(detail))));
+	}
+
+	@Override
+	public void onSkipped(String job, long token, Instant due, String reason) {
+		this.board.change((board) -> board.add(job,
+				run(token, due).setOutcome(JobOutcome.JOB_OUTCOME_SKIPPED).setDetail(shorten(reason))));
+	}
+
+	private static JobRunState.Builder run(long token, Instant due) {
+		return JobRunState.newBuilder().setToken(token).setDue(due.toEpochMilli());
+	}
+
+	private static String shorten(String text) {
+		if (text.length() <= MAX_DETAIL_LENGTH) {
+			return text;
+		}
+		int end = MAX_DETAIL_LENGTH - 3;
+		return text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end) + "...";
+	}
+
+	@Override
+	public void close() {
+		this.commands.close();
+		this.board.close();
+	}
+
+}

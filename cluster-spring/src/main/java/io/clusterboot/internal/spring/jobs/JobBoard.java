@@ -1,0 +1,424 @@
+package io.clusterboot.internal.spring.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+import io.clusterboot.Capability;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.ownership.v1.JobDescription;
+import io.clusterboot.internal.ownership.v1.JobOutcome;
+import io.clusterboot.internal.ownership.v1.JobRelation;
+import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.internal.ownership.v1.JobStanding;
+import io.clusterboot.internal.ownership.v1.JobUpdate;
+import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.spring.jobs.JobStatus.State;
+import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copy that one member has of all jobs, and what it still has to tell the others. A
+ * pure state machine.
+ * <p>
+ * Each member tells all others which jobs it has. The owner of a job also tells them each
+ * change, until they confirm it. A new member gets the history from the owner, and from
+ * the two oldest members in case the job has none. These two also repeat the history of
+ * an owner that has failed, as it may have reached only some of the members.
+ */
+final class JobBoard {
+
+	/** A run that is later than this is overdue. */
+	private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+	/** How long a job that no member has is kept after its last change. */
+	private static final Duration RETENTION = Duration.ofDays(7);
+
+	/** The time for which a job without changes may lack members, as in a restart. */
+	private static final Duration MIN_ABSENCE = Duration.ofHours(1);
+
+	private static final int MAX_BATCH_BYTES = 32 * 1024;
+
+	private static final int KEEPERS = 2;
+
+	/** Stands for the version before all runs, including those of other members. */
+	private static final long EVERYTHING = JobEntry.FOREIGN - 1;
+
+	private final SortedMap<String, JobEntry> entries = new TreeMap<>();
+
+	/**
+	 * For each other member, the jobs to send and the last version that it has of them.
+	 */
+	private final Map<NodeId, Map<String, Long>> pending = new HashMap<>();
+
+	/** The members that are known to keep a board. */
+	private final Set<NodeId> participants = new HashSet<>();
+
+	private ClusterState state;
+
+	private long version = JobEntry.FOREIGN;
+
+	private boolean compositionChanged;
+
+	JobBoard(ClusterState state) {
+		this.state = state;
+		onState(state);
+	}
+
+	void onState(ClusterState state) {
+		ClusterState before = this.state;
+		this.state = state;
+		this.compositionChanged |= !this.entries.isEmpty() && !ids(state).equals(ids(before));
+		if (!state.self().equals(before.self())) {
+			// the others have dropped all that the former incarnation has told them
+			this.pending.clear();
+		}
+		for (Member member : before.members()) {
+			if (state.member(member.id()).isEmpty()) {
+				onRemoved(member.id());
+			}
+		}
+		for (Member member : state.members()) {
+			NodeId id = member.id();
+			if (member.supports(Capability.JOBS) && !id.equals(state.self()) && !this.pending.containsKey(id)) {
+				this.pending.put(id, introduction());
+			}
+		}
+	}
+
+	private static List<NodeId> ids(ClusterState state) {
+		return state.members().stream().map(Member::id).toList();
+	}
+
+	/**
+	 * Returns whether the members, or the jobs that they have, changed since the last
+	 * call.
+	 */
+	boolean takeCompositionChanged() {
+		boolean changed = this.compositionChanged;
+		this.compositionChanged = false;
+		return changed;
+	}
+
+	private void onRemoved(NodeId member) {
+		this.pending.remove(member);
+		this.participants.remove(member);
+		boolean keeper = isKeeper();
+		for (JobEntry entry : this.entries.values()) {
+			entry.epochs.remove(member);
+			if (entry.others.remove(member) == JobRelation.JOB_RELATION_OWNS && keeper) {
+				send(entry, EVERYTHING);
+			}
+		}
+	}
+
+	private Map<String, Long> introduction() {
+		boolean keeper = isKeeper();
+		Map<String, Long> jobs = new LinkedHashMap<>();
+		for (JobEntry entry : this.entries.values()) {
+			if (keeper || entry.own == JobRelation.JOB_RELATION_OWNS) {
+				jobs.put(entry.name, EVERYTHING);
+			}
+			else if (entry.own != JobRelation.JOB_RELATION_NONE) {
+				jobs.put(entry.name, JobEntry.FOREIGN);
+			}
+		}
+		return jobs;
+	}
+
+	private boolean isKeeper() {
+		return this.state.members()
+			.stream()
+			.filter((member) -> member.id().equals(this.state.self())
+					|| (member.reachable() && this.participants.contains(member.id())))
+			.sorted(Comparator
+				.comparingInt((Member member) -> (member.upNumber() > 0) ? member.upNumber() : Integer.MAX_VALUE)
+				.thenComparing(Member::id))
+			.limit(KEEPERS)
+			.anyMatch((member) -> member.id().equals(this.state.self()));
+	}
+
+	private void send(JobEntry entry, long after) {
+		this.pending.values().forEach((jobs) -> jobs.merge(entry.name, after, Math::min));
+	}
+
+	/** Records how this member relates to a job that it does not own. */
+	void declare(String name, JobRelation relation, JobDescription description) {
+		JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
+		entry.describe(description);
+		if (entry.own != JobRelation.JOB_RELATION_OWNS && entry.own != relation) {
+			entry.own = relation;
+			this.compositionChanged = true;
+			send(entry, this.version);
+		}
+	}
+
+	/** Records that this member has become the owner of a job. */
+	void own(String name, long token) {
+		JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
+		entry.own = JobRelation.JOB_RELATION_OWNS;
+		entry.standing = entry.standing.toBuilder()
+			.setEpoch(Math.max(token, entry.standing.getEpoch() + 1))
+			.setRevision(0)
+			.build();
+		entry.ownEpoch = entry.standing.getEpoch();
+		entry.ownRuns = 0;
+		send(entry, this.version);
+	}
+
+	/** Records that all runs of this member have ended, and that it is not the owner. */
+	void disown(String name, JobRelation relation) {
+		JobEntry entry = this.entries.get(name);
+		if (entry != null && entry.own != relation) {
+			entry.own = relation;
+			this.compositionChanged = true;
+			send(entry, this.version);
+		}
+	}
+
+	/**
+	 * Records the next run. That of a member other than the owner is only a first guess.
+	 */
+	void plan(String name, String schedule, @Nullable Instant nextRun, boolean paused, Instant now) {
+		JobEntry entry = this.entries.get(name);
+		if (entry == null) {
+			return;
+		}
+		boolean owns = entry.own == JobRelation.JOB_RELATION_OWNS;
+		if (entry.standing.getEpoch() == (owns ? entry.ownEpoch : 0)) {
+			entry.standing = JobStanding.newBuilder(entry.standing)
+				.setRevision(owns ? entry.standing.getRevision() + 1 : 0)
+				.setWritten(now.toEpochMilli())
+				.setSchedule(schedule)
+				.setNextRun((nextRun != null) ? nextRun.toEpochMilli() : 0)
+				.setPaused(paused)
+				.build();
+			send(entry, this.version);
+		}
+	}
+
+	/** Adds a run of this member. A skip replaces one before it that has its reason. */
+	void add(String name, JobRunState.Builder run) {
+		JobEntry entry = this.entries.get(name);
+		if (entry == null) {
+			return;
+		}
+		JobRunState last = entry.lastRun();
+		boolean continues = last != null && last.getEpoch() == entry.ownEpoch
+				&& run.getOutcome() == JobOutcome.JOB_OUTCOME_SKIPPED && last.getOutcome() == run.getOutcome()
+				&& last.getDetail().equals(run.getDetail());
+		put(entry,
+				run.setEpoch(entry.ownEpoch)
+					.setNumber(continues ? entry.ownRuns : ++entry.ownRuns)
+					.setHost(this.state.self().address().host())
+					.setPort(this.state.self().address().port()));
+	}
+
+	/** Changes the last run that this member has added. */
+	void amend(String name, UnaryOperator<JobRunState.Builder> change) {
+		JobEntry entry = this.entries.get(name);
+		if (entry != null && entry.ownRun != null) {
+			put(entry, change.apply(entry.ownRun.toBuilder()));
+		}
+	}
+
+	private void put(JobEntry entry, JobRunState.Builder run) {
+		send(entry, this.version);
+		entry.ownRun = run.setRevision(++this.version).build();
+		entry.put(entry.ownRun, this.version);
+	}
+
+	/** Returns the members that this one has something to tell. */
+	List<NodeId> receivers() {
+		return this.pending.entrySet()
+			.stream()
+			.filter((peer) -> !peer.getValue().isEmpty())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	/** Takes the next updates for a member. Call {@link #onFailed} if they get lost. */
+	Batch take(NodeId to) {
+		Map<String, Long> taken = new HashMap<>();
+		JobUpdates.Builder updates = JobUpdates.newBuilder();
+		int bytes = 0;
+		Iterator<Map.Entry<String, Long>> jobs = this.pending.getOrDefault(to, new HashMap<>()).entrySet().iterator();
+		while (jobs.hasNext() && bytes < MAX_BATCH_BYTES) {
+			Map.Entry<String, Long> job = jobs.next();
+			JobEntry entry = this.entries.get(job.getKey());
+			if (entry != null) {
+				JobUpdate update = entry.update(job.getValue());
+				updates.addUpdates(update);
+				bytes += update.getSerializedSize();
+				taken.put(job.getKey(), job.getValue());
+			}
+			jobs.remove();
+		}
+		return new Batch(to, updates.build(), taken);
+	}
+
+	void onFailed(Batch batch) {
+		Map<String, Long> jobs = this.pending.get(batch.to());
+		if (jobs != null) {
+			batch.versions().forEach((name, after) -> jobs.merge(name, after, Math::min));
+		}
+	}
+
+	void onUpdates(NodeId from, JobUpdates updates) {
+		this.participants.add(from);
+		for (JobUpdate update : updates.getUpdatesList()) {
+			this.compositionChanged |= !this.entries.containsKey(update.getName());
+			JobEntry entry = this.entries.computeIfAbsent(update.getName(), JobEntry::new);
+			boolean had = entry.others.containsKey(from);
+			entry.merge(from, update);
+			this.compositionChanged |= had != entry.others.containsKey(from);
+		}
+	}
+
+	/** Drops the jobs that no member has had for long. */
+	void prune(Instant now) {
+		this.entries.values().removeIf((entry) -> {
+			Instant absentSince = (entry.absentSince != null) ? entry.absentSince : now;
+			entry.absentSince = relations(entry).isEmpty() ? absentSince : null;
+			return entry.absentSince != null && now.isAfter(absentSince.plus(MIN_ABSENCE))
+					&& now.isAfter(Instant.ofEpochMilli(entry.standing.getWritten()).plus(RETENTION));
+		});
+	}
+
+	/** Returns the members that have a job. */
+	private Map<NodeId, JobRelation> relations(JobEntry entry) {
+		Map<NodeId, JobRelation> relations = new TreeMap<>();
+		for (Member member : this.state.members()) {
+			JobRelation relation = entry.others.get(member.id());
+			if (relation != null) {
+				relations.put(member.id(), relation);
+			}
+		}
+		if (entry.own != JobRelation.JOB_RELATION_NONE) {
+			relations.put(this.state.self(), entry.own);
+		}
+		return relations;
+	}
+
+	/** Returns the owner. A failed one may not have been removed yet. */
+	@Nullable NodeId owner(String name) {
+		JobEntry entry = this.entries.get(name);
+		if (entry == null) {
+			return null;
+		}
+		return relations(entry).entrySet()
+			.stream()
+			.filter((relation) -> relation.getValue() == JobRelation.JOB_RELATION_OWNS)
+			.map(Map.Entry::getKey)
+			.filter((member) -> epochOf(entry, member) >= entry.standing.getEpoch())
+			.findFirst()
+			.orElse(null);
+	}
+
+	private long epochOf(JobEntry entry, NodeId member) {
+		return member.equals(this.state.self()) ? entry.ownEpoch : entry.epochs.getOrDefault(member, 0L);
+	}
+
+	/** Returns the names of the jobs to show, sorted. */
+	List<String> names() {
+		return this.entries.values().stream().filter(this::isShown).map((entry) -> entry.name).toList();
+	}
+
+	private boolean isShown(JobEntry entry) {
+		return entry.lastRun() != null || !relations(entry).isEmpty();
+	}
+
+	@Nullable JobStatus status(String name, Instant now) {
+		JobEntry entry = this.entries.get(name);
+		if (entry == null || !isShown(entry)) {
+			return null;
+		}
+		NodeId owner = owner(name);
+		List<RunReport> runs = entry.reports((owner != null) ? owner.address() : null);
+		State state = state(entry, owner, runs);
+		boolean known = owner != null || (state != State.REMOVED && !mayRunUnreported(entry));
+		Instant nextRun = (known && entry.standing.getNextRun() != 0)
+				? Instant.ofEpochMilli(entry.standing.getNextRun()) : null;
+		boolean paused = entry.standing.getPaused();
+		return new JobStatus(name, entry.description.getSingleton(), entry.description.getRole(),
+				entry.standing.getSchedule(), state, paused,
+				!paused && nextRun != null && now.isAfter(nextRun.plus(OVERDUE)),
+				(owner != null) ? owner.address() : null, nextRun, runs);
+	}
+
+	private State state(JobEntry entry, @Nullable NodeId owner, List<RunReport> runs) {
+		if (owner != null) {
+			return runs.stream().anyMatch((run) -> run.outcome() == Outcome.RUNNING) ? State.RUNNING : State.IDLE;
+		}
+		Map<NodeId, JobRelation> relations = relations(entry);
+		if (mayRunUnreported(entry)
+				|| relations.values().stream().anyMatch((relation) -> relation != JobRelation.JOB_RELATION_HAS)) {
+			return State.NO_OWNER;
+		}
+		return relations.isEmpty() ? State.REMOVED : State.NO_MEMBER;
+	}
+
+	/** Whether a member of the first release may have the job. */
+	private boolean mayRunUnreported(JobEntry entry) {
+		String role = entry.description.getRole();
+		return this.state.members()
+			.stream()
+			.anyMatch((member) -> !member.supports(Capability.JOBS) && (role.isEmpty() || member.hasRole(role)));
+	}
+
+	/**
+	 * Returns, for each singleton, the last member that had it, and whether one still
+	 * has.
+	 */
+	Map<String, Presence> singletons() {
+		Map<String, Presence> singletons = new HashMap<>();
+		for (JobEntry entry : this.entries.values()) {
+			singletons.merge(entry.description.getSingleton(),
+					new Presence(entry.description, !relations(entry).isEmpty()), Presence::merge);
+		}
+		return singletons;
+	}
+
+	/**
+	 * Returns the jobs that a command means: one, or those of a method or a singleton.
+	 */
+	List<JobStatus> find(String name, Instant now) {
+		List<JobStatus> found = new ArrayList<>();
+		for (JobEntry entry : this.entries.values()) {
+			boolean meant = entry.name.equals(name) || entry.name.startsWith(name + "[")
+					|| entry.description.getSingleton().equals(name);
+			JobStatus status = meant ? status(entry.name, now) : null;
+			if (status != null) {
+				found.add(status);
+			}
+		}
+		return found;
+	}
+
+	/** Updates on their way to a member, and the versions that it had before. */
+	record Batch(NodeId to, JobUpdates updates, Map<String, Long> versions) {
+	}
+
+	record Presence(JobDescription description, boolean present) {
+
+		Presence merge(Presence other) {
+			boolean later = other.description.getMemberStarted() > this.description.getMemberStarted();
+			return new Presence(later ? other.description : this.description, this.present || other.present);
+		}
+
+	}
+
+}

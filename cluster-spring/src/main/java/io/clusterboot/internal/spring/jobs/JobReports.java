@@ -1,0 +1,37 @@
+package io.clusterboot.internal.spring.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives what the jobs of this member do. No method blocks or calls a job, so that a
+ * job can call them while it holds its own lock.
+ */
+public interface JobReports {
+
+	/** This member has a job. It may be called again with another value. */
+	void onDeclared(String job, String singleton, String role, boolean canRun);
+
+	/** This member no longer has a job, or no longer under this name. */
+	void onWithdrawn(String job);
+
+	/** This member has become the owner. */
+	void onOwned(String job, long token);
+
+	/** This member is no longer the owner, and its runs have ended. */
+	void onReleased(String job, boolean canRun);
+
+	/** The next run of a job is known, or that there is none. */
+	void onPlanned(String job, String schedule, @Nullable Instant nextRun, boolean paused);
+
+	void onStarted(String job, long token, Instant due, Instant started, boolean manual);
+
+	/** The run that started last has ended. */
+	void onEnded(String job, Outcome outcome, Duration duration, String detail);
+
+	void onSkipped(String job, long token, Instant due, String reason);
+
+}

@@ -1,0 +1,233 @@
+package io.clusterboot.internal.spring.jobs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.spring.jobs.JobBoard.Batch;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Connects the {@link JobBoard} with the messages and the state of the cluster. Has a
+ * thread only while jobs change. Safe for use by many threads.
+ */
+final class SharedJobBoard implements AutoCloseable {
+
+	private static final String HANDLER = "clusterboot.jobs";
+
+	/**
+	 * The minimum time between two rounds of updates, so that frequent jobs share them.
+	 */
+	private static final long PAUSE_MS = 50;
+
+	private static final long RETRY_MS = 1000;
+
+	/** The minimum time between two notifications, each of which reads all jobs. */
+	private static final long NOTIFICATION_PAUSE_MS = 100;
+
+	private static final long IDLE_SECONDS = 10;
+
+	private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(5);
+
+	/** How long a member that stops waits until the others have its last runs. */
+	private static final long FLUSH_TIMEOUT_MS = 1000;
+
+	private final Cluster cluster;
+
+	private final Messenger messenger;
+
+	private final JobBoard board;
+
+	private final ScheduledThreadPoolExecutor timer;
+
+	private final Runnable handler;
+
+	private final Cluster.Subscription subscription;
+
+	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+	/** The members that have not answered the last batch yet, or that have no board. */
+	private final Set<NodeId> busy = new HashSet<>();
+
+	/** Those of them that will never answer, such as nodes without Spring. */
+	private final Set<NodeId> withoutBoard = new HashSet<>();
+
+	private ClusterState state;
+
+	private CompletableFuture<Void> flushed = new CompletableFuture<>();
+
+	private boolean sendPlanned;
+
+	private long sentAt = System.nanoTime();
+
+	private boolean notificationPlanned;
+
+	SharedJobBoard(Cluster cluster, Messenger messenger) {
+		this.cluster = cluster;
+		this.messenger = messenger;
+		this.state = cluster.state();
+		this.board = new JobBoard(this.state);
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("cluster-jobs-");
+		threads.setDaemon(true);
+		this.timer = new ScheduledThreadPoolExecutor(1, threads, new ScheduledThreadPoolExecutor.DiscardPolicy());
+		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+		this.timer.allowCoreThreadTimeOut(true);
+		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));
+		this.subscription = cluster.subscribe((event) -> change((board) -> {
+		}));
+	}
+
+	/** Runs an action after a change of the jobs that members have, or of the members. */
+	void onChange(Runnable listener) {
+		this.listeners.add(listener);
+	}
+
+	synchronized <T> T read(Function<JobBoard, T> query) {
+		updateState();
+		return query.apply(this.board);
+	}
+
+	synchronized void change(Consumer<JobBoard> change) {
+		updateState();
+		change.accept(this.board);
+		planSending();
+		if (this.board.takeCompositionChanged() && !this.notificationPlanned) {
+			this.notificationPlanned = true;
+			schedule(this::notifyListeners, NOTIFICATION_PAUSE_MS);
+		}
+	}
+
+	/** A message may arrive before the event about the state that it depends on. */
+	private void updateState() {
+		ClusterState present = this.cluster.state();
+		if (present != this.state) {
+			this.state = present;
+			this.board.onState(present);
+			this.withoutBoard.removeIf((member) -> present.member(member).isEmpty() && this.busy.remove(member));
+		}
+	}
+
+	private String onUpdates(IncomingMessage message) {
+		change((board) -> board.onUpdates(message.sender(), (JobUpdates) message.payload()));
+		return "";
+	}
+
+	private void planSending() {
+		if (!this.sendPlanned && !this.busy.containsAll(this.board.receivers())) {
+			this.sendPlanned = true;
+			schedule(this::send, PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.sentAt));
+		}
+	}
+
+	private void send() {
+		List<Batch> batches;
+		synchronized (this) {
+			this.sendPlanned = false;
+			this.sentAt = System.nanoTime();
+			batches = this.board.receivers().stream().filter(this.busy::add).map(this.board::take).toList();
+		}
+		for (Batch batch : batches) {
+			Future<?> unused = this.messenger
+				.ask(batch.to(), HANDLER, batch.updates(), Map.of(), String.class, UPDATE_TIMEOUT)
+				.whenCompleteAsync((answer, failure) -> {
+					if (failure == null) {
+						onAnswered(batch.to());
+					}
+					else {
+						onFailed(batch, (failure instanceof CompletionException) ? failure.getCause() : failure);
+					}
+				}, this.timer);
+		}
+	}
+
+	private void onAnswered(NodeId member) {
+		change((board) -> this.busy.remove(member));
+		completeFlush();
+	}
+
+	private void onFailed(Batch batch, @Nullable Throwable failure) {
+		Loggers.OWNERSHIP.debug("{} has not received the state of jobs: {}", batch.to(), String.valueOf(failure));
+		if (failure instanceof UndeliveredException undelivered && undelivered.reason() == Reason.NO_HANDLER) {
+			change((board) -> this.withoutBoard.add(batch.to()));
+			completeFlush();
+		}
+		else {
+			change((board) -> board.onFailed(batch));
+			schedule(() -> onAnswered(batch.to()), RETRY_MS);
+		}
+	}
+
+	/** Completes when the reachable members have all updates, or after a short time. */
+	CompletableFuture<Void> flush() {
+		CompletableFuture<Void> done = read((board) -> this.flushed).copy();
+		completeFlush();
+		return done.completeOnTimeout(null, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+	}
+
+	private void completeFlush() {
+		CompletableFuture<Void> done;
+		synchronized (this) {
+			Set<NodeId> waiting = new HashSet<>(this.board.receivers());
+			waiting.addAll(this.busy);
+			waiting.removeAll(this.withoutBoard);
+			if (waiting.stream().map(this.state::member).flatMap(Optional::stream).anyMatch(Member::reachable)) {
+				return;
+			}
+			done = this.flushed;
+			this.flushed = new CompletableFuture<>();
+		}
+		done.complete(null);
+	}
+
+	private void notifyListeners() {
+		synchronized (this) {
+			this.notificationPlanned = false;
+			this.board.prune(Instant.now());
+		}
+		this.listeners.forEach(Runnable::run);
+	}
+
+	private void schedule(Runnable task, long delayMs) {
+		Future<?> unused = this.timer.schedule(() -> {
+			try {
+				task.run();
+			}
+			catch (RuntimeException ex) {
+				Loggers.OWNERSHIP.warn("Could not update the state of jobs. The jobs themselves continue", ex);
+			}
+		}, delayMs, TimeUnit.MILLISECONDS);
+	}
+
+	@Override
+	public void close() {
+		this.subscription.close();
+		this.handler.run();
+		this.timer.shutdownNow();
+	}
+
+}
