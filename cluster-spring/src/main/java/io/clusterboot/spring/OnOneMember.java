@@ -16,9 +16,11 @@ import java.lang.annotation.Target;
  * SmartLifecycle}, it starts the bean on one member. If the member has to give it up, it
  * stops the bean.</li>
  * <li>On any class, it also applies to all {@code @Scheduled} methods of the class, which
- * then run on the same member.</li>
+ * then run on the same member. Its listeners run on each member.</li>
  * </ul>
- * There is no effect if {@code clusterboot.enabled} is {@code false}.
+ * If the annotation cannot keep the work to one member, the application does not start. A
+ * call of the method by the application is an ordinary call. A scheduled run can read its
+ * {@link JobRun}. There is no effect if {@code clusterboot.enabled} is {@code false}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -58,14 +58,24 @@ public final class DefaultOwnership implements Ownership {
 
 	@Override
 	public KeyClaim claim(String key, KeyOwner owner) {
+		return claim(key, owner, SingletonClaim.Purpose.APPLICATION);
+	}
+
+	/** See {@link #claim(String, KeyOwner)}. */
+	public SingletonClaim claim(String key, KeyOwner owner, SingletonClaim.Purpose purpose) {
 		KeyNames.check(key);
-		SingletonClaim claim = new SingletonClaim(key, owner, this.runtime, this.events,
+		SingletonClaim claim = new SingletonClaim(key, owner, purpose, this.runtime, this.events,
 				(closed) -> this.claims.remove(key, closed));
 		if (this.claims.putIfAbsent(key, claim) != null) {
 			throw new IllegalArgumentException("This member has claimed '" + key + "' already");
 		}
 		claim.start();
 		return claim;
+	}
+
+	/** Whether this member has claimed a key. */
+	public boolean hasClaimed(String key) {
+		return this.claims.containsKey(key);
 	}
 
 	/** Returns the keys that this member owns. */

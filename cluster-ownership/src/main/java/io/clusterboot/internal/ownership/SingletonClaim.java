@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.ownership.OwnershipGrantedEvent;
@@ -17,9 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A claim to a singleton. Its tasks run one after the other: they start the owner, stop
  * it, release the key and claim it again.
  */
-final class SingletonClaim implements KeyClaim {
-
-	private static final int MAX_CHECKPOINT_LENGTH = 4000;
+public final class SingletonClaim implements KeyClaim {
 
 	/** Pause before a key is claimed again after its owner failed to start. */
 	private static final long RETRY_SECONDS = 5;
@@ -27,6 +26,8 @@ final class SingletonClaim implements KeyClaim {
 	private final String key;
 
 	private final KeyOwner owner;
+
+	private final Purpose purpose;
 
 	private final OwnershipRuntime runtime;
 
@@ -52,15 +53,16 @@ final class SingletonClaim implements KeyClaim {
 
 	private boolean closing;
 
-	SingletonClaim(String key, KeyOwner owner, OwnershipRuntime runtime, Consumer<Object> events,
+	SingletonClaim(String key, KeyOwner owner, Purpose purpose, OwnershipRuntime runtime, Consumer<Object> events,
 			Consumer<SingletonClaim> onClosed) {
 		this.key = key;
 		this.owner = owner;
+		this.purpose = purpose;
 		this.runtime = runtime;
 		this.events = events;
 		this.onClosed = onClosed;
 		this.tasks = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			Thread thread = new Thread(task, "cluster-singleton-" + key);
+			Thread thread = new Thread(task, "cluster-singleton-" + Printable.of(key));
 			thread.setDaemon(true);
 			return thread;
 		});
@@ -88,16 +90,40 @@ final class SingletonClaim implements KeyClaim {
 		}
 		this.grant = granted;
 		String reason = granted.handedOver ? "" : ". The former owner crashed or is unreachable";
-		Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
-				reason);
+		if (this.purpose.runsWork()) {
+			Loggers.OWNERSHIP.info("'{}' now runs on this member, with fencing token {}{}", this.key, granted.token,
+					reason);
+		}
 		publish(new OwnershipGrantedEvent(this.key, granted.token));
 		if (granted.lost) {
 			return;
 		}
-		try {
-			call(() -> this.owner.onGranted(this));
+		startOrEnd(() -> {
+			this.owner.onGranted(this);
 			granted.started = true;
-			this.runtime.recordOwner(this.key, granted.token, reason);
+			if (this.purpose.runsWork()) {
+				this.runtime.recordOwner(this.key, granted.token, reason);
+			}
+		});
+	}
+
+	/**
+	 * Starts further work if this member is the owner, in turn with the methods of the
+	 * {@link KeyOwner}. A failure has the same effect as one of
+	 * {@link KeyOwner#onGranted}, but the owner is stopped.
+	 */
+	public void startMore(Runnable work) {
+		this.tasks.execute(() -> {
+			Grant present = this.grant;
+			if (present != null && present.started && !present.lost) {
+				startOrEnd(work::run);
+			}
+		});
+	}
+
+	private void startOrEnd(Call start) {
+		try {
+			call(start);
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application: another member may succeed.
@@ -135,6 +161,9 @@ final class SingletonClaim implements KeyClaim {
 	}
 
 	private void publish(Object event) {
+		if (!this.purpose.runsWork()) {
+			return;
+		}
 		try {
 			call(() -> this.events.accept(event));
 		}
@@ -175,7 +204,7 @@ final class SingletonClaim implements KeyClaim {
 	}
 
 	/** Interrupts the owner, if it starts or stops at the moment. */
-	synchronized void interrupt() {
+	public synchronized void interrupt() {
 		if (this.running != null) {
 			this.running.interrupt();
 		}
@@ -212,8 +241,9 @@ final class SingletonClaim implements KeyClaim {
 
 	@Override
 	public boolean saveCheckpoint(String text) throws InterruptedException {
-		if (text.length() > MAX_CHECKPOINT_LENGTH) {
-			throw new IllegalArgumentException("A checkpoint has up to " + MAX_CHECKPOINT_LENGTH + " characters");
+		if (text.length() > this.purpose.maxCheckpointLength) {
+			throw new IllegalArgumentException(
+					"A checkpoint has up to " + this.purpose.maxCheckpointLength + " characters");
 		}
 		Grant present = this.grant;
 		long saved = (present != null) ? this.runtime.record(this.number, text) : 0;
@@ -225,7 +255,7 @@ final class SingletonClaim implements KeyClaim {
 	}
 
 	/** Ends the claim after the current task. Completes when the work has ended. */
-	CompletableFuture<Void> stop() {
+	public CompletableFuture<Void> stop() {
 		synchronized (this) {
 			if (this.closing) {
 				return this.closed;
@@ -247,6 +277,30 @@ final class SingletonClaim implements KeyClaim {
 	/** Whether the owner ends its own claim, which then ends after its method. */
 	private synchronized boolean isCalledByOwner() {
 		return this.running == Thread.currentThread();
+	}
+
+	/** What a claim is for. */
+	public enum Purpose {
+
+		/** The work of an application that uses the public interface. */
+		APPLICATION(4000),
+
+		/** Annotated beans and jobs, whose checkpoint grows with their number. */
+		ANNOTATION(256 * 1024),
+
+		/** A change of the checkpoint of an annotation. No work runs. */
+		MAINTENANCE(256 * 1024);
+
+		private final int maxCheckpointLength;
+
+		Purpose(int maxCheckpointLength) {
+			this.maxCheckpointLength = maxCheckpointLength;
+		}
+
+		private boolean runsWork() {
+			return this != MAINTENANCE;
+		}
+
 	}
 
 	private interface Call {

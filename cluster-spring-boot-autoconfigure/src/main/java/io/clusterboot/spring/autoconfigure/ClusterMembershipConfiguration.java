@@ -20,6 +20,7 @@ import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
+import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.transport.Transport;
@@ -100,13 +101,18 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ClusterTransportLifecycle clusterTransportLifecycle(Cluster cluster, ClusterEventPublisher events) {
+	ClusterTransportLifecycle clusterTransportLifecycle(Cluster cluster, ClusterEventPublisher events, ContextEnd end) {
 		if (cluster instanceof ClusterRuntime runtime) {
-			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events);
+			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end);
 		}
 		return new ClusterTransportLifecycle(() -> {
 		}, () -> {
-		}, events);
+		}, events, end);
+	}
+
+	@Bean
+	ContextEnd clusterContextEnd(ConfigurableApplicationContext context) {
+		return new ContextEnd(context);
 	}
 
 	@Bean
@@ -115,9 +121,9 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	StageLifecycle clusterMembershipLifecycle(Cluster cluster, ShutdownSequence shutdown,
+	StageLifecycle clusterMembershipLifecycle(Cluster cluster, ShutdownSequence shutdown, ContextEnd end,
 			ClusterEventPublisher events) {
-		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, () -> {
+		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, end, () -> {
 			events.start();
 			if (cluster instanceof ClusterRuntime runtime) {
 				runtime.join();

@@ -13,6 +13,7 @@ import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
+import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -35,6 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ClusterMembershipLifecycleTests {
+
+	private final ContextEnd end = new ContextEnd(new GenericApplicationContext());
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class, SslAutoConfiguration.class,
@@ -166,7 +170,7 @@ class ClusterMembershipLifecycleTests {
 		ClusterTransportLifecycle lifecycle = new ClusterTransportLifecycle(() -> {
 		}, () -> {
 			throw new IllegalStateException("stuck");
-		}, events());
+		}, events(), this.end);
 		lifecycle.start();
 		CountDownLatch done = new CountDownLatch(1);
 		try {
@@ -187,16 +191,17 @@ class ClusterMembershipLifecycleTests {
 	}
 
 	private ClusterTransportLifecycle transport() {
-		return new ClusterTransportLifecycle(() -> this.steps.add("bind"), () -> this.steps.add("close"), events());
+		return new ClusterTransportLifecycle(() -> this.steps.add("bind"), () -> this.steps.add("close"), events(),
+				this.end);
 	}
 
 	private StageLifecycle membership(Duration timeout) {
-		return new StageLifecycle(new ShutdownSequence(this.cluster, timeout), ShutdownStage.MEMBERSHIP,
+		return new StageLifecycle(new ShutdownSequence(this.cluster, timeout), ShutdownStage.MEMBERSHIP, this.end,
 				() -> this.steps.add("join"));
 	}
 
 	private int phase(ShutdownStage stage) {
-		return new StageLifecycle(new ShutdownSequence(this.cluster, Duration.ZERO), stage).getPhase();
+		return new StageLifecycle(new ShutdownSequence(this.cluster, Duration.ZERO), stage, this.end).getPhase();
 	}
 
 	private ClusterEventPublisher events() {

@@ -10,6 +10,7 @@ import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.ClusterClientFactory;
 import io.clusterboot.internal.spring.messaging.ClusterClientsRegistrar;
@@ -136,8 +137,8 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
-	StageLifecycle clusterMessageDrainLifecycle(ShutdownSequence shutdown) {
-		return new StageLifecycle(shutdown, ShutdownStage.MESSAGES);
+	StageLifecycle clusterMessageDrainLifecycle(ShutdownSequence shutdown, ContextEnd end) {
+		return new StageLifecycle(shutdown, ShutdownStage.MESSAGES, end);
 	}
 
 	@Bean

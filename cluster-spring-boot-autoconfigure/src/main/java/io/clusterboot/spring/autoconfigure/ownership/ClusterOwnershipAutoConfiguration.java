@@ -6,19 +6,17 @@ import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
+import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
-import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
-import io.clusterboot.internal.spring.ownership.SingletonSchedulingConfigurer;
+import io.clusterboot.internal.spring.ownership.SingletonLifecycle;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -27,7 +25,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for singletons, scheduled jobs and
@@ -57,35 +55,29 @@ public final class ClusterOwnershipAutoConfiguration {
 	}
 
 	@Bean
-	Singletons clusterSingletons(ClusterSettings settings) {
-		return new Singletons(settings.roles());
+	@Lazy(false)
+	DefaultClusterJobs clusterJobs(ClusterRuntime cluster, Messenger messenger, Singletons singletons,
+			ShutdownSequence shutdown, Environment environment) {
+		DefaultClusterJobs jobs = new DefaultClusterJobs(cluster, messenger, singletons,
+				environment.getProperty("spring.application.name", ""));
+		shutdown.add(ShutdownStage.LOCKS, jobs::flush);
+		return jobs;
 	}
 
 	@Bean
-	static SingletonBeanPostProcessor clusterSingletonBeanPostProcessor(ObjectProvider<Singletons> singletons) {
-		return new SingletonBeanPostProcessor(singletons);
+	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterRuntime cluster,
+			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
+		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end);
 	}
 
 	@Bean
-	SingletonSchedulingConfigurer clusterSingletonSchedulingConfigurer(Singletons singletons) {
-		return new SingletonSchedulingConfigurer(singletons);
+	StageLifecycle clusterOwnershipWorkLifecycle(ShutdownSequence shutdown, ContextEnd end) {
+		return new StageLifecycle(shutdown, ShutdownStage.WORK, end);
 	}
 
 	@Bean
-	StageLifecycle clusterSingletonLifecycle(Singletons singletons, DefaultOwnership ownership,
-			ShutdownSequence shutdown) {
-		return new StageLifecycle(shutdown, ShutdownStage.WORK, () -> singletons.start(ownership));
-	}
-
-	@Bean
-	StageLifecycle clusterOwnershipReleaseLifecycle(ShutdownSequence shutdown) {
-		return new StageLifecycle(shutdown, ShutdownStage.LOCKS);
-	}
-
-	/** Nothing else may use a bean that runs on one member. */
-	@Bean
-	static LazyInitializationExcludeFilter clusterSingletonLazyInitializationExcludeFilter() {
-		return (name, definition, type) -> AnnotatedElementUtils.hasAnnotation(type, OnOneMember.class);
+	StageLifecycle clusterOwnershipReleaseLifecycle(ShutdownSequence shutdown, ContextEnd end) {
+		return new StageLifecycle(shutdown, ShutdownStage.LOCKS, end);
 	}
 
 }

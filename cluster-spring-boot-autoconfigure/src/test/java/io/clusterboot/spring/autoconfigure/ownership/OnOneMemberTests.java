@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -225,8 +224,8 @@ class OnOneMemberTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { NotScheduled.class, WithoutWork.class, Reactive.class, Asynchronous.class,
-			AsynchronousClass.class, OnFactoryMethod.class })
+	@ValueSource(classes = { NotScheduled.class, WithoutWork.class, Asynchronous.class, AsynchronousClass.class,
+			OnFactoryMethod.class })
 	void anAnnotationThatCannotWorkIsAnError(Class<?> bean) {
 		this.contextRunner.withUserConfiguration(bean)
 			.run((context) -> assertThat(context).getFailure()
@@ -348,16 +347,6 @@ class OnOneMemberTests {
 
 	@OnOneMember
 	static class WithoutWork {
-
-	}
-
-	static class Reactive {
-
-		@OnOneMember
-		@Scheduled(fixedDelay = 1000)
-		Mono<Void> run() {
-			return Mono.empty();
-		}
 
 	}
 

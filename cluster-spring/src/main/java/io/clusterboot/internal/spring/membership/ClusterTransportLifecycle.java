@@ -4,6 +4,7 @@ import java.util.concurrent.CountDownLatch;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -11,7 +12,7 @@ import org.springframework.context.SmartLifecycle;
  * stopped. During this time, a non-daemon thread keeps an application without a web
  * server running.
  */
-public final class ClusterTransportLifecycle implements SmartLifecycle {
+public final class ClusterTransportLifecycle implements SmartLifecycle, DisposableBean {
 
 	/** Starts before the web server and stops after it. */
 	public static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 3072;
@@ -22,17 +23,23 @@ public final class ClusterTransportLifecycle implements SmartLifecycle {
 
 	private final ClusterEventPublisher events;
 
+	private final ContextEnd end;
+
 	private volatile @Nullable CountDownLatch stopped;
 
-	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events) {
+	private volatile boolean open;
+
+	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events, ContextEnd end) {
 		this.bind = bind;
 		this.close = close;
 		this.events = events;
+		this.end = end;
 	}
 
 	@Override
 	public void start() {
 		this.bind.run();
+		this.open = true;
 		CountDownLatch stopped = new CountDownLatch(1);
 		this.stopped = stopped;
 		keepAliveUntil(stopped);
@@ -43,12 +50,27 @@ public final class ClusterTransportLifecycle implements SmartLifecycle {
 		CountDownLatch stopped = this.stopped;
 		this.stopped = null;
 		try {
-			this.close.run();
+			if (this.end.isFinal()) {
+				destroy();
+			}
 		}
 		finally {
-			this.events.stop();
 			if (stopped != null) {
 				stopped.countDown();
+			}
+		}
+	}
+
+	/** Closes the transport, also if the context was stopped before it closes. */
+	@Override
+	public void destroy() {
+		if (this.open) {
+			this.open = false;
+			try {
+				this.close.run();
+			}
+			finally {
+				this.events.stop();
 			}
 		}
 	}

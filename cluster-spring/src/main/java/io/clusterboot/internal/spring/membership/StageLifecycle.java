@@ -18,18 +18,21 @@ public final class StageLifecycle implements SmartLifecycle {
 
 	private final ShutdownStage stage;
 
+	private final ContextEnd end;
+
 	private final Runnable onStart;
 
 	private volatile boolean running;
 
-	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage) {
-		this(shutdown, stage, () -> {
+	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, ContextEnd end) {
+		this(shutdown, stage, end, () -> {
 		});
 	}
 
-	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, Runnable onStart) {
+	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, ContextEnd end, Runnable onStart) {
 		this.shutdown = shutdown;
 		this.stage = stage;
+		this.end = end;
 		this.onStart = onStart;
 	}
 
@@ -47,6 +50,11 @@ public final class StageLifecycle implements SmartLifecycle {
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored") // each step reports its own failure
 	public void stop(Runnable callback) {
+		if (!this.end.isFinal()) {
+			// it still runs, so Spring stops it again when the context closes
+			callback.run();
+			return;
+		}
 		this.running = false;
 		this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
 	}

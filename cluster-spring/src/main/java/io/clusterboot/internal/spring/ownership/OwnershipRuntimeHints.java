@@ -1,7 +1,15 @@
 package io.clusterboot.internal.spring.ownership;
 
+import java.lang.reflect.Method;
 import java.util.List;
 
+import io.clusterboot.internal.ownership.v1.JobCommandRequest;
+import io.clusterboot.internal.ownership.v1.JobCommandResponse;
+import io.clusterboot.internal.ownership.v1.JobDescription;
+import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.internal.ownership.v1.JobStanding;
+import io.clusterboot.internal.ownership.v1.JobUpdate;
+import io.clusterboot.internal.ownership.v1.JobUpdates;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
 import io.clusterboot.internal.ownership.v1.OwnershipClaim;
@@ -19,17 +27,19 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.aot.hint.TypeReference;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Hints for the messages about ownership, and for Spring's wrapper of scheduled methods.
+ * Hints for the messages about ownership and jobs, and for the {@link LifecycleGuard}.
  */
 public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<Class<?>> MESSAGES = List.of(OwnershipAnswer.class, OwnershipCheckpoint.class,
 			OwnershipClaim.class, OwnershipGrant.class, OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class,
-			OwnershipQuery.class, OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class);
+			OwnershipQuery.class, OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class,
+			JobUpdates.class, JobUpdate.class, JobDescription.class, JobStanding.class, JobRunState.class,
+			JobCommandRequest.class, JobCommandResponse.class);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -38,8 +48,11 @@ public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 				.registerType(message, MemberCategory.ACCESS_DECLARED_FIELDS)
 				.registerMethod(ClassUtils.getMethod(message, "parser"), ExecutableMode.INVOKE);
 		}
-		hints.reflection()
-			.registerType(TypeReference.of(OwnedTaskScheduler.WRAPPER), MemberCategory.ACCESS_DECLARED_FIELDS);
+		hints.proxies().registerJdkProxy(ConfigurableListableBeanFactory.class);
+		hints.reflection().registerMethod(LifecycleGuard.hook(), ExecutableMode.INVOKE);
+		for (Method method : ConfigurableListableBeanFactory.class.getMethods()) {
+			hints.reflection().registerMethod(method, ExecutableMode.INVOKE);
+		}
 	}
 
 }

@@ -3,48 +3,39 @@ package io.clusterboot.internal.spring.ownership;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.context.Lifecycle;
-import org.springframework.context.Phased;
-import org.springframework.context.SmartLifecycle;
 
 /**
- * The beans and scheduled methods of one {@code @OnOneMember} name. They run while this
- * member owns the name.
+ * The beans and jobs of one {@code @OnOneMember} name. They run while this member owns
+ * the name, and it is released only when all of them have ended.
  */
 final class Singleton implements KeyOwner {
 
-	private static final String SEPARATOR = ";";
+	private static final String LEASE_EXPIRED = "the lease of its member has expired";
+
+	private static final String TIMED_OUT = "its application stops, and clusterboot.shutdown-timeout has passed";
 
 	private final String name;
 
 	private final String role;
 
-	private final List<Lifecycle> beans = new ArrayList<>();
+	private final List<OwnedBean> beans = new CopyOnWriteArrayList<>();
 
-	private final List<OwnedSchedule> schedules = new ArrayList<>();
+	private final SingletonJobs jobs;
 
-	/** When each schedule last ran, on any member. This is the checkpoint. */
-	private final Map<String, String> lastRuns = new TreeMap<>();
-
-	/** Prevents an older checkpoint from replacing a newer one. */
-	private final Lock saving = new ReentrantLock();
-
-	private @Nullable KeyClaim granted;
-
-	Singleton(String name, String role) {
+	/**
+	 * Creates a singleton without work.
+	 * @param explicitName whether the name stays when a method is renamed
+	 */
+	Singleton(String name, String role, boolean explicitName) {
 		this.name = name;
 		this.role = role;
+		this.jobs = new SingletonJobs(name, role, explicitName);
 	}
 
 	String name() {
@@ -55,175 +46,76 @@ final class Singleton implements KeyOwner {
 		return this.role;
 	}
 
-	synchronized void add(Lifecycle bean) {
+	SingletonJobs jobs() {
+		return this.jobs;
+	}
+
+	boolean hasWork() {
+		return !this.beans.isEmpty() || this.jobs.size() > 0;
+	}
+
+	void add(OwnedBean bean) {
 		this.beans.add(bean);
-		this.beans.sort(Comparator.comparingInt(Singleton::phase));
 	}
 
-	private static int phase(Lifecycle bean) {
-		return (bean instanceof Phased phased) ? phased.getPhase() : 0;
+	/** Removes a bean that has stopped. */
+	void remove(OwnedBean bean) {
+		this.beans.remove(bean);
 	}
 
-	/** Adds a schedule, which may happen while this member owns the name. */
-	synchronized void add(OwnedSchedule schedule) {
-		this.schedules.add(schedule);
-		if (this.granted != null) {
-			schedule.start(this.granted);
-		}
-	}
-
-	synchronized void remove(OwnedSchedule schedule) {
-		this.schedules.remove(schedule);
-	}
-
-	/** Returns the id of the next schedule, as several may have the same name. */
-	synchronized String scheduleId(String name) {
-		long others = this.schedules.stream().filter((schedule) -> schedule.name().equals(name)).count();
-		return (others == 0) ? name : name + "#" + (others + 1);
+	private List<OwnedBean> beansByPhase() {
+		return this.beans.stream().sorted(Comparator.comparingInt(OwnedBean::phase)).toList();
 	}
 
 	@Override
 	public void onGranted(KeyClaim claim) {
-		List<Lifecycle> starting;
-		synchronized (this) {
-			starting = List.copyOf(this.beans);
-			this.lastRuns.clear();
-			this.lastRuns.putAll(parse(claim.checkpoint()));
+		try {
+			beansByPhase().forEach(OwnedBean::start);
+			this.jobs.start(claim);
 		}
-		startAll(starting);
-		synchronized (this) {
-			this.granted = claim;
-			this.schedules.forEach((schedule) -> schedule.start(claim));
-		}
-	}
-
-	/** If one cannot start, the others must not continue without it. */
-	private static void startAll(List<Lifecycle> beans) {
-		for (int i = 0; i < beans.size(); i++) {
-			try {
-				beans.get(i).start();
-			}
-			catch (RuntimeException | Error ex) {
-				stopAll(beans.subList(0, i), false);
-				throw ex;
-			}
+		catch (RuntimeException | Error ex) {
+			// the others must not continue without the one that cannot start
+			onRevoked(claim);
+			throw ex;
 		}
 	}
 
 	/**
-	 * Stops beans in reverse order, and waits for all of them. If that is urgent, or
-	 * after an interruption, one does not wait for another.
+	 * Waits for the jobs, and then stops the beans in reverse order. After the end of the
+	 * lease or of the time for a shutdown, the jobs are interrupted, and nothing waits
+	 * for anything else before it stops.
 	 */
-	private static void stopAll(List<Lifecycle> beans, boolean urgent) {
-		List<CountDownLatch> ends = new ArrayList<>();
-		boolean inTurn = !urgent;
-		for (int i = beans.size() - 1; i >= 0; i--) {
-			CountDownLatch end = stop(beans.get(i));
-			ends.add(end);
-			inTurn = inTurn && awaitUnlessInterrupted(end::await);
-		}
-		ends.forEach((end) -> await(end::await));
-	}
-
 	@Override
-	public void onRevoked(KeyClaim claim) throws InterruptedException {
-		List<OwnedSchedule> stopping;
-		List<Lifecycle> started;
-		synchronized (this) {
-			this.granted = null;
-			stopping = List.copyOf(this.schedules);
-			started = List.copyOf(this.beans);
+	public void onRevoked(KeyClaim claim) {
+		List<CompletableFuture<Void>> ends = new ArrayList<>();
+		ends.add(this.jobs.stop());
+		boolean inTurn = claim.isOwner() && awaitUnlessInterrupted(ends.get(0));
+		if (!inTurn) {
+			this.jobs.interrupt(claim.isOwner() ? TIMED_OUT : LEASE_EXPIRED);
 		}
-		stopping.forEach((schedule) -> schedule.stop(false));
-		boolean urgent = !claim.isOwner()
-				|| !stopping.stream().allMatch((schedule) -> awaitUnlessInterrupted(schedule::awaitEnd));
-		if (urgent) {
-			stopping.forEach((schedule) -> schedule.stop(true));
+		List<OwnedBean> beans = beansByPhase();
+		for (int i = beans.size() - 1; i >= 0; i--) {
+			CompletableFuture<Void> end = beans.get(i).stop(false);
+			ends.add(end);
+			inTurn = inTurn && awaitUnlessInterrupted(end);
 		}
-		stopAll(started, urgent);
-		stopping.forEach((schedule) -> await(schedule::awaitEnd));
-		if (claim.isOwner() && !stopping.isEmpty()) {
-			saveCheckpoint(claim);
-		}
+		ends.forEach(CompletableFuture::join);
+		Thread.interrupted();
+		this.jobs.handOver();
 	}
 
 	/** Returns false if the lease or the time for the shutdown ends before the work. */
-	private static boolean awaitUnlessInterrupted(Work work) {
+	private static boolean awaitUnlessInterrupted(CompletableFuture<Void> end) {
 		try {
-			work.awaitEnd();
+			end.get();
 			return true;
 		}
 		catch (InterruptedException ex) {
 			return false;
 		}
-	}
-
-	private static void await(Work work) {
-		while (!awaitUnlessInterrupted(work)) {
-			// The key must not be released while its work still runs.
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("The end of work is never a failure", ex);
 		}
-	}
-
-	private static CountDownLatch stop(Lifecycle bean) {
-		CountDownLatch end = new CountDownLatch(1);
-		try {
-			if (bean.isRunning()) {
-				if (bean instanceof SmartLifecycle smart) {
-					smart.stop(end::countDown);
-					return end;
-				}
-				bean.stop();
-			}
-		}
-		catch (RuntimeException ex) {
-			Loggers.OWNERSHIP.warn("{} failed to stop", bean, ex);
-		}
-		end.countDown();
-		return end;
-	}
-
-	/** Returns when a schedule last ran, on any member; null if this is unknown. */
-	synchronized @Nullable String lastRun(String schedule) {
-		return this.lastRuns.get(schedule);
-	}
-
-	/** Records when a schedule last ran; null if this is unknown. */
-	synchronized void setLastRun(String schedule, @Nullable String time) {
-		this.lastRuns.compute(schedule, (key, before) -> time);
-	}
-
-	/** Saves the last runs for the next owner; see {@link KeyClaim#saveCheckpoint}. */
-	boolean saveCheckpoint(KeyClaim claim) throws InterruptedException {
-		this.saving.lockInterruptibly();
-		try {
-			return claim.saveCheckpoint(checkpoint());
-		}
-		finally {
-			this.saving.unlock();
-		}
-	}
-
-	private synchronized String checkpoint() {
-		List<String> entries = new ArrayList<>();
-		this.lastRuns.forEach((schedule, time) -> entries.add(schedule + "=" + time));
-		return String.join(SEPARATOR, entries);
-	}
-
-	private static Map<String, String> parse(String checkpoint) {
-		Map<String, String> lastRuns = new TreeMap<>();
-		for (String entry : checkpoint.split(SEPARATOR)) {
-			int end = entry.lastIndexOf('=');
-			if (end > 0) {
-				lastRuns.put(entry.substring(0, end), entry.substring(end + 1));
-			}
-		}
-		return lastRuns;
-	}
-
-	private interface Work {
-
-		void awaitEnd() throws InterruptedException;
-
 	}
 
 }

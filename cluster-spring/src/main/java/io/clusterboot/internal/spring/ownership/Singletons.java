@@ -1,35 +1,56 @@
 package io.clusterboot.internal.spring.ownership;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
-import io.clusterboot.ownership.Ownership;
+import io.clusterboot.internal.ownership.SingletonClaim.Purpose;
+import io.clusterboot.internal.spring.jobs.JobCommand;
+import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
+import io.clusterboot.internal.spring.jobs.JobCommandHandler;
+import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.StringUtils;
 
 /**
- * All {@link OnOneMember @OnOneMember} names of this application. Claims them as soon as
- * the application has started, if this member has their roles.
+ * All {@link OnOneMember @OnOneMember} names of this application. This member claims a
+ * name while the application runs, has work for it, and has its role. It depends on no
+ * other bean, as any bean may have the annotation.
  */
-public final class Singletons implements BeanFactoryAware {
+public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 
-	private final Set<String> roles;
+	/** Their checkpoints must fit into one message. */
+	static final int MAX_SCHEDULES = 5000;
 
-	private final Map<String, Singleton> byName = new ConcurrentHashMap<>();
+	private final Map<String, Singleton> byName = new LinkedHashMap<>();
+
+	/** The names that have a schedule which is disabled on this member. */
+	private final Set<String> disabled = new HashSet<>();
+
+	private final Map<String, Retirement> retiring = new HashMap<>();
+
+	private final Set<String> retired = new HashSet<>();
+
+	private int schedules;
 
 	private @Nullable ConfigurableBeanFactory beans;
 
-	private @Nullable Ownership ownership;
+	private @Nullable TaskScheduler scheduler;
 
-	public Singletons(Set<String> roles) {
-		this.roles = roles;
-	}
+	private @Nullable Node node;
+
+	private boolean running;
 
 	@Override
 	public void setBeanFactory(BeanFactory beanFactory) {
@@ -38,26 +59,24 @@ public final class Singletons implements BeanFactoryAware {
 
 	/**
 	 * Returns the singleton of an annotation.
-	 * @param defaultName the name if the annotation has none
-	 * @throws IllegalStateException if there is one with the same name and another role
+	 * @param place the annotated class or method, which is the default name
 	 */
-	synchronized Singleton get(OnOneMember annotation, String defaultName) {
-		String name = StringUtils.hasText(annotation.value()) ? resolve(annotation.value()) : defaultName;
+	Singleton get(OnOneMember annotation, String place) {
+		boolean explicit = StringUtils.hasText(annotation.value());
+		String name = explicit ? resolve(annotation.value()) : place;
 		String role = resolve(annotation.role());
-		Singleton known = this.byName.get(name);
-		if (known != null) {
-			if (!known.role().equals(role)) {
-				throw new IllegalStateException("@OnOneMember(\"" + name + "\") has the role '" + known.role()
-						+ "' in one place and '" + role + "' in another");
+		if (name.isBlank() || name.length() > 255) {
+			throw new UnguardedAnnotationException(place, "has a name with " + name.strip().length() + " characters",
+					"Give it a name with 1 to 255 characters");
+		}
+		synchronized (this) {
+			Singleton singleton = this.byName.computeIfAbsent(name, (key) -> new Singleton(name, role, explicit));
+			if (!singleton.role().equals(role)) {
+				throw new UnguardedAnnotationException(place, "has the role '" + role + "', but '" + name
+						+ "' has the role '" + singleton.role() + "' elsewhere", "Use one role for each name");
 			}
-			return known;
+			return singleton;
 		}
-		Singleton singleton = new Singleton(name, role);
-		this.byName.put(name, singleton);
-		if (this.ownership != null) {
-			claim(this.ownership, singleton);
-		}
-		return singleton;
 	}
 
 	private String resolve(String text) {
@@ -65,15 +84,162 @@ public final class Singletons implements BeanFactoryAware {
 		return (resolved != null) ? resolved : "";
 	}
 
-	public synchronized void start(Ownership ownership) {
-		this.ownership = ownership;
-		this.byName.values().forEach((singleton) -> claim(ownership, singleton));
+	synchronized void add(Singleton singleton, JobDefinition job) {
+		if (this.schedules + job.calls.size() > MAX_SCHEDULES) {
+			throw new UnguardedAnnotationException("the bean '" + job.bean + "'",
+					"exceeds the limit of " + MAX_SCHEDULES + " schedules in one application",
+					"Let one job work for several of these beans");
+		}
+		this.schedules += job.calls.size();
+		singleton.jobs().add(job);
+		update(singleton);
 	}
 
-	private void claim(Ownership ownership, Singleton singleton) {
-		if (singleton.role().isEmpty() || this.roles.contains(singleton.role())) {
-			ownership.claim(singleton.name(), singleton);
+	synchronized void addDisabled(Singleton singleton) {
+		this.disabled.add(singleton.name());
+	}
+
+	synchronized void cancel(Singleton singleton, JobDefinition job, boolean interrupt) {
+		this.schedules -= job.calls.size();
+		singleton.jobs().cancel(job, interrupt);
+		updateClaim(singleton);
+	}
+
+	synchronized void add(Singleton singleton, OwnedBean bean) {
+		singleton.add(bean);
+		update(singleton);
+		if (this.node != null) {
+			this.node.claims().startMore(singleton.name(), bean::start);
 		}
+	}
+
+	/** Removes a bean that has stopped. */
+	synchronized void remove(Singleton singleton, OwnedBean bean) {
+		singleton.remove(bean);
+		updateClaim(singleton);
+	}
+
+	/** Spring has chosen the scheduler. */
+	synchronized void onScheduler(TaskScheduler scheduler) {
+		this.scheduler = scheduler;
+		this.byName.values().forEach(this::update);
+	}
+
+	synchronized void start(Node node) {
+		this.node = node;
+		this.running = true;
+		this.byName.values().forEach(this::update);
+	}
+
+	/** Hands all singletons over. Completes when their work has ended. */
+	synchronized CompletableFuture<Void> stop() {
+		this.running = false;
+		this.retiring.clear();
+		CompletableFuture<Void> ended = (this.node != null) ? this.node.claims().releaseAll()
+				: CompletableFuture.completedFuture(null);
+		this.byName.values().forEach(this::update);
+		return ended;
+	}
+
+	/**
+	 * Claims nothing further, and leaves the end of the present claims to the shutdown.
+	 */
+	synchronized void close() {
+		this.running = false;
+		this.node = null;
+	}
+
+	private void update(Singleton singleton) {
+		if (this.node != null) {
+			singleton.jobs().activate(this.scheduler, this.node.reports(), canRun(singleton));
+			updateClaim(singleton);
+		}
+	}
+
+	private boolean canRun(Singleton singleton) {
+		return this.running && this.node != null
+				&& (singleton.role().isEmpty() || this.node.roles().contains(singleton.role()));
+	}
+
+	private void updateClaim(Singleton singleton) {
+		if (this.node == null) {
+			return;
+		}
+		if (canRun(singleton) && singleton.hasWork()) {
+			if (singleton.jobs().isReady()) {
+				this.retiring.remove(singleton.name());
+				this.node.claims().claim(singleton.name(), singleton, Purpose.ANNOTATION);
+			}
+		}
+		else if (!this.retiring.containsKey(singleton.name())) {
+			this.node.claims().release(singleton.name());
+		}
+	}
+
+	synchronized Set<String> disabled() {
+		return Set.copyOf(this.disabled);
+	}
+
+	/** Returns the role of each singleton that has work and needs one. */
+	synchronized Map<String, String> roles() {
+		Map<String, String> roles = new TreeMap<>();
+		this.byName.values()
+			.stream()
+			.filter((singleton) -> singleton.hasWork() && !singleton.role().isEmpty())
+			.forEach((singleton) -> roles.put(singleton.name(), singleton.role()));
+		return roles;
+	}
+
+	/**
+	 * Starts and withdraws {@link Retirement}s.
+	 * @param removed all singletons whose jobs a deployment has removed
+	 */
+	synchronized void retire(Set<String> removed) {
+		if (!this.running || this.node == null) {
+			return;
+		}
+		SingletonClaims claims = this.node.claims();
+		this.retired.retainAll(removed);
+		Set.copyOf(this.retiring.keySet())
+			.stream()
+			.filter((name) -> !removed.contains(name))
+			.forEach(this::endRetirement);
+		for (String name : removed) {
+			Singleton own = this.byName.get(name);
+			// a bean that was destroyed may come back at any moment
+			boolean had = own != null && (own.hasWork() || !this.disabled.contains(name));
+			if (!had && !this.retired.contains(name)) {
+				claims.claim(name, this.retiring.computeIfAbsent(name, (key) -> new Retirement(() -> onRetired(name))),
+						Purpose.MAINTENANCE);
+			}
+		}
+	}
+
+	private synchronized void onRetired(String name) {
+		this.retired.add(name);
+		endRetirement(name);
+	}
+
+	private void endRetirement(String name) {
+		if (this.retiring.remove(name) != null && this.node != null) {
+			this.node.claims().release(name);
+		}
+	}
+
+	@Override
+	public void execute(JobCommand command, String singleton, String name) {
+		Singleton found;
+		synchronized (this) {
+			found = this.byName.get(singleton);
+		}
+		if (found == null) {
+			throw new JobCommandException(Reason.UNKNOWN_JOB, "The owner has no job '" + name + "'");
+		}
+		found.jobs().execute(command, name);
+	}
+
+	/** What the singletons need of this member. */
+	record Node(SingletonClaims claims, Set<String> roles, JobReports reports) {
 	}
 
 }

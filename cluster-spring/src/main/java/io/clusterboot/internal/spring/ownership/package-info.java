@@ -1,5 +1,14 @@
 /**
- * Beans and scheduled methods that run on one member.
+ * Beans and scheduled methods that run on one member. Spring never gets the chance to run
+ * them: {@link io.clusterboot.internal.spring.ownership.GuardedSchedulingPostProcessor}
+ * keeps their schedules from its scheduler, {@code LifecycleGuard} hides their beans from
+ * its lifecycle processor, and
+ * {@link io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor} fails the
+ * start if an annotation has neither guard.
+ * <p>
+ * {@link io.clusterboot.internal.spring.ownership.Singletons} claims the key of each
+ * name. While this member owns it, a {@code Singleton} runs its {@code OwnedBean}s and
+ * {@code Job}s. The locks of these classes are taken in this order.
  */
 @NullMarked
 package io.clusterboot.internal.spring.ownership;

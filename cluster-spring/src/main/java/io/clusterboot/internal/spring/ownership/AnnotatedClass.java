@@ -1,0 +1,228 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+
+import io.clusterboot.spring.OnOneMember;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils.MethodFilter;
+
+/**
+ * What {@link OnOneMember @OnOneMember} covers in the class of a bean, and where it
+ * cannot keep its promise.
+ */
+final class AnnotatedClass {
+
+	/**
+	 * Annotations by which Spring calls a method, apart from those named "...Listener".
+	 */
+	private static final Set<String> CALLING_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy", "MessageMapping",
+			"ServiceActivator", "InboundChannelAdapter");
+
+	private static final Map<Class<?>, String> CALLBACKS = Map.of(InitializingBean.class, "afterPropertiesSet",
+			SmartInitializingSingleton.class, "afterSingletonsInstantiated", DisposableBean.class, "destroy");
+
+	private static final List<Class<?>> LISTENER_TYPES = List.of(ApplicationListener.class, ApplicationRunner.class,
+			CommandLineRunner.class);
+
+	private static final Map<Class<?>, AnnotatedClass> CACHE = new ConcurrentReferenceHashMap<>();
+
+	private final Class<?> type;
+
+	private final @Nullable OnOneMember onClass;
+
+	private final Set<Method> annotatedMethods;
+
+	private AnnotatedClass(Class<?> type) {
+		boolean foreign = type.getName().startsWith("org.springframework.") || type.getName().startsWith("java.");
+		this.type = type;
+		this.onClass = foreign ? null : AnnotatedElementUtils.findMergedAnnotation(type, OnOneMember.class);
+		this.annotatedMethods = foreign ? Set.of()
+				: select(type, (method) -> AnnotatedElementUtils.hasAnnotation(method, OnOneMember.class));
+	}
+
+	static AnnotatedClass of(Object bean) {
+		return CACHE.computeIfAbsent(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)),
+				AnnotatedClass::new);
+	}
+
+	/** Returns the object behind all proxies of a bean, which is what Spring destroys. */
+	static Object targetOf(Object bean) {
+		Object target = AopProxyUtils.getSingletonTarget(bean);
+		return (target != null) ? targetOf(target) : bean;
+	}
+
+	String name() {
+		return this.type.getName();
+	}
+
+	boolean isAnnotated() {
+		return this.onClass != null || !this.annotatedMethods.isEmpty();
+	}
+
+	/** Returns the annotation on the class, or else on the factory method of a bean. */
+	@Nullable OnOneMember onBean(ListableBeanFactory beans, String beanName) {
+		return (this.onClass == null && beans.containsBeanDefinition(beanName))
+				? beans.findAnnotationOnBean(beanName, OnOneMember.class, false) : this.onClass;
+	}
+
+	/** Returns the annotation that applies to a scheduled method; null for none. */
+	@Nullable Cover cover(Method method, @Nullable OnOneMember onBean) {
+		OnOneMember annotation = AnnotatedElementUtils.findMergedAnnotation(method, OnOneMember.class);
+		if (annotation != null) {
+			return new Cover(annotation, name() + "." + method.getName(), false);
+		}
+		return (onBean != null) ? new Cover(onBean, name(), true) : null;
+	}
+
+	/** Returns the scheduled methods that an annotation applies to. */
+	List<Method> jobs(@Nullable OnOneMember onBean) {
+		return ((onBean != null) ? select(this.type, AnnotatedClass::isScheduled) : this.annotatedMethods).stream()
+			.filter(AnnotatedClass::isScheduled)
+			.toList();
+	}
+
+	/** Fails if an annotation has nothing to guard. */
+	void verify() {
+		if (this.onClass != null && !hasWork(this.type)) {
+			throw new UnguardedAnnotationException(name(), "has no effect, as the class has no @Scheduled method",
+					"Add one, or implement SmartLifecycle");
+		}
+		for (Method method : this.annotatedMethods) {
+			if (AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
+				if (!hasWork(method.getReturnType())) {
+					throw new UnguardedAnnotationException(place(method),
+							"has no effect, as " + method.getReturnType().getName() + " has no @Scheduled method",
+							"Declare a return type that has one, or that implements SmartLifecycle");
+				}
+			}
+			else if (!isScheduled(method)) {
+				verifyNotCalledElsewhere(method);
+				// to override a method without its annotations is a way to switch a job
+				// off
+				if (MergedAnnotations.from(method).isPresent(OnOneMember.class) || !inheritsSchedule(method)) {
+					throw new UnguardedAnnotationException(place(method),
+							"has no effect, as the method is not @Scheduled",
+							"Add @Scheduled. In other code, use the bean Ownership or ClusterLocks");
+				}
+			}
+		}
+	}
+
+	/** Fails if the work of a scheduled method could run on two members. */
+	void verifyJob(Method method) {
+		verifyNotCalledElsewhere(method);
+		Class<?> result = method.getReturnType();
+		if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(this.type, Async.class) || Future.class.isAssignableFrom(result)
+				|| CompletionStage.class.isAssignableFrom(result)) {
+			throw new UnguardedAnnotationException(place(method),
+					"cannot tell when the work has ended, so another member could start too early",
+					"Remove @Async, and return when the work has ended. A Mono, a Flux or a suspending function also works");
+		}
+		ReactiveMethodRunnable.verify(method, place(method));
+	}
+
+	private void verifyNotCalledElsewhere(Method method) {
+		List<String> callers = callingAnnotations(method);
+		CALLBACKS.forEach((callback, name) -> {
+			if (callback.isAssignableFrom(this.type) && name.equals(method.getName())) {
+				callers.add(callback.getSimpleName());
+			}
+		});
+		if (!callers.isEmpty()) {
+			throw new UnguardedAnnotationException(place(method),
+					"cannot guard " + String.join(" and ", callers)
+							+ ", by which Spring calls the method on each member",
+					"Use a method of its own for this. For work that runs once after the start, use "
+							+ "@Scheduled(initialDelay = 0) or the bean ClusterLocks");
+		}
+	}
+
+	/** Returns the ways in which each member calls the bean, apart from its creation. */
+	Set<String> listeners() {
+		Set<String> listeners = new TreeSet<>();
+		select(this.type, (method) -> true).forEach((method) -> callingAnnotations(method).stream()
+			.filter((annotation) -> !annotation.equals("@PostConstruct") && !annotation.equals("@PreDestroy"))
+			.forEach((annotation) -> listeners.add(annotation + " " + method.getName() + "()")));
+		LISTENER_TYPES.stream()
+			.filter((listener) -> listener.isAssignableFrom(this.type))
+			.forEach((listener) -> listeners.add(listener.getSimpleName()));
+		return listeners;
+	}
+
+	/** Goes by names, as each messaging library brings an annotation of its own. */
+	private static List<String> callingAnnotations(Method method) {
+		List<String> found = new ArrayList<>();
+		for (MergedAnnotation<Annotation> annotation : MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)) {
+			String name = annotation.getType().getSimpleName();
+			String root = "@" + annotation.getRoot().getType().getSimpleName();
+			if ((name.endsWith("Listener") || name.endsWith("Listeners") || CALLING_ANNOTATIONS.contains(name))
+					&& !found.contains(root)) {
+				found.add(root);
+			}
+		}
+		return found;
+	}
+
+	private String place(Method method) {
+		return name() + "." + method.getName() + "()";
+	}
+
+	private static boolean hasWork(Class<?> type) {
+		return Lifecycle.class.isAssignableFrom(type) || !select(type, AnnotatedClass::inheritsSchedule).isEmpty();
+	}
+
+	private static Set<Method> select(Class<?> type, MethodFilter filter) {
+		return MethodIntrospector.selectMethods(type, filter);
+	}
+
+	/** Spring does not schedule a method because of the one that it overrides. */
+	private static boolean isScheduled(Method method) {
+		return !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+			.isEmpty();
+	}
+
+	private static boolean inheritsSchedule(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+				|| AnnotatedElementUtils.hasAnnotation(method, Schedules.class);
+	}
+
+	/**
+	 * The annotation that applies to a method.
+	 *
+	 * @param place the annotated class or method, which is the default name
+	 * @param ofClass whether it applies to the whole bean
+	 */
+	record Cover(OnOneMember annotation, String place, boolean ofClass) {
+	}
+
+}

@@ -1,0 +1,147 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.spring.AfterCrash;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.util.StringValueResolver;
+
+/**
+ * The schedules of one guarded method of one bean, as Spring and the application see
+ * them: as tasks that have a next execution and can be cancelled.
+ */
+final class GuardedMethod {
+
+	private final Singletons singletons;
+
+	private final Singleton singleton;
+
+	private final Method method;
+
+	private final String bean;
+
+	private final AnnotatedClass.Cover cover;
+
+	private final Map<Handle, ScheduleReader.Result> schedules = new LinkedHashMap<>();
+
+	private @Nullable JobDefinition job;
+
+	GuardedMethod(Singletons singletons, Method method, String bean, AnnotatedClass.Cover cover) {
+		this.singletons = singletons;
+		this.singleton = singletons.get(cover.annotation(), cover.place());
+		this.method = method;
+		this.bean = bean;
+		this.cover = cover;
+	}
+
+	synchronized void read(Scheduled scheduled, Runnable runnable, StringValueResolver resolver) {
+		Handle handle = new Handle();
+		ScheduleReader.Result result = ScheduleReader.read(scheduled, this.method.getName(), runnable, resolver,
+				handle);
+		if (result != null) {
+			this.schedules.put(handle, result);
+		}
+		else {
+			this.singletons.addDisabled(this.singleton);
+		}
+	}
+
+	/** Adds the job to its singleton, after all annotations have been read. */
+	synchronized void register() {
+		if (!this.schedules.isEmpty()) {
+			List<ScheduledCall> calls = new ArrayList<>();
+			this.schedules.values().forEach((result) -> calls.add(result.call()));
+			JobDefinition definition = new JobDefinition(this.method.getName(), this.bean, this.cover.ofClass(),
+					this.cover.annotation().afterCrash() == AfterCrash.REPEAT, calls);
+			this.singletons.add(this.singleton, definition);
+			this.job = definition;
+		}
+	}
+
+	synchronized List<ScheduledTask> tasks() {
+		return this.schedules.values().stream().map(ScheduleReader.Result::task).toList();
+	}
+
+	/** Cancels all schedules. A run that is in progress continues. */
+	synchronized void cancel() {
+		this.schedules.clear();
+		unregister(false);
+	}
+
+	private synchronized boolean cancel(Handle handle, boolean interrupt) {
+		if (this.schedules.remove(handle) == null) {
+			return false;
+		}
+		unregister(interrupt);
+		register();
+		return true;
+	}
+
+	private void unregister(boolean interrupt) {
+		if (this.job != null) {
+			this.singletons.cancel(this.singleton, this.job, interrupt);
+			this.job = null;
+		}
+	}
+
+	private synchronized boolean has(Handle handle) {
+		return this.schedules.containsKey(handle);
+	}
+
+	private synchronized @Nullable Instant nextRun() {
+		return (this.job != null) ? this.job.nextRun() : null;
+	}
+
+	private final class Handle implements ScheduledFuture<@Nullable Object> {
+
+		@Override
+		public boolean cancel(boolean mayInterruptIfRunning) {
+			return GuardedMethod.this.cancel(this, mayInterruptIfRunning);
+		}
+
+		@Override
+		public boolean isCancelled() {
+			return !has(this);
+		}
+
+		@Override
+		public boolean isDone() {
+			return isCancelled();
+		}
+
+		@Override
+		public @Nullable Object get() {
+			throw new UnsupportedOperationException("A schedule has no result");
+		}
+
+		@Override
+		public @Nullable Object get(long timeout, TimeUnit unit) {
+			return get();
+		}
+
+		@Override
+		public long getDelay(TimeUnit unit) {
+			Instant next = nextRun();
+			return (next != null) ? unit.convert(Duration.between(Instant.now(), next)) : 0;
+		}
+
+		@Override
+		public int compareTo(Delayed other) {
+			return Long.compare(getDelay(TimeUnit.MILLISECONDS), other.getDelay(TimeUnit.MILLISECONDS));
+		}
+
+	}
+
+}

@@ -1,0 +1,180 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.spring.OnOneMember;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.StringValueResolver;
+
+/**
+ * Spring's processor of {@link Scheduled @Scheduled}, except that it passes methods with
+ * {@link OnOneMember @OnOneMember} to the {@link Singletons} instead of a scheduler. It
+ * decides by the method, before there is a task that anything could wrap.
+ */
+public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBeanPostProcessor {
+
+	private final ScheduledTaskRegistrar registrar;
+
+	/** The beans that are being processed. */
+	private final Map<Object, Processing> processing = Collections.synchronizedMap(new IdentityHashMap<>());
+
+	/** The guarded methods by the target of their bean. */
+	private final Map<Object, List<GuardedMethod>> guarded = Collections.synchronizedMap(new IdentityHashMap<>());
+
+	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
+
+	private @Nullable ConfigurableListableBeanFactory beans;
+
+	private @Nullable ApplicationContext context;
+
+	private StringValueResolver resolver = (value) -> value;
+
+	public GuardedSchedulingPostProcessor() {
+		this(new ScheduledTaskRegistrar());
+	}
+
+	private GuardedSchedulingPostProcessor(ScheduledTaskRegistrar registrar) {
+		super(registrar);
+		this.registrar = registrar;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		super.setBeanFactory(beanFactory);
+		this.beans = (ConfigurableListableBeanFactory) beanFactory;
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext applicationContext) {
+		super.setApplicationContext(applicationContext);
+		this.context = applicationContext;
+	}
+
+	@Override
+	public void setEmbeddedValueResolver(StringValueResolver resolver) {
+		super.setEmbeddedValueResolver(resolver);
+		this.resolver = resolver;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		Processing found = new Processing(beanName, new LinkedHashMap<>());
+		this.processing.put(bean, found);
+		try {
+			super.postProcessAfterInitialization(bean, beanName);
+		}
+		finally {
+			this.processing.remove(bean);
+		}
+		if (!found.methods().isEmpty()) {
+			// the same object may be the bean of two names, which Spring schedules twice
+			this.guarded.computeIfAbsent(AnnotatedClass.targetOf(bean), (target) -> new ArrayList<>())
+				.addAll(found.methods().values());
+			this.guardedNames.add(beanName);
+			found.methods().values().forEach(GuardedMethod::register);
+		}
+		return bean;
+	}
+
+	@Override
+	protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
+		Processing found = Objects.requireNonNull(this.processing.get(bean));
+		AnnotatedClass type = AnnotatedClass.of(bean);
+		AnnotatedClass.Cover cover = type.cover(method, type.onBean(beans(), found.beanName()));
+		if (cover == null) {
+			super.processScheduled(scheduled, method, bean);
+			return;
+		}
+		type.verifyJob(method);
+		Runnable runnable = ReactiveMethodRunnable.isReactive(method) ? new ReactiveMethodRunnable(bean,
+				AopUtils.selectInvocableMethod(method, bean.getClass()), this.registrar::getObservationRegistry)
+				: createRunnable(bean, method, scheduled.scheduler());
+		found.methods()
+			.computeIfAbsent(method, (key) -> new GuardedMethod(singletons(), method, found.beanName(), cover))
+			.read(scheduled, runnable, this.resolver);
+	}
+
+	/** Whether the scheduled methods of a bean have been taken from Spring. */
+	boolean hasGuarded(String beanName) {
+		return this.guardedNames.contains(beanName);
+	}
+
+	/** Spring has now called all configurers, one of which may have set a scheduler. */
+	@Override
+	public void onApplicationEvent(ApplicationContextEvent event) {
+		super.onApplicationEvent(event);
+		TaskScheduler scheduler = this.registrar.getScheduler();
+		if (event instanceof ContextRefreshedEvent && event.getApplicationContext() == this.context
+				&& scheduler != null) {
+			singletons().onScheduler(scheduler);
+		}
+	}
+
+	@Override
+	public Set<ScheduledTask> getScheduledTasks() {
+		Set<ScheduledTask> tasks = new LinkedHashSet<>(super.getScheduledTasks());
+		allMethods().forEach((method) -> tasks.addAll(method.tasks()));
+		return tasks;
+	}
+
+	private List<GuardedMethod> allMethods() {
+		synchronized (this.guarded) {
+			return this.guarded.values().stream().flatMap(List::stream).toList();
+		}
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return super.requiresDestruction(bean) || this.guarded.containsKey(AnnotatedClass.targetOf(bean));
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String beanName) {
+		super.postProcessBeforeDestruction(bean, beanName);
+		List<GuardedMethod> methods = this.guarded.remove(AnnotatedClass.targetOf(bean));
+		if (methods != null) {
+			methods.forEach(GuardedMethod::cancel);
+		}
+	}
+
+	@Override
+	public void destroy() {
+		allMethods().forEach(GuardedMethod::cancel);
+		this.guarded.clear();
+		super.destroy();
+	}
+
+	private ConfigurableListableBeanFactory beans() {
+		return Objects.requireNonNull(this.beans);
+	}
+
+	private Singletons singletons() {
+		return beans().getBean(Singletons.class);
+	}
+
+	private record Processing(String beanName, Map<Method, GuardedMethod> methods) {
+	}
+
+}

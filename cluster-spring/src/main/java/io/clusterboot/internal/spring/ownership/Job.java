@@ -1,0 +1,428 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
+import java.util.stream.Collectors;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.jobs.JobReports;
+import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.spring.run.CurrentRun;
+import io.clusterboot.internal.spring.schedule.OncePolicy;
+import io.clusterboot.internal.spring.schedule.Schedule;
+import io.clusterboot.spring.JobRun;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.task.TaskRejectedException;
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * A scheduled method of one bean. While this member owns its {@link Singleton}, it runs
+ * whenever one of its schedules is due, and one run at a time.
+ */
+final class Job {
+
+	/** Pause until a run is tried again, if the lease is not valid at the moment. */
+	private static final Duration RETRY = Duration.ofMillis(50);
+
+	private final String method;
+
+	private final String bean;
+
+	private final List<Timetable> timetables = new ArrayList<>();
+
+	private final TaskScheduler scheduler;
+
+	private final JobReports reports;
+
+	private JobNames names;
+
+	/** Null while this member may start no run. */
+	private @Nullable Tenure tenure;
+
+	/** Identifies the present timer, as one that was cancelled may still fire. */
+	private long timerNumber;
+
+	private @Nullable ScheduledFuture<?> timer;
+
+	private @Nullable Instant nextRun;
+
+	/** When an operator asked for a run that has not started yet. */
+	private @Nullable Instant requested;
+
+	/** The due time of a run that waits, because no leader answers. */
+	private @Nullable Instant postponed;
+
+	private @Nullable Run running;
+
+	/**
+	 * Creates a job.
+	 * @param bean a name that no other bean of the singleton with this method has
+	 * @param repeats whether a run is repeated if it was interrupted
+	 */
+	Job(String method, String bean, JobNames names, List<ScheduledCall> calls, boolean repeats, TaskScheduler scheduler,
+			JobReports reports) {
+		this.method = method;
+		this.bean = bean;
+		this.names = names;
+		this.scheduler = scheduler;
+		this.reports = reports;
+		calls.forEach((call) -> this.timetables.add(new Timetable(call, call.clock(scheduler), method, bean, repeats)));
+	}
+
+	String method() {
+		return this.method;
+	}
+
+	String bean() {
+		return this.bean;
+	}
+
+	Clock clock() {
+		return this.timetables.get(0).clock();
+	}
+
+	synchronized JobNames names() {
+		return this.names;
+	}
+
+	synchronized void rename(JobNames names) {
+		this.names = names;
+	}
+
+	List<Schedule> schedules() {
+		return this.timetables.stream().map(Timetable::schedule).toList();
+	}
+
+	/** Returns when the next run is due; null if this member plans none. */
+	synchronized @Nullable Instant nextRun() {
+		return (this.tenure != null) ? this.nextRun : null;
+	}
+
+	/** Reports the schedules, for as long as the job has had no owner. */
+	synchronized void announce() {
+		if (this.tenure == null) {
+			report(this.timetables.stream()
+				.map(Timetable::firstRun)
+				.filter(Objects::nonNull)
+				.sorted()
+				.findFirst()
+				.orElse(null), false);
+		}
+	}
+
+	private void report(@Nullable Instant nextRun, boolean paused) {
+		this.nextRun = nextRun;
+		this.reports.onPlanned(this.names.shown(),
+				schedules().stream().map((schedule) -> schedule.policy().describe()).collect(Collectors.joining("; ")),
+				nextRun, paused);
+	}
+
+	/** This member has become the owner, and the ledger has the schedules. */
+	synchronized void start(Tenure tenure) {
+		this.tenure = tenure;
+		this.timetables.forEach((timetable) -> timetable.takeOver(tenure));
+		plan();
+	}
+
+	/**
+	 * Starts no further run.
+	 * @return completes when no run is in progress
+	 */
+	synchronized CompletableFuture<Void> stop() {
+		Tenure ended = this.tenure;
+		this.tenure = null;
+		cancelTimer();
+		if (ended != null && this.requested != null) {
+			this.reports.onSkipped(this.names.shown(), ended.token(), this.requested, "its member gave up the job");
+		}
+		if (ended != null && this.postponed != null && !ended.isValid()) {
+			Loggers.OWNERSHIP.warn("'{}' did not start the run that was due at {}, because no leader answered. "
+					+ "Check whether the next owner makes up for it", this.names.shown(), this.postponed);
+			this.reports.onSkipped(this.names.shown(), ended.token(), this.postponed, "no leader answered");
+		}
+		this.requested = null;
+		this.postponed = null;
+		return (this.running != null) ? this.running.ended : CompletableFuture.completedFuture(null);
+	}
+
+	/** Interrupts the run that is in progress. */
+	synchronized void interrupt(String reason) {
+		Run run = this.running;
+		if (run != null && run.interruption == null) {
+			if (run.working) {
+				Loggers.OWNERSHIP.warn("Interrupting job '{}', which was due at {}, because {}", run.job, run.due,
+						reason);
+			}
+			run.interruption = reason;
+			run.thread.interrupt();
+		}
+	}
+
+	/** Whether a run is in progress, or an operator has asked for one. */
+	synchronized boolean isBusy() {
+		return this.running != null || this.requested != null;
+	}
+
+	/** Starts a run in addition to those of the schedules. */
+	synchronized void request() {
+		this.requested = clock().instant();
+		plan();
+	}
+
+	/** Sets the timer for the next run. A run that is in progress does so at its end. */
+	synchronized void plan() {
+		Tenure tenure = this.tenure;
+		if (tenure == null) {
+			return;
+		}
+		if (this.running != null) {
+			report(this.nextRun, isPaused(tenure));
+			return;
+		}
+		cancelTimer();
+		Due next = next(tenure);
+		report((next != null) ? next.time() : null, isPaused(tenure));
+		if (next == null) {
+			return;
+		}
+		long number = this.timerNumber;
+		Instant time = (this.postponed != null) ? next.timetable().now().plus(RETRY) : next.time();
+		try {
+			this.timer = next.timetable().call().schedule(this.scheduler, () -> onTimer(number), time);
+		}
+		catch (TaskRejectedException ex) {
+			// An application that stops shuts its scheduler down before its singletons.
+			Loggers.OWNERSHIP.debug("'{}' is not scheduled again", this.names.shown(), ex);
+		}
+	}
+
+	private void cancelTimer() {
+		this.timerNumber++;
+		if (this.timer != null) {
+			this.timer.cancel(false);
+			this.timer = null;
+		}
+	}
+
+	private boolean isPaused(Tenure tenure) {
+		return tenure.ledger().isPaused(this.names.all());
+	}
+
+	private @Nullable Due next(Tenure tenure) {
+		if (this.requested != null) {
+			return new Due(this.timetables.get(0), this.requested, true);
+		}
+		Due next = null;
+		for (Timetable timetable : this.timetables) {
+			// a single run would be lost if it were skipped
+			boolean waits = timetable.schedule().policy() instanceof OncePolicy && isPaused(tenure);
+			Instant time = waits ? null : timetable.due(tenure.ledger(), this.names.shown());
+			if (time != null && (next == null || time.isBefore(next.time()))) {
+				next = new Due(timetable, time, false);
+			}
+		}
+		return next;
+	}
+
+	private void onTimer(long number) {
+		Run run = begin(number);
+		if (run == null) {
+			return;
+		}
+		try {
+			if (confirm(run)) {
+				work(run);
+			}
+		}
+		finally {
+			finish(run);
+		}
+	}
+
+	/** Records the run that is due; null if there is none. */
+	private synchronized @Nullable Run begin(long number) {
+		Tenure tenure = this.tenure;
+		if (tenure == null || number != this.timerNumber) {
+			return null;
+		}
+		cancelTimer();
+		Due due = next(tenure);
+		this.postponed = null;
+		if (due != null && !due.time().isAfter(due.timetable().now())) {
+			if (!tenure.isValid()) {
+				this.postponed = due.time();
+			}
+			else if (!due.manual() && isPaused(tenure)) {
+				due.timetable().end(tenure.ledger(), due.time(), Duration.ZERO);
+				this.reports.onSkipped(this.names.shown(), tenure.token(), due.time(), "the job is paused");
+			}
+			else {
+				this.requested = null;
+				this.running = new Run(this.names.shown(), tenure, due.timetable(), due.time(),
+						due.manual() ? null : due.timetable().start(tenure.ledger(), due.time()));
+				return this.running;
+			}
+		}
+		plan();
+		return null;
+	}
+
+	/**
+	 * Returns false if the run must not start, because the next owner might repeat it.
+	 */
+	private boolean confirm(Run run) {
+		Timetable.Start start = run.start;
+		boolean saves = start != null && start.needsConfirmation();
+		boolean confirmed = !saves || run.tenure.save();
+		synchronized (this) {
+			if (confirmed && run.tenure.isValid() && run.interruption == null) {
+				if (saves) {
+					run.timetable.onConfirmed();
+				}
+				reportStart(run);
+				return true;
+			}
+			if (start == null) {
+				this.reports.onSkipped(run.job, run.token(), run.due, "no leader answered");
+				return false;
+			}
+			run.timetable.undo(run.tenure.ledger(), start);
+			this.postponed = run.due;
+		}
+		// the checkpoint may have arrived, and the next owner would leave the run out
+		run.tenure.save();
+		return false;
+	}
+
+	private void reportStart(Run run) {
+		Instant missed = (run.start != null) ? run.start.missed() : null;
+		if (missed != null) {
+			this.reports.onSkipped(run.job, run.token(), missed,
+					"no member could start it before the next run was due");
+		}
+		run.working = true;
+		this.reports.onStarted(run.job, run.token(), run.due, run.timetable.now(), run.start == null);
+		report((run.start != null) ? run.timetable.following(run.tenure.ledger(), run.due) : null,
+				isPaused(run.tenure));
+	}
+
+	/** The scheduler handles an exception, as it does for any other task. */
+	private void work(Run run) {
+		long started = System.nanoTime();
+		Throwable failure = null;
+		try {
+			CurrentRun.runWith(run, run.timetable.call().task());
+		}
+		catch (Throwable ex) {
+			failure = ex;
+			throw ex;
+		}
+		finally {
+			if (recordEnd(run, failure, Duration.ofNanos(System.nanoTime() - started))) {
+				run.tenure.save();
+			}
+		}
+	}
+
+	/** Returns whether the next owner needs to know of it. */
+	private synchronized boolean recordEnd(Run run, @Nullable Throwable failure, Duration duration) {
+		run.working = false;
+		if (run.interruption != null) {
+			this.reports.onEnded(run.job, Outcome.INTERRUPTED, duration, run.interruption);
+			return false;
+		}
+		this.reports.onEnded(run.job, (failure != null) ? Outcome.FAILED : Outcome.SUCCEEDED, duration,
+				(failure != null) ? ReactiveMethodRunnable.unwrap(failure).toString() : "");
+		if (run.start == null) {
+			return false;
+		}
+		Instant overrun = run.timetable.end(run.tenure.ledger(), run.due, duration);
+		if (overrun != null) {
+			this.reports.onSkipped(run.job, run.token(), overrun, "the run before it had not ended");
+		}
+		// a job may leave its thread interrupted
+		Thread.interrupted();
+		return run.timetable.confirmsEnd();
+	}
+
+	private void finish(Run run) {
+		synchronized (this) {
+			this.running = null;
+			Thread.interrupted();
+			if (this.tenure == null) {
+				this.postponed = null;
+			}
+			plan();
+		}
+		run.ended.complete(null);
+	}
+
+	private record Due(Timetable timetable, Instant time, boolean manual) {
+	}
+
+	private static final class Run implements JobRun {
+
+		private final String job;
+
+		private final Tenure tenure;
+
+		private final Timetable timetable;
+
+		private final Instant due;
+
+		/** Null if an operator has asked for the run, which then has no record. */
+		private final Timetable.@Nullable Start start;
+
+		private final Thread thread = Thread.currentThread();
+
+		private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+		/** Whether the code of the application runs. */
+		private boolean working;
+
+		/** Why the run had to end early; null if it did not. */
+		private @Nullable String interruption;
+
+		private Run(String job, Tenure tenure, Timetable timetable, Instant due, Timetable.@Nullable Start start) {
+			this.job = job;
+			this.tenure = tenure;
+			this.timetable = timetable;
+			this.due = due;
+			this.start = start;
+		}
+
+		@Override
+		public String job() {
+			return this.job;
+		}
+
+		@Override
+		public long token() {
+			return this.tenure.token();
+		}
+
+		@Override
+		public Instant dueTime() {
+			return this.due;
+		}
+
+		@Override
+		public boolean isOwner() {
+			return this.tenure.isValid();
+		}
+
+		@Override
+		public String toString() {
+			return "Run of '" + this.job + "' that was due at " + this.due;
+		}
+
+	}
+
+}

@@ -1,0 +1,41 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Instant;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scheduled method of one bean, as the bean declares it. It becomes a {@link Job} when
+ * the application has started, as only then is its scheduler known.
+ */
+final class JobDefinition {
+
+	final String method;
+
+	final String bean;
+
+	/** Whether the annotation is on the class or the bean rather than on the method. */
+	final boolean ofClass;
+
+	/** Whether a run is repeated if it was interrupted. */
+	final boolean repeats;
+
+	final List<ScheduledCall> calls;
+
+	volatile @Nullable Job job;
+
+	JobDefinition(String method, String bean, boolean ofClass, boolean repeats, List<ScheduledCall> calls) {
+		this.method = method;
+		this.bean = bean;
+		this.ofClass = ofClass;
+		this.repeats = repeats;
+		this.calls = List.copyOf(calls);
+	}
+
+	@Nullable Instant nextRun() {
+		Job present = this.job;
+		return (present != null) ? present.nextRun() : null;
+	}
+
+}

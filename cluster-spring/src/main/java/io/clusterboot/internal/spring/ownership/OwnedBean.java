@@ -1,0 +1,100 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.Lifecycle;
+import org.springframework.context.Phased;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * A {@link Lifecycle} bean of a {@link Singleton}. Both a change of the owner and the
+ * destruction of the bean stop it, possibly at the same time.
+ */
+final class OwnedBean {
+
+	private final String name;
+
+	private final Lifecycle bean;
+
+	/** Held while the bean starts, so that it is not stopped before it runs. */
+	private final Lock starting = new ReentrantLock();
+
+	private boolean started;
+
+	private boolean destroyed;
+
+	/** The end of the last stop; null if the bean was started since, or never stopped. */
+	private @Nullable CompletableFuture<Void> stopped;
+
+	OwnedBean(String name, Lifecycle bean) {
+		this.name = name;
+		this.bean = bean;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	int phase() {
+		return (this.bean instanceof Phased phased) ? phased.getPhase() : 0;
+	}
+
+	void start() {
+		this.starting.lock();
+		try {
+			if (!this.started && !this.destroyed) {
+				this.stopped = null;
+				this.bean.start();
+				this.started = true;
+			}
+		}
+		finally {
+			this.starting.unlock();
+		}
+	}
+
+	/**
+	 * Stops the bean if it runs.
+	 * @param destroy whether it must not start again
+	 * @return completes when it has stopped
+	 */
+	CompletableFuture<Void> stop(boolean destroy) {
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		this.starting.lock();
+		try {
+			this.started = false;
+			this.destroyed |= destroy;
+			if (this.stopped != null) {
+				return this.stopped;
+			}
+			this.stopped = end;
+		}
+		finally {
+			this.starting.unlock();
+		}
+		stop(end);
+		return end;
+	}
+
+	private void stop(CompletableFuture<Void> end) {
+		try {
+			if (this.bean.isRunning()) {
+				if (this.bean instanceof SmartLifecycle smart) {
+					smart.stop(() -> end.complete(null));
+					return;
+				}
+				this.bean.stop();
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			Loggers.OWNERSHIP.warn("'{}' failed to stop", this.name, ex);
+		}
+		end.complete(null);
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+import io.clusterboot.internal.spring.schedule.SchedulePolicy;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * What Spring has made of one {@code @Scheduled} annotation.
+ *
+ * @param task calls the method and returns when its work has ended, however Spring and
+ * agents have wrapped it
+ * @param qualifier names the scheduler that the annotation asks for; empty for the
+ * default
+ * @param policy returns the rules of the trigger, given the time zone of the scheduler
+ */
+record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
+
+	/** Only a trigger gets the clock of the scheduler that the qualifier stands for. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the trigger never fires
+	Clock clock(TaskScheduler scheduler) {
+		AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
+		scheduler.schedule(new Qualified(() -> {
+		}, this.qualifier, this.task), (context) -> {
+			clock.set(context.getClock());
+			return null;
+		});
+		return Objects.requireNonNull(clock.get());
+	}
+
+	/**
+	 * Runs an action once. Some schedulers ask a trigger for the next time before a run
+	 * has ended, so the job plans each run itself.
+	 */
+	@Nullable ScheduledFuture<?> schedule(TaskScheduler scheduler, Runnable action, Instant time) {
+		return scheduler.schedule(new Qualified(action, this.qualifier, this.task),
+				(context) -> (context.lastScheduledExecution() == null) ? time : null);
+	}
+
+	private record Qualified(Runnable action, String qualifier, Runnable task) implements SchedulingAwareRunnable {
+
+		@Override
+		public void run() {
+			this.action.run();
+		}
+
+		@Override
+		public String getQualifier() {
+			return this.qualifier;
+		}
+
+		@Override
+		public String toString() {
+			return this.task.toString();
+		}
+
+	}
+
+}

@@ -1,0 +1,309 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.clusterboot.internal.spring.jobs.JobCommand;
+import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
+import io.clusterboot.internal.spring.jobs.JobReports;
+import io.clusterboot.internal.spring.schedule.RunLedger;
+import io.clusterboot.internal.spring.schedule.Schedule;
+import io.clusterboot.ownership.KeyClaim;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * The jobs of one {@link Singleton}, which share a checkpoint. Beans may add and cancel
+ * jobs at any time.
+ */
+final class SingletonJobs {
+
+	private final String name;
+
+	private final String role;
+
+	private final boolean explicitName;
+
+	private final Set<JobDefinition> definitions = new LinkedHashSet<>();
+
+	/** The jobs whose schedules are in the ledger of the present tenure. */
+	private final Set<Job> started = new LinkedHashSet<>();
+
+	/** The jobs that were cancelled during a run. */
+	private final Set<Job> ending = new HashSet<>();
+
+	/** The names under which jobs were reported, and whether as owned. */
+	private final Map<String, Boolean> reported = new HashMap<>();
+
+	private @Nullable TaskScheduler scheduler;
+
+	private @Nullable JobReports reports;
+
+	private boolean canRun;
+
+	/** Null while no job may start. */
+	private @Nullable KeyClaim claim;
+
+	/** Lasts until all runs have ended. Null while there was no job. */
+	private @Nullable Tenure tenure;
+
+	SingletonJobs(String name, String role, boolean explicitName) {
+		this.name = name;
+		this.role = role;
+		this.explicitName = explicitName;
+	}
+
+	synchronized int size() {
+		return this.definitions.size();
+	}
+
+	/** Whether the jobs could start. */
+	synchronized boolean isReady() {
+		return this.definitions.isEmpty() || this.scheduler != null;
+	}
+
+	synchronized void add(JobDefinition definition) {
+		this.definitions.add(definition);
+		update();
+	}
+
+	/** Starts no further run of a job. The key is not released before a run has ended. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the end of a run is no failure
+	synchronized void cancel(JobDefinition definition, boolean interrupt) {
+		Job job = definition.job;
+		if (!this.definitions.remove(definition) || job == null) {
+			return;
+		}
+		CompletableFuture<Void> end = job.stop();
+		if (interrupt) {
+			job.interrupt("the application has cancelled it");
+		}
+		this.ending.add(job);
+		end.thenRun(() -> onEnded(job));
+	}
+
+	private synchronized void onEnded(Job job) {
+		this.ending.remove(job);
+		Tenure present = this.tenure;
+		if (this.started.remove(job) && present != null) {
+			job.schedules().forEach((schedule) -> present.ledger().cancel(schedule, job.clock().instant()));
+		}
+		update();
+	}
+
+	/**
+	 * Reports the jobs from now on.
+	 * @param scheduler null until Spring has chosen it
+	 * @param canRun whether this member takes part in the singleton at the moment
+	 */
+	synchronized void activate(@Nullable TaskScheduler scheduler, JobReports reports, boolean canRun) {
+		if (this.canRun != canRun) {
+			this.reported.keySet().forEach((job) -> reports.onDeclared(job, this.name, this.role, canRun));
+		}
+		this.scheduler = scheduler;
+		this.reports = reports;
+		this.canRun = canRun;
+		update();
+	}
+
+	/** Creates, names, reports and starts the jobs that are new. */
+	private void update() {
+		if (this.scheduler == null || this.reports == null) {
+			return;
+		}
+		List<Job> jobs = createJobs(this.scheduler, this.reports);
+		// a bean that replaces another one waits for the run of that one
+		List<Job> starting = (this.claim == null) ? List.of()
+				: jobs.stream()
+					.filter((job) -> !this.started.contains(job) && this.ending.stream()
+						.noneMatch((other) -> other.method().equals(job.method()) && other.bean().equals(job.bean())))
+					.toList();
+		if (this.claim != null && !starting.isEmpty()) {
+			addToLedger(this.claim, starting);
+		}
+		report(jobs, this.reports);
+		Tenure present = this.tenure;
+		if (present != null) {
+			starting.forEach((job) -> job.start(present));
+		}
+	}
+
+	private List<Job> createJobs(TaskScheduler scheduler, JobReports reports) {
+		Map<String, Integer> beansByMethod = new HashMap<>();
+		Set<List<String>> taken = new HashSet<>();
+		for (JobDefinition definition : this.definitions) {
+			beansByMethod.merge(definition.method, 1, Integer::sum);
+			Job job = definition.job;
+			if (job != null) {
+				taken.add(List.of(job.method(), job.bean()));
+			}
+		}
+		List<Job> jobs = new ArrayList<>();
+		for (JobDefinition definition : this.definitions) {
+			Job job = definition.job;
+			String bean = (job != null) ? job.bean() : freeName(definition, taken);
+			JobNames names = JobNames.of(this.name, definition.method, bean,
+					definition.ofClass || beansByMethod.size() > 1,
+					beansByMethod.getOrDefault(definition.method, 0) > 1);
+			if (job == null) {
+				job = new Job(definition.method, bean, names, definition.calls, definition.repeats, scheduler, reports);
+				definition.job = job;
+			}
+			job.rename(names);
+			jobs.add(job);
+		}
+		return jobs;
+	}
+
+	/** The instances of a prototype have the same name. */
+	private static String freeName(JobDefinition definition, Set<List<String>> taken) {
+		String bean = definition.bean;
+		for (int number = 2; !taken.add(List.of(definition.method, bean)); number++) {
+			bean = definition.bean + "#" + number;
+		}
+		return bean;
+	}
+
+	private void addToLedger(KeyClaim claim, List<Job> jobs) {
+		List<Schedule> schedules = jobs.stream().flatMap((job) -> job.schedules().stream()).toList();
+		Clock clock = jobs.get(0).clock();
+		if (this.tenure == null) {
+			this.tenure = new Tenure(claim,
+					new RunLedger(claim.checkpoint(), schedules, this.explicitName, clock.instant()), clock);
+		}
+		else {
+			this.tenure.ledger().add(schedules, clock.instant());
+		}
+		this.started.addAll(jobs);
+	}
+
+	private void report(List<Job> jobs, JobReports reports) {
+		Map<String, Job> byName = new LinkedHashMap<>();
+		this.ending.forEach((job) -> byName.put(job.names().shown(), job));
+		jobs.forEach((job) -> byName.put(job.names().shown(), job));
+		this.reported.keySet().stream().filter((job) -> !byName.containsKey(job)).forEach(reports::onWithdrawn);
+		this.reported.keySet().retainAll(byName.keySet());
+		Tenure present = this.tenure;
+		byName.forEach((shown, job) -> {
+			Boolean wasOwned = this.reported.put(shown, present != null);
+			if (wasOwned == null) {
+				reports.onDeclared(shown, this.name, this.role, this.canRun);
+				job.announce();
+			}
+			if (present != null && !Boolean.TRUE.equals(wasOwned)) {
+				reports.onOwned(shown, present.token());
+				job.plan();
+			}
+			else if (present == null && Boolean.TRUE.equals(wasOwned)) {
+				reports.onReleased(shown, this.canRun);
+			}
+		});
+	}
+
+	/** This member has become the owner. */
+	void start(KeyClaim claim) {
+		Tenure present;
+		synchronized (this) {
+			this.claim = claim;
+			update();
+			if (this.tenure == null && !claim.checkpoint().isEmpty()) {
+				// the former owner had jobs, which are gone now
+				Clock clock = Clock.systemUTC();
+				this.tenure = new Tenure(claim,
+						new RunLedger(claim.checkpoint(), List.of(), this.explicitName, clock.instant()), clock);
+			}
+			present = this.tenure;
+		}
+		if (present != null) {
+			// the next owner needs to know since when the schedules have been there
+			present.save();
+		}
+	}
+
+	/**
+	 * Starts no further run.
+	 * @return completes when all runs have ended
+	 */
+	synchronized CompletableFuture<Void> stop() {
+		this.claim = null;
+		return CompletableFuture.allOf(this.started.stream().map(Job::stop).toArray(CompletableFuture[]::new));
+	}
+
+	synchronized void interrupt(String reason) {
+		this.started.forEach((job) -> job.interrupt(reason));
+	}
+
+	/** Leaves the last runs to the next owner, after all of them have ended. */
+	void handOver() {
+		Tenure ended;
+		synchronized (this) {
+			ended = this.tenure;
+			this.tenure = null;
+			this.started.clear();
+			update();
+		}
+		if (ended != null && ended.isValid()) {
+			ended.save();
+		}
+	}
+
+	/**
+	 * Carries out a command.
+	 * @param meant one of the names of one or more jobs
+	 */
+	void execute(JobCommand command, String meant) {
+		Tenure present;
+		synchronized (this) {
+			present = this.tenure;
+			if (this.claim == null || present == null || !present.isValid()) {
+				throw new JobCommandException(Reason.REFUSED, "'" + meant + "' is changing its owner. Try again");
+			}
+			List<Job> jobs = this.started.stream().filter((job) -> job.names().all().contains(meant)).toList();
+			if (jobs.isEmpty()) {
+				throw new JobCommandException(Reason.UNKNOWN_JOB,
+						"The owner of '" + this.name + "' has no job '" + meant + "'");
+			}
+			switch (command) {
+				case RUN -> request(jobs);
+				case PAUSE -> present.ledger().changePauses(List.of(), List.of(meant));
+				case RESUME -> resume(present.ledger(), Set.copyOf(jobs));
+			}
+			jobs.forEach(Job::plan);
+		}
+		if (command != JobCommand.RUN && !present.save()) {
+			throw new JobCommandException(Reason.UNCONFIRMED,
+					"The leader has not confirmed the command, so the next owner may not know of it. Repeat it");
+		}
+	}
+
+	private static void request(List<Job> jobs) {
+		for (Job job : jobs) {
+			if (job.isBusy()) {
+				throw new JobCommandException(Reason.REFUSED, "'" + job.names().shown() + "' is running");
+			}
+		}
+		jobs.forEach(Job::request);
+	}
+
+	/**
+	 * The other jobs of a method or a singleton that is paused as a whole stay paused.
+	 */
+	private void resume(RunLedger ledger, Set<Job> jobs) {
+		List<String> remaining = this.started.stream()
+			.filter((job) -> !jobs.contains(job) && ledger.isPaused(job.names().all()))
+			.map((job) -> job.names().longest())
+			.toList();
+		ledger.changePauses(jobs.stream().flatMap((job) -> job.names().all().stream()).toList(), remaining);
+	}
+
+}

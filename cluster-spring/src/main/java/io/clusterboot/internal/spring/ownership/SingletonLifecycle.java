@@ -1,0 +1,110 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
+import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Lets this member take part in its {@link Singletons} while the application context
+ * runs. A context that is paused or stopped hands them over, and takes part again when it
+ * starts.
+ */
+public final class SingletonLifecycle implements SmartLifecycle {
+
+	private final Singletons singletons;
+
+	private final Singletons.Node node;
+
+	private final Cluster cluster;
+
+	private final DefaultClusterJobs jobs;
+
+	private final ContextEnd end;
+
+	private final Duration timeout;
+
+	private final RoleWatch roles;
+
+	private volatile Cluster.@Nullable Subscription subscription;
+
+	private volatile boolean running;
+
+	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
+			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
+		this.singletons = singletons;
+		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs);
+		this.cluster = cluster;
+		this.jobs = jobs;
+		this.end = end;
+		this.timeout = settings.shutdownTimeout();
+		this.roles = new RoleWatch(cluster::state, singletons::roles);
+		jobs.onMembersChanged(this::retire);
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		this.singletons.start(this.node);
+		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {
+			this.subscription = this.cluster.subscribe((event) -> onMembersChanged());
+		}
+		onMembersChanged();
+	}
+
+	private void onMembersChanged() {
+		this.roles.check();
+		retire();
+	}
+
+	private void retire() {
+		Set<String> removed = this.jobs.removedSingletons(this.node.roles(), this.singletons.disabled());
+		this.singletons.retire(removed);
+	}
+
+	@Override
+	public void stop() {
+		handOver().join();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // it does not fail
+	public void stop(Runnable callback) {
+		handOver().thenRun(callback);
+	}
+
+	/** At the end of the context, the shutdown of the node waits for all keys. */
+	private CompletableFuture<Void> handOver() {
+		this.running = false;
+		Cluster.Subscription present = this.subscription;
+		if (present != null) {
+			present.close();
+		}
+		if (this.end.isFinal()) {
+			this.singletons.close();
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.singletons.stop()
+			.copy()
+			.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
+			.exceptionally((timedOut) -> {
+				this.node.claims().interrupt();
+				return null;
+			});
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

@@ -1,0 +1,100 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Clock;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.schedule.RunLedger;
+import io.clusterboot.ownership.KeyClaim;
+
+/**
+ * The time during which this member owns a singleton with jobs: its claim, and the
+ * records of its runs.
+ */
+final class Tenure {
+
+	private final KeyClaim claim;
+
+	private final long token;
+
+	private final boolean handedOver;
+
+	private final RunLedger ledger;
+
+	private final Clock clock;
+
+	/** Prevents an older checkpoint from replacing a newer one. */
+	private final Lock saving = new ReentrantLock();
+
+	private String confirmed = "";
+
+	Tenure(KeyClaim claim, RunLedger ledger, Clock clock) {
+		this.claim = claim;
+		this.token = claim.token();
+		this.handedOver = claim.isHandedOver();
+		this.ledger = ledger;
+		this.clock = clock;
+		if (ledger.isDamaged()) {
+			Loggers.OWNERSHIP
+				.warn("The checkpoint of '{}' is not that of a job, so its last runs are unknown. Its jobs "
+						+ "begin anew. Check that no other code claims this name", claim.key());
+		}
+	}
+
+	RunLedger ledger() {
+		return this.ledger;
+	}
+
+	long token() {
+		return this.token;
+	}
+
+	boolean isHandedOver() {
+		return this.handedOver;
+	}
+
+	/** See {@link KeyClaim#isOwner}. The claim outlives this tenure. */
+	boolean isValid() {
+		return this.claim.isOwner() && this.claim.token() == this.token;
+	}
+
+	/**
+	 * Saves the ledger for the next owner. Threads that wait for one another share a
+	 * checkpoint.
+	 * @return whether the leader has confirmed it; false also after an interruption
+	 */
+	boolean save() {
+		try {
+			this.saving.lockInterruptibly();
+			try {
+				return save(this.ledger.checkpoint(this.clock.instant()));
+			}
+			finally {
+				this.saving.unlock();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	private boolean save(String checkpoint) throws InterruptedException {
+		if (checkpoint.equals(this.confirmed) && checkpoint.equals(this.claim.checkpoint())) {
+			return true;
+		}
+		this.confirmed = "";
+		try {
+			if (this.claim.token() == this.token && this.claim.saveCheckpoint(checkpoint)) {
+				this.confirmed = checkpoint;
+				return true;
+			}
+		}
+		catch (IllegalStateException ex) {
+			Loggers.OWNERSHIP.debug("The lease of '{}' expired before a checkpoint", this.claim.key(), ex);
+		}
+		return false;
+	}
+
+}
