@@ -58,3 +58,37 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           runbook: docs/reference/troubleshooting.md#clustercertificateexpires
+
+  # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
+  # A node that has been outside the primary group for a minute does not count, because its view is outdated.
+  - name: clusterboot-jobs
+    rules:
+      - alert: ClusterJobFailed
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem=~"failed|interrupted"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.job_name }} in {{ $labels.name }} has failed or was interrupted"
+          runbook: docs/reference/troubleshooting.md#clusterjobfailed
+
+      - alert: ClusterJobOverdue
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem="overdue"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A run of {{ $labels.job_name }} in {{ $labels.name }} is due, but has not started"
+          runbook: docs/reference/troubleshooting.md#clusterjoboverdue
+
+      - alert: ClusterJobWithoutMember
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem="no-member"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "No member of {{ $labels.name }} can run {{ $labels.job_name }}"
+          runbook: docs/reference/troubleshooting.md#clusterjobwithoutmember

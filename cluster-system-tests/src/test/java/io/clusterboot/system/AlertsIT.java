@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -39,9 +43,13 @@ class AlertsIT {
 
 	private static final int SECONDS_PER_MINUTE = 4;
 
-	private static final String FIRED = "max_over_time(ALERTS{alertstate='firing'}[1h])";
+	private static final String FIRED = "max_over_time(ALERTS{alertstate='firing', name!='billing', job!='billing'}[1h])";
+
+	private static final String FIRING_FOR_JOBS = "ALERTS{alertstate='firing', name='billing', job_name!=''}";
 
 	private final int port = Ports.free();
+
+	private final int billingPort = Ports.free();
 
 	private final Set<String> provoked = new HashSet<>();
 
@@ -50,11 +58,27 @@ class AlertsIT {
 
 	private Process prometheus;
 
+	private ConfigurableApplicationContext billing;
+
 	@AfterEach
 	void stop() throws InterruptedException {
 		if (this.prometheus != null) {
 			this.prometheus.destroyForcibly().waitFor();
 		}
+		if (this.billing != null) {
+			this.billing.getBean(TroubledJobs.class).release();
+			this.billing.close();
+		}
+	}
+
+	@Test
+	void aJobHasOneAlertWhicheverMembersReportIt() throws Exception {
+		Assumptions.assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
+		Process test = new ProcessBuilder("promtool", "test", "rules", "src/test/resources/job-alerts.yaml")
+			.redirectErrorStream(true)
+			.start();
+		String output = new String(test.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(test.waitFor()).as(output).isZero();
 	}
 
 	@Test
@@ -77,6 +101,8 @@ class AlertsIT {
 			}
 			await().atMost(TIMEOUT).until(() -> query("ALERTS").isEmpty());
 			assertThat(query(FIRED)).isEmpty();
+			// A job is overdue after a real minute, which passes during the other alerts.
+			startBilling();
 			for (String expression : JsonMapper.shared()
 				.readTree(MONITORING.resolve("grafana-dashboard.json"))
 				.findValuesAsString("expr")) {
@@ -101,6 +127,9 @@ class AlertsIT {
 			fleet.node(2).close();
 			awaitAlerts("ClusterMembersUnreachable");
 		}
+		awaitJobAlert("ClusterJobFailed", TroubledJobs.FAILING);
+		awaitJobAlert("ClusterJobWithoutMember", "import");
+		awaitJobAlert("ClusterJobOverdue", "stuck");
 		assertThat(Pattern.compile("alert: (\\w+)")
 			.matcher(Files.readString(MONITORING.resolve("alerts.yaml")))
 			.results()
@@ -111,9 +140,30 @@ class AlertsIT {
 		for (String name : names) {
 			await().atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(query(FIRED).findValuesAsString("alertname")).contains(name));
-			assertThat(Path.of("../docs/reference/troubleshooting.md")).content().contains("### " + name);
-			this.provoked.add(name);
+			onProvoked(name);
 		}
+	}
+
+	private void awaitJobAlert(String name, String job) {
+		await().atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(query(FIRING_FOR_JOBS).findValues("metric"))
+				.filteredOn((alert) -> alert.path("alertname").asString().equals(name))
+				.map((alert) -> alert.path("job_name").asString())
+				.containsExactly(job));
+		onProvoked(name);
+	}
+
+	private void onProvoked(String name) {
+		assertThat(Path.of("../docs/reference/troubleshooting.md")).content().contains("### " + name);
+		this.provoked.add(name);
+	}
+
+	/** Starts a cluster of one member in this process. */
+	private void startBilling() {
+		this.billing = SpringApplication.run(SampleApplication.class, "--" + TroubledJobs.PROPERTY,
+				"--troubled.failing=*/10 * * * * *", "--troubled.stuck=* * * * * *",
+				"--spring.task.scheduling.pool.size=4", "--clusterboot.name=billing", "--clusterboot.port=0",
+				"--clusterboot.seed-nodes=", "--server.port=" + this.billingPort);
 	}
 
 	private void startPrometheus(Stream<ClusterProcess> nodes) throws IOException {
@@ -125,9 +175,12 @@ class AlertsIT {
 				"""
 						global: { scrape_interval: 1s, evaluation_interval: 1s }
 						rule_files: [ alerts.yaml ]
-						scrape_configs: [ { job_name: shop, metrics_path: /actuator/prometheus, static_configs: [ { targets: %s } ] } ]
+						scrape_configs:
+						  - { job_name: shop, metrics_path: /actuator/prometheus, static_configs: [ { targets: %s } ] }
+						  - { job_name: billing, metrics_path: /actuator/prometheus, static_configs: [ { targets: [ '127.0.0.1:%d' ] } ] }
 						"""
-					.formatted(nodes.map((node) -> "'" + URI.create(node.url()).getAuthority() + "'").toList()));
+					.formatted(nodes.map((node) -> "'" + URI.create(node.url()).getAuthority() + "'").toList(),
+							this.billingPort));
 		this.prometheus = new ProcessBuilder(PROMETHEUS.toString(), "--config.file=prometheus.yml",
 				"--storage.tsdb.path=data", "--web.listen-address=127.0.0.1:" + this.port)
 			.directory(this.directory.toFile())
