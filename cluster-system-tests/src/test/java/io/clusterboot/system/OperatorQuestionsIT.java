@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -25,16 +26,22 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.sample.SampleApplication;
+import io.clusterboot.spring.OnOneMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.beans.factory.BeanRegistrar;
+import org.springframework.beans.factory.BeanRegistry;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -125,7 +132,9 @@ class OperatorQuestionsIT {
 		Node busy = member();
 		assertThat(ctl(1, busy.address(), "drain", busy.address())).contains("allow-commands");
 		try (ClusterLock lock = busy.context.getBean(ClusterLocks.class).tryAcquire("invoice", TIMEOUT)) {
-			assertThat(ctl(1, seed.address(), "drain", busy.address(), "--timeout", "1s")).contains("has not left yet");
+			assertThat(ctl(1, seed.address(), "drain", busy.address(), "--timeout", "1s")).contains("has not left yet",
+					"locks 'invoice'");
+			assertThat(ctl(0, seed.address(), "locks")).contains("invoice", busy.address());
 			awaitEndpoint(busy, "/health/readiness", "OUT_OF_SERVICE");
 			assertThat(lock.isHeld()).isTrue();
 		}
@@ -153,6 +162,55 @@ class OperatorQuestionsIT {
 		awaitEndpoint(seed, "/cluster/history", other.address() + " is REMOVED: it left the cluster");
 		assertThat(seed.cluster.history()).extracting(HistoryEntry::type).doesNotContain("downed");
 		assertThat(ctl(0, seed.url(), "singletons")).contains("member-report", seed.address());
+	}
+
+	@Test
+	void aFailedRunAndAPauseAreKnownAfterACrashOfTheOwner() throws Exception {
+		String job = TroubledJobs.FAILING;
+		Node seed = member(TroubledJobs.PROPERTY, "clusterboot.security.allow-commands=true");
+		awaitEndpoint(seed, "/cluster/history", "runs '" + job);
+		Node owner = member(TroubledJobs.PROPERTY, "clusterboot.shutdown-timeout=0");
+		await().atMost(TIMEOUT).untilAsserted(() -> ctl(0, seed.url(), "move", job, "--to", owner.address()));
+		String path = "/cluster/jobs/bill~20eu~2F1~3B~25";
+		awaitEndpoint(seed, path, "\"state\":\"idle\"", "\"owner\":\"" + owner.address());
+		assertThat(ctl(0, seed.address(), "run", job)).contains("has started");
+		Page page = dashboard(seed);
+		page.getByLabel("Pause " + job).click();
+		page.locator("#confirm").click();
+		awaitEndpoint(seed, path, "\"paused\":true", "\"outcome\":\"failed\"");
+		owner.context.close();
+		awaitEndpoint(seed, path, "\"state\":\"idle\"", "\"owner\":\"" + seed.address());
+
+		assertThat(ctl(0, seed.address(), "jobs", job))
+			.contains("idle, paused", "(manual)", owner.address(),
+					"IllegalStateException: No login with password=******")
+			.doesNotContain("s3cret", "\033");
+		assertThat(ctl(1, seed.url(), "jobs", "--problems")).contains(job, "no-member").hasLineCount(3);
+		assertThat(ctl(1, seed.url(), "run", "unknown")).contains("unknown");
+		assertThat(page.locator("#job-summary")).hasText("2 of 4 jobs need attention");
+		assertThat(ctl(0, seed.url(), "resume", job)).contains("is resumed");
+		assertThat(page.locator("#jobs").getByLabel("Pause " + job)).isVisible();
+	}
+
+	@Test
+	void theClusterPortListsThousandsOfJobs() throws Exception {
+		Node node = member("spring.main.sources=" + Tenants.class.getName());
+		await().atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(ctl(0, node.address(), "jobs", "sync")).hasLineCount(1 + Tenants.COUNT));
+		assertThat(ctl(0, node.address(), "jobs", "sync[tenant/4321]")).contains("No runs are known");
+	}
+
+	@Test
+	void drainNamesTheJobThatItWaitsFor() throws Exception {
+		Node node = member(TroubledJobs.PROPERTY, "troubled.stuck=* * * * * *");
+		awaitEndpoint(node, "/cluster/jobs/stuck", "\"state\":\"running\"");
+		try {
+			assertThat(ctl(1, node.url(), "drain", node.address(), "--timeout", "1s"))
+				.contains("It continues to drain, and waits for running jobs 'stuck'");
+		}
+		finally {
+			node.context.getBean(TroubledJobs.class).release();
+		}
 	}
 
 	@Test
@@ -242,6 +300,32 @@ class OperatorQuestionsIT {
 		Node node = new Node(context, context.getBean(Cluster.class));
 		this.nodes.add(node);
 		return node;
+	}
+
+	@Import(Tenants.Registrar.class)
+	static class Tenants {
+
+		static final int COUNT = 4900;
+
+		static class Registrar implements BeanRegistrar {
+
+			@Override
+			public void register(BeanRegistry registry, Environment environment) {
+				IntStream.range(0, COUNT).forEach((tenant) -> registry.registerBean("tenant/" + tenant, Tenant.class));
+			}
+
+		}
+
+	}
+
+	static class Tenant {
+
+		@Scheduled(cron = "0 0 2 29 2 *")
+		@OnOneMember("sync")
+		void synchronize() {
+			// only its entry in the list matters
+		}
+
 	}
 
 	private record Node(ConfigurableApplicationContext context, Cluster cluster) {
