@@ -68,6 +68,7 @@ class ReleasedClusterctlIT {
 			released = ask(Build.RELEASED, fleet);
 			assertThat(released).isNotEmpty();
 			assertThat(released).as("fields of the present clusterctl").isSubsetOf(ask(Build.PRESENT, fleet));
+			askOldNodeAboutJobs(fleet.node(0));
 			command(Build.PRESENT, fleet);
 		}
 		try (Fleet fleet = start(shop, Build.PRESENT)) {
@@ -102,6 +103,12 @@ class ReleasedClusterctlIT {
 			.parallel()
 			.flatMap((question) -> question.fields(clusterctl).stream())
 			.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	private static void askOldNodeAboutJobs(ClusterProcess node) {
+		assertThat(run(Build.PRESENT, "jobs --node " + node.url()).errors()).contains("is too old");
+		assertThat(run(Build.PRESENT, "pause report --node " + node.address()).errors()).contains("is too old");
+		succeed(Build.PRESENT, "locks --node " + node.address());
 	}
 
 	private static void command(Build clusterctl, Fleet fleet) {
