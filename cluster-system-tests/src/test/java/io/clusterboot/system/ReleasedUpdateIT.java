@@ -1,6 +1,7 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.Shop.Kind;
@@ -36,7 +37,18 @@ class ReleasedUpdateIT {
 
 	private static final int REQUESTS_PER_SECOND = 20;
 
-	private static final long REPORT_PERIOD_MILLIS = 3000;
+	/**
+	 * Longer than the time without a leader when a seed node stops, because a new owner
+	 * makes up only for the last run that it has missed.
+	 */
+	private static final Duration PERIOD = Duration.ofSeconds(5);
+
+	/** The cron jobs, each with the second of the period in which it is due. */
+	private static final Map<Kind, Integer> CRON_JOBS = Map.of(Kind.REPORT, 0, Kind.UNNAMED_METHOD, 1,
+			Kind.UNNAMED_CLASS, 2, Kind.NAMED_CLASS_FIRST, 3, Kind.NAMED_CLASS_SECOND, 4, Kind.NORTH_TENANT, 4,
+			Kind.SOUTH_TENANT, 4);
+
+	private static final Duration DELAY = Duration.ofSeconds(8);
 
 	private final Map<ClusterProcess, Build> builds = new HashMap<>();
 
@@ -51,6 +63,7 @@ class ReleasedUpdateIT {
 	@Test
 	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws Exception {
 		this.shop = new Shop(directory);
+		Instant ended;
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
 				Fleet fleet = new Fleet(nodes(server.url()));
 				RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND)) {
@@ -68,13 +81,16 @@ class ReleasedUpdateIT {
 					awaitMetadata(fleet);
 					awaitAnnouncements(fleet);
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
+					checkPause(fleet);
 				}
 				awaitWork(build);
 			}
+			ended = Instant.now();
 			assertThat(load.finish()).isNotEmpty().filteredOn(RequestLoad.Outcome::isFailed).as("failed").isEmpty();
 		}
 		assertThat(this.witnessUsers).as("builds that have held the lease").containsExactly(Build.values());
-		checkReports(this.shop.done(Kind.REPORT));
+		CRON_JOBS.forEach((kind, second) -> checkCronJob(kind, second, ended));
+		checkDelayedJob(this.shop.done(Kind.DELAYED), ended);
 		checkLock(this.shop.done(Kind.LOCK));
 		// A second run means that one build has not understood the checkpoint of the
 		// other.
@@ -95,7 +111,8 @@ class ReleasedUpdateIT {
 		// While the first and the last node restart, both other nodes have the same
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));
-		nodes.forEach((node) -> node.withSeeds(this.seeds).with("--clusterboot.quorum.mode=witness"));
+		nodes.forEach((node) -> node.withSeeds(this.seeds)
+			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY));
 		return nodes;
 	}
 
@@ -182,33 +199,66 @@ class ReleasedUpdateIT {
 		}
 	}
 
-	/** Waits until the nodes of a build own the jobs, and have run them for a while. */
-	private void awaitWork(Build build) {
-		Instant now = Instant.now();
-		for (Kind kind : List.of(Kind.REPORT, Kind.LOCK)) {
-			Fleet.until(() -> this.shop.done(kind)
-				.stream()
-				.filter((work) -> work.start().isAfter(now) && work.build() == build)
-				.count() >= 2, TIMEOUT, () -> build + " does work of the kind " + kind);
+	/** A released member would run a paused job, so a pause needs all to be updated. */
+	private void checkPause(Fleet fleet) {
+		List<ClusterProcess> present = fleet.nodes()
+			.stream()
+			.filter((node) -> this.builds.get(node) == Build.PRESENT)
+			.toList();
+		if (present.equals(fleet.nodes())) {
+			for (String operation : List.of("pause", "resume")) {
+				Fleet.until(() -> command(present.get(0), operation).statusCode() == 204, TIMEOUT,
+						() -> operation + " is accepted: " + command(present.get(0), operation).body());
+			}
+			return;
+		}
+		for (ClusterProcess node : present) {
+			HttpResponse<String> answer = command(node, "pause");
+			assertThat(answer.statusCode()).as(answer.body()).isEqualTo(409);
+			assertThat(answer.body()).contains("release");
 		}
 	}
 
-	/**
-	 * Assigns each run to the time at which it was due. A run that starts within a second
-	 * after such a time counts as a late one if the time before has no run.
-	 */
-	private static void checkReports(List<Work> runs) {
-		TreeSet<Long> slots = new TreeSet<>();
-		for (Work run : runs) {
-			long start = run.start().toEpochMilli();
-			long slot = start / REPORT_PERIOD_MILLIS;
-			boolean late = start % REPORT_PERIOD_MILLIS < 1000 && (slots.isEmpty() || slots.last() < slot - 1);
-			assertThat(slots.add(late ? slot - 1 : slot)).as("%s is the only run of its time", run).isTrue();
-		}
-		long lost = slots.last() - slots.first() + 1 - slots.size();
-		System.out.printf("measured: update and rollback: %d runs of the job, %d lost%n", runs.size(), lost);
-		// A new owner makes up only for the last run that it has missed.
-		assertThat(lost).as("lost runs, of which each of the six restarts may cause one").isLessThanOrEqualTo(6);
+	private static HttpResponse<String> command(ClusterProcess node, String operation) {
+		return Shop.send(node, "POST", "/actuator/cluster",
+				"{\"operation\":\"%s\",\"singleton\":\"inventory\"}".formatted(operation));
+	}
+
+	/** Waits until the nodes of a build have run each cron job and held the lock. */
+	private void awaitWork(Build build) {
+		Instant now = Instant.now();
+		Stream.concat(CRON_JOBS.keySet().stream(), Stream.of(Kind.LOCK))
+			.forEach((kind) -> Fleet.until(
+					() -> this.shop.done(kind)
+						.stream()
+						.anyMatch((work) -> work.start().isAfter(now) && work.build() == build),
+					TIMEOUT, () -> build + " does work of the kind " + kind));
+	}
+
+	private void checkCronJob(Kind kind, int second, Instant ended) {
+		List<Work> runs = this.shop.done(kind);
+		RunsByDueTime byDueTime = new RunsByDueTime(PERIOD);
+		runs.forEach((run) -> byDueTime.add(run.start().minusSeconds(second), kind + " of " + run.build()));
+		long latest = runs.stream()
+			.mapToLong((run) -> run.start().minusSeconds(second).toEpochMilli() % PERIOD.toMillis())
+			.max()
+			.orElseThrow();
+		System.out.printf("measured: update and rollback: %d runs of %s, up to %d ms late%n", runs.size(), kind,
+				latest);
+		byDueTime.assertNoneRepeated();
+		byDueTime.assertNoneLost(runs.get(0).start().minusSeconds(second), ended.minusSeconds(second).minus(PERIOD));
+	}
+
+	/** A hand-over may delay a run, but never brings it forward. */
+	private static void checkDelayedJob(List<Work> runs, Instant ended) {
+		Duration longest = DELAY.plus(PERIOD);
+		// The record of a run has whole milliseconds.
+		Duration shortest = DELAY.minusMillis(1);
+		IntStream.range(1, runs.size())
+			.forEach((i) -> assertThat(Duration.between(runs.get(i - 1).start(), runs.get(i).start()))
+				.as("time before %s", runs.get(i))
+				.isBetween(shortest, longest));
+		assertThat(runs.get(runs.size() - 1).start()).as("last run with a fixed delay").isAfter(ended.minus(longest));
 	}
 
 	private static void checkLock(List<Work> uses) {

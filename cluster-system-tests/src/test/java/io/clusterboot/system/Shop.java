@@ -105,8 +105,17 @@ final class Shop {
 	/** The kinds of work of the application. */
 	enum Kind {
 
-		/** A job that is due every three seconds. */
+		/** A job that is due every three seconds, or each {@code shop.period}. */
 		REPORT,
+
+		/** Cron jobs with other kinds of names, on nodes with {@code shop.period}. */
+		UNNAMED_METHOD, UNNAMED_CLASS, NAMED_CLASS_FIRST, NAMED_CLASS_SECOND,
+
+		/** The cron jobs of two beans of one class, on the same nodes. */
+		NORTH_TENANT, SOUTH_TENANT,
+
+		/** A job with the fixed delay {@code shop.delay}, on the same nodes. */
+		DELAYED,
 
 		/** A job that runs at its first start, and then once a day. */
 		INVENTORY,

@@ -33,17 +33,17 @@ class Work {
 		this.journal = Path.of(journal);
 	}
 
-	@Scheduled(cron = "*/3 * * * * *")
+	@Scheduled(cron = "0/${shop.period:3} * * * * *")
 	@OnOneMember("report")
 	void report() throws IOException {
-		append("REPORT", Instant.now(), 0);
+		done("REPORT");
 	}
 
 	/** A new owner runs it at once, unless it can read the checkpoint of the last run. */
 	@Scheduled(fixedDelayString = "24h")
 	@OnOneMember("inventory")
 	void inventory() throws IOException {
-		append("INVENTORY", Instant.now(), 0);
+		done("INVENTORY");
 	}
 
 	@Scheduled(fixedDelay = 10)
@@ -55,6 +55,10 @@ class Work {
 				append("LOCK", start, lock.token());
 			}
 		}
+	}
+
+	void done(String kind) throws IOException {
+		append(kind, Instant.now(), 0);
 	}
 
 	private void append(String kind, Instant start, long token) throws IOException {
@@ -79,7 +83,7 @@ class Work {
 		@Scheduled(fixedDelayString = "24h")
 		@OnOneMember("audit")
 		void audit() throws IOException {
-			this.work.append("AUDIT", Instant.now(), 0);
+			this.work.done("AUDIT");
 		}
 
 	}
