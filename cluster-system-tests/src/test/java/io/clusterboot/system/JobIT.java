@@ -40,7 +40,7 @@ class JobIT {
 	}
 
 	@Test
-	void aRollingRestartNeitherSkipsNorRepeatsARun() {
+	void aRollingRestartNeitherSkipsNorRepeatsARunAndKeepsTheHistory() {
 		JobRuns runs = start(SHORT_PERIOD);
 		runs.awaitAfter(Instant.now());
 		Instant begun = Instant.now();
@@ -53,6 +53,7 @@ class JobIT {
 		runs.awaitAfter(ended);
 		runs.byDueTime().assertNoneRepeated();
 		runs.byDueTime().assertNoneLost(begun, ended);
+		this.fleet.nodes().forEach(runs::awaitHistory);
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package io.clusterboot.system;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,8 @@ final class JobRuns {
 	private static final Pattern REPORT = Pattern.compile("Report of (\\S+):");
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	private static final int HISTORY_LENGTH = 20;
 
 	private final Fleet fleet;
 
@@ -52,6 +55,34 @@ final class JobRuns {
 		return awaitAfter(time, this.fleet.nodes());
 	}
 
+	/** Waits until a node reports the last runs that the logs of all nodes show. */
+	void awaitHistory(ClusterProcess node) {
+		Fleet.until(() -> history(node).equals(lastRuns()), TIMEOUT,
+				() -> "%s reports %s, and not %s".formatted(node, lastRuns(), history(node)));
+	}
+
+	private List<Run> lastRuns() {
+		long seconds = this.period.toSeconds();
+		return this.fleet.nodes()
+			.stream()
+			.flatMap((node) -> times(node).stream()
+				.map((time) -> new Run(time.minusSeconds(time.getEpochSecond() % seconds), node.address(),
+						"succeeded")))
+			.sorted(Comparator.comparing(Run::due).reversed())
+			.limit(HISTORY_LENGTH)
+			.toList();
+	}
+
+	private static List<Run> history(ClusterProcess node) {
+		return node.get("/actuator/cluster/jobs")
+			.flatMap((all) -> node.get("/actuator/cluster/jobs/" + all.path("jobs").path(0).path("id").asString()))
+			.stream()
+			.flatMap((job) -> job.path("runs").valueStream())
+			.map((run) -> new Run(Instant.parse(run.path("due").asString()), run.path("member").asString(),
+					run.path("outcome").asString()))
+			.toList();
+	}
+
 	static List<Instant> times(ClusterProcess node) {
 		return node.logOfAllStarts()
 			.stream()
@@ -65,6 +96,9 @@ final class JobRuns {
 		RunsByDueTime runs = new RunsByDueTime(this.period);
 		this.fleet.nodes().forEach((node) -> times(node).forEach((time) -> runs.add(time, node.address())));
 		return runs;
+	}
+
+	private record Run(Instant due, String member, String outcome) {
 	}
 
 }
