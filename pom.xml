@@ -296,6 +296,9 @@
 		<profile>
 			<!-- The tests that a plain build leaves out, except for the long ones. -->
 			<id>slow</id>
+			<modules>
+				<module>cluster-system-tests/kotlin-application</module>
+			</modules>
 			<properties>
 				<groups>slow</groups>
 				<excludedGroups>long</excludedGroups>

@@ -109,4 +109,26 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<!-- Only this profile compiles Kotlin and downloads the tracing agents. -->
+			<id>slow</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.clusterboot</groupId>
+					<artifactId>kotlin-application</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+			</dependencies>
+		</profile>
+	</profiles>
 </project>
