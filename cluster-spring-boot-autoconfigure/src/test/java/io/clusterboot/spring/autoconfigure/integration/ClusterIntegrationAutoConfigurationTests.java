@@ -124,6 +124,12 @@ class ClusterIntegrationAutoConfigurationTests {
 		handOverAndReturn(ConfigurableApplicationContext::pause, ConfigurableApplicationContext::restart);
 	}
 
+	@Test
+	@Tag("slow")
+	void aStoppedContextHandsItsRolesOverAfterTheRunningPollAndTakesPartAgain() {
+		handOverAndReturn(ConfigurableApplicationContext::stop, ConfigurableApplicationContext::start);
+	}
+
 	private void handOverAndReturn(Consumer<ConfigurableApplicationContext> stop,
 			Consumer<ConfigurableApplicationContext> start) {
 		SlowFiles.polling.set(0);
