@@ -20,7 +20,7 @@ class AnnouncementTests {
 
 	private static final String KEY = "clusterboot.supports";
 
-	private static final String OWN = "announcements";
+	private static final String OWN = "announcements,jobs";
 
 	private final List<Output> outputs = new ArrayList<>();
 
