@@ -286,10 +286,10 @@ public final class SingletonClaim implements KeyClaim {
 		APPLICATION(4000),
 
 		/** Annotated beans and jobs, whose checkpoint grows with their number. */
-		ANNOTATION(256 * 1024),
+		ANNOTATION(400 * 1024),
 
 		/** A change of the checkpoint of an annotation. No work runs. */
-		MAINTENANCE(256 * 1024);
+		MAINTENANCE(400 * 1024);
 
 		private final int maxCheckpointLength;
 

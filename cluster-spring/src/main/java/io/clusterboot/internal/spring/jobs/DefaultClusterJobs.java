@@ -105,7 +105,17 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 				removed.remove(singleton);
 			}
 		});
-		return this.cluster.state().allSupport(Capability.JOBS) ? removed : Set.of();
+		return isReadByAllMembers() ? removed : Set.of();
+	}
+
+	@Override
+	public boolean isReadByAllMembers() {
+		return this.cluster.state().allSupport(Capability.JOBS);
+	}
+
+	@Override
+	public boolean hasOtherMember(String singleton) {
+		return this.board.read((board) -> board.hasOtherMember(singleton));
 	}
 
 	/** Completes when the other members know of the last runs, or after a short time. */

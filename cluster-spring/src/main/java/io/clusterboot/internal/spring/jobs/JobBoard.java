@@ -170,12 +170,13 @@ final class JobBoard {
 	void own(String name, long token) {
 		JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
 		entry.own = JobRelation.JOB_RELATION_OWNS;
-		entry.standing = entry.standing.toBuilder()
-			.setEpoch(Math.max(token, entry.standing.getEpoch() + 1))
-			.setRevision(0)
-			.build();
-		entry.ownEpoch = entry.standing.getEpoch();
-		entry.ownRuns = 0;
+		// a bean that is created again continues under the same token
+		if (entry.ownToken != token) {
+			entry.ownToken = token;
+			entry.ownEpoch = Math.max(token, entry.standing.getEpoch() + 1);
+			entry.ownRuns = 0;
+			entry.standing = entry.standing.toBuilder().setEpoch(entry.ownEpoch).setRevision(0).build();
+		}
 		send(entry, this.version);
 	}
 
@@ -326,6 +327,13 @@ final class JobBoard {
 			.filter((member) -> epochOf(entry, member) >= entry.standing.getEpoch())
 			.findFirst()
 			.orElse(null);
+	}
+
+	boolean hasOtherMember(String singleton) {
+		return this.entries.values()
+			.stream()
+			.anyMatch((entry) -> entry.description.getSingleton().equals(singleton)
+					&& entry.others.containsValue(JobRelation.JOB_RELATION_CAN_RUN));
 	}
 
 	private long epochOf(JobEntry entry, NodeId member) {

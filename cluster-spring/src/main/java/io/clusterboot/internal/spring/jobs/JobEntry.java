@@ -41,6 +41,9 @@ final class JobEntry {
 	/** The epoch in which this member was the owner last. */
 	long ownEpoch;
 
+	/** Its fencing token in this epoch. */
+	long ownToken;
+
 	/** The number of runs that this member has added in this epoch. */
 	long ownRuns;
 

@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface JobReports {
 
+	/** Whether no member is of the first release. */
+	boolean isReadByAllMembers();
+
+	/** Whether another member has reported that it can run the jobs of a singleton. */
+	boolean hasOtherMember(String singleton);
+
 	/** This member has a job. It may be called again with another value. */
 	void onDeclared(String job, String singleton, String role, boolean canRun);
 

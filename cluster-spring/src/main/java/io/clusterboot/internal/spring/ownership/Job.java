@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -63,17 +64,21 @@ final class Job {
 
 	/**
 	 * Creates a job.
-	 * @param bean a name that no other bean of the singleton with this method has
+	 * @param appeared returns the same time for jobs that appear together, whose records
+	 * then take less room
 	 * @param repeats whether a run is repeated if it was interrupted
 	 */
-	Job(String method, String bean, JobNames names, List<ScheduledCall> calls, boolean repeats, TaskScheduler scheduler,
-			JobReports reports) {
-		this.method = method;
-		this.bean = bean;
+	Job(JobNames names, List<ScheduledCall> calls, boolean repeats, TaskScheduler scheduler, JobReports reports,
+			Function<Clock, Instant> appeared) {
+		this.method = names.method();
+		this.bean = names.bean();
 		this.names = names;
 		this.scheduler = scheduler;
 		this.reports = reports;
-		calls.forEach((call) -> this.timetables.add(new Timetable(call, call.clock(scheduler), method, bean, repeats)));
+		for (ScheduledCall call : calls) {
+			Clock clock = call.clock(scheduler);
+			this.timetables.add(new Timetable(call, clock, appeared.apply(clock), this.method, this.bean, repeats));
+		}
 	}
 
 	String method() {
@@ -142,14 +147,21 @@ final class Job {
 		if (ended != null && this.requested != null) {
 			this.reports.onSkipped(this.names.shown(), ended.token(), this.requested, "its member gave up the job");
 		}
-		if (ended != null && this.postponed != null && !ended.isValid()) {
+		if (ended != null) {
+			giveUpPostponed(ended);
+		}
+		this.requested = null;
+		return (this.running != null) ? this.running.ended : CompletableFuture.completedFuture(null);
+	}
+
+	/** With a valid lease, the last checkpoint leaves the run to the next owner. */
+	private void giveUpPostponed(Tenure ended) {
+		if (this.postponed != null && !ended.isValid()) {
 			Loggers.OWNERSHIP.warn("'{}' did not start the run that was due at {}, because no leader answered. "
 					+ "Check whether the next owner makes up for it", this.names.shown(), this.postponed);
 			this.reports.onSkipped(this.names.shown(), ended.token(), this.postponed, "no leader answered");
 		}
-		this.requested = null;
 		this.postponed = null;
-		return (this.running != null) ? this.running.ended : CompletableFuture.completedFuture(null);
 	}
 
 	/** Interrupts the run that is in progress. */
@@ -170,10 +182,12 @@ final class Job {
 		return this.running != null || this.requested != null;
 	}
 
-	/** Starts a run in addition to those of the schedules. */
+	/** Starts a run in addition to those of the schedules, unless one has just begun. */
 	synchronized void request() {
-		this.requested = clock().instant();
-		plan();
+		if (!isBusy()) {
+			this.requested = clock().instant();
+			plan();
+		}
 	}
 
 	/** Sets the timer for the next run. A run that is in progress does so at its end. */
@@ -212,7 +226,7 @@ final class Job {
 	}
 
 	private boolean isPaused(Tenure tenure) {
-		return tenure.ledger().isPaused(this.names.all());
+		return tenure.ledger().isPaused(this.method, this.bean);
 	}
 
 	private @Nullable Due next(Tenure tenure) {
@@ -357,7 +371,7 @@ final class Job {
 			this.running = null;
 			Thread.interrupted();
 			if (this.tenure == null) {
-				this.postponed = null;
+				giveUpPostponed(run.tenure);
 			}
 			plan();
 		}

@@ -1,30 +1,33 @@
 package io.clusterboot.internal.spring.ownership;
 
-import java.util.List;
+import io.clusterboot.internal.spring.schedule.Pause;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The names of a job. A command or a pause with any of them applies to the job.
+ * The names of a job. A command with any of them applies to the job.
  *
- * @param shown the shortest name that is only this job's, or the name with its method if
- * the annotation is on a class
- * @param all the name of the singleton, that with the method, and that with the bean
+ * @param withMethod whether the singleton can have other methods
+ * @param withBean whether other beans have the method
  */
-record JobNames(String shown, List<String> all) {
+record JobNames(String singleton, String method, String bean, boolean withMethod, boolean withBean) {
 
-	/**
-	 * Returns the names of a job.
-	 * @param withMethod whether the singleton can have other methods
-	 * @param withBean whether other beans have the method
-	 */
-	static JobNames of(String singleton, String method, String bean, boolean withMethod, boolean withBean) {
-		String ofMethod = singleton + "." + method;
-		String ofBean = "[" + bean + "]";
-		return new JobNames((withMethod ? ofMethod : singleton) + (withBean ? ofBean : ""),
-				List.of(singleton, ofMethod, singleton + ofBean, ofMethod + ofBean));
+	/** Returns the name that operators see. */
+	String shown() {
+		return name(new Pause(this.withMethod ? this.method : null, this.withBean ? this.bean : null));
 	}
 
-	String longest() {
-		return this.all.get(this.all.size() - 1);
+	/** Returns the jobs that a name stands for; null if this job is not one of them. */
+	@Nullable Pause scopeOf(String name) {
+		return Pause.covering(this.method, this.bean)
+			.stream()
+			.filter((scope) -> name(scope).equals(name))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private String name(Pause scope) {
+		return this.singleton + ((scope.method() != null) ? "." + scope.method() : "")
+				+ ((scope.bean() != null) ? "[" + scope.bean() + "]" : "");
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
@@ -21,7 +22,7 @@ record Retirement(Runnable onDone) implements KeyOwner {
 	public void onGranted(KeyClaim claim) throws InterruptedException {
 		Instant now = Instant.now();
 		RunLedger ledger = new RunLedger(claim.checkpoint(), List.of(), false, now);
-		String checkpoint = ledger.checkpoint(now);
+		String checkpoint = ledger.checkpoint(NextOwner.ANY_BUILD, now);
 		if (!ledger.isDamaged() && !checkpoint.equals(claim.checkpoint())) {
 			// the release of the key also carries the checkpoint
 			claim.saveCheckpoint(checkpoint);

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.ownership;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,6 +17,8 @@ import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
 import io.clusterboot.internal.spring.jobs.JobReports;
+import io.clusterboot.internal.spring.schedule.NextOwner;
+import io.clusterboot.internal.spring.schedule.Pause;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.internal.spring.schedule.Schedule;
 import io.clusterboot.ownership.KeyClaim;
@@ -47,12 +51,12 @@ final class SingletonJobs {
 
 	private @Nullable TaskScheduler scheduler;
 
-	private @Nullable JobReports reports;
+	private volatile @Nullable JobReports reports;
 
 	private boolean canRun;
 
 	/** Null while no job may start. */
-	private @Nullable KeyClaim claim;
+	private volatile @Nullable KeyClaim claim;
 
 	/** Lasts until all runs have ended. Null while there was no job. */
 	private @Nullable Tenure tenure;
@@ -98,7 +102,10 @@ final class SingletonJobs {
 		if (this.started.remove(job) && present != null) {
 			job.schedules().forEach((schedule) -> present.ledger().cancel(schedule, job.clock().instant()));
 		}
-		update();
+		// an application that closes cancels all its jobs, one after the other
+		if (this.canRun || present != null) {
+			update();
+		}
 	}
 
 	/**
@@ -148,15 +155,17 @@ final class SingletonJobs {
 				taken.add(List.of(job.method(), job.bean()));
 			}
 		}
+		Map<Clock, Instant> appeared = new HashMap<>();
 		List<Job> jobs = new ArrayList<>();
 		for (JobDefinition definition : this.definitions) {
 			Job job = definition.job;
 			String bean = (job != null) ? job.bean() : freeName(definition, taken);
-			JobNames names = JobNames.of(this.name, definition.method, bean,
+			JobNames names = new JobNames(this.name, definition.method, bean,
 					definition.ofClass || beansByMethod.size() > 1,
 					beansByMethod.getOrDefault(definition.method, 0) > 1);
 			if (job == null) {
-				job = new Job(definition.method, bean, names, definition.calls, definition.repeats, scheduler, reports);
+				job = new Job(names, definition.calls, definition.repeats, scheduler, reports,
+						(clock) -> appeared.computeIfAbsent(clock, Clock::instant));
 				definition.job = job;
 			}
 			job.rename(names);
@@ -179,12 +188,32 @@ final class SingletonJobs {
 		Clock clock = jobs.get(0).clock();
 		if (this.tenure == null) {
 			this.tenure = new Tenure(claim,
-					new RunLedger(claim.checkpoint(), schedules, this.explicitName, clock.instant()), clock);
+					new RunLedger(claim.checkpoint(), schedules, this.explicitName, clock.instant()), clock,
+					this::nextOwner);
 		}
 		else {
 			this.tenure.ledger().add(schedules, clock.instant());
 		}
 		this.started.addAll(jobs);
+	}
+
+	/** Without a successor, the next owner is a member that has yet to start. */
+	private NextOwner nextOwner() {
+		JobReports board = this.reports;
+		boolean known = board != null && board.isReadByAllMembers()
+				&& (this.claim != null || board.hasOtherMember(this.name));
+		return known ? NextOwner.PRESENT_BUILD : NextOwner.ANY_BUILD;
+	}
+
+	/** Saves the checkpoint if it has changed, as after a member has joined. */
+	void save() {
+		Tenure present;
+		synchronized (this) {
+			present = this.tenure;
+		}
+		if (present != null) {
+			present.save();
+		}
 	}
 
 	private void report(List<Job> jobs, JobReports reports) {
@@ -212,7 +241,6 @@ final class SingletonJobs {
 
 	/** This member has become the owner. */
 	void start(KeyClaim claim) {
-		Tenure present;
 		synchronized (this) {
 			this.claim = claim;
 			update();
@@ -220,14 +248,12 @@ final class SingletonJobs {
 				// the former owner had jobs, which are gone now
 				Clock clock = Clock.systemUTC();
 				this.tenure = new Tenure(claim,
-						new RunLedger(claim.checkpoint(), List.of(), this.explicitName, clock.instant()), clock);
+						new RunLedger(claim.checkpoint(), List.of(), this.explicitName, clock.instant()), clock,
+						this::nextOwner);
 			}
-			present = this.tenure;
 		}
-		if (present != null) {
-			// the next owner needs to know since when the schedules have been there
-			present.save();
-		}
+		// the next owner needs to know since when the schedules have been there
+		save();
 	}
 
 	/**
@@ -268,14 +294,15 @@ final class SingletonJobs {
 			if (this.claim == null || present == null || !present.isValid()) {
 				throw new JobCommandException(Reason.REFUSED, "'" + meant + "' is changing its owner. Try again");
 			}
-			List<Job> jobs = this.started.stream().filter((job) -> job.names().all().contains(meant)).toList();
+			List<Job> jobs = this.started.stream().filter((job) -> job.names().scopeOf(meant) != null).toList();
 			if (jobs.isEmpty()) {
 				throw new JobCommandException(Reason.UNKNOWN_JOB,
 						"The owner of '" + this.name + "' has no job '" + meant + "'");
 			}
 			switch (command) {
 				case RUN -> request(jobs);
-				case PAUSE -> present.ledger().changePauses(List.of(), List.of(meant));
+				case PAUSE -> present.ledger()
+					.changePauses(List.of(), List.of(Objects.requireNonNull(jobs.get(0).names().scopeOf(meant))));
 				case RESUME -> resume(present.ledger(), Set.copyOf(jobs));
 			}
 			jobs.forEach(Job::plan);
@@ -299,11 +326,12 @@ final class SingletonJobs {
 	 * The other jobs of a method or a singleton that is paused as a whole stay paused.
 	 */
 	private void resume(RunLedger ledger, Set<Job> jobs) {
-		List<String> remaining = this.started.stream()
-			.filter((job) -> !jobs.contains(job) && ledger.isPaused(job.names().all()))
-			.map((job) -> job.names().longest())
+		List<Pause> remaining = this.started.stream()
+			.filter((job) -> !jobs.contains(job) && ledger.isPaused(job.method(), job.bean()))
+			.map((job) -> new Pause(job.method(), job.bean()))
 			.toList();
-		ledger.changePauses(jobs.stream().flatMap((job) -> job.names().all().stream()).toList(), remaining);
+		ledger.changePauses(jobs.stream().flatMap((job) -> Pause.covering(job.method(), job.bean()).stream()).toList(),
+				remaining);
 	}
 
 }

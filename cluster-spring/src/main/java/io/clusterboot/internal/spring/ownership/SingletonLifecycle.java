@@ -48,7 +48,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		this.end = end;
 		this.timeout = settings.shutdownTimeout();
 		this.roles = new RoleWatch(cluster::state, singletons::roles);
-		jobs.onMembersChanged(this::retire);
+		jobs.onMembersChanged(this::onJobsChanged);
 	}
 
 	@Override
@@ -64,6 +64,13 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	private void onMembersChanged() {
 		this.roles.check();
 		retire();
+	}
+
+	private void onJobsChanged() {
+		retire();
+		if (!this.jobs.isReadByAllMembers()) {
+			this.singletons.saveAll();
+		}
 	}
 
 	private void retire() {

@@ -146,7 +146,23 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 	 */
 	synchronized void close() {
 		this.running = false;
+		Node closed = this.node;
 		this.node = null;
+		if (closed != null) {
+			this.byName.values()
+				.forEach((singleton) -> singleton.jobs().activate(this.scheduler, closed.reports(), false));
+		}
+	}
+
+	/**
+	 * Saves the checkpoints in a form that a member of the first release can continue.
+	 */
+	synchronized void saveAll() {
+		Node present = this.node;
+		if (present != null) {
+			this.byName.values()
+				.forEach((singleton) -> present.claims().startMore(singleton.name(), singleton.jobs()::save));
+		}
 	}
 
 	private void update(Singleton singleton) {

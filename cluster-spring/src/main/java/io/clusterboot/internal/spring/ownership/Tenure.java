@@ -3,8 +3,10 @@ package io.clusterboot.internal.spring.ownership;
 import java.time.Clock;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.ownership.KeyClaim;
 
@@ -24,17 +26,20 @@ final class Tenure {
 
 	private final Clock clock;
 
+	private final Supplier<NextOwner> next;
+
 	/** Prevents an older checkpoint from replacing a newer one. */
 	private final Lock saving = new ReentrantLock();
 
 	private String confirmed = "";
 
-	Tenure(KeyClaim claim, RunLedger ledger, Clock clock) {
+	Tenure(KeyClaim claim, RunLedger ledger, Clock clock, Supplier<NextOwner> next) {
 		this.claim = claim;
 		this.token = claim.token();
 		this.handedOver = claim.isHandedOver();
 		this.ledger = ledger;
 		this.clock = clock;
+		this.next = next;
 		if (ledger.isDamaged()) {
 			Loggers.OWNERSHIP
 				.warn("The checkpoint of '{}' is not that of a job, so its last runs are unknown. Its jobs "
@@ -68,7 +73,7 @@ final class Tenure {
 		try {
 			this.saving.lockInterruptibly();
 			try {
-				return save(this.ledger.checkpoint(this.clock.instant()));
+				return save(this.ledger.checkpoint(this.next.get(), this.clock.instant()));
 			}
 			finally {
 				this.saving.unlock();

@@ -38,11 +38,11 @@ final class Timetable {
 	 * Creates the timetable.
 	 * @param repeats whether a run is repeated if it was interrupted
 	 */
-	Timetable(ScheduledCall call, Clock clock, String method, String bean, boolean repeats) {
+	Timetable(ScheduledCall call, Clock clock, Instant appeared, String method, String bean, boolean repeats) {
 		this.call = call;
 		this.clock = clock;
 		this.policy = call.policy().apply(clock.getZone());
-		this.schedule = new Schedule(method, bean, this.policy, clock.instant());
+		this.schedule = new Schedule(method, bean, this.policy, appeared);
 		this.repeats = repeats;
 	}
 

@@ -112,8 +112,16 @@ public record CronPolicy(CronExpression expression, ZoneId zone) implements Sche
 		return time.equals(after(time.minusSeconds(1)));
 	}
 
+	/**
+	 * Where clocks go back by half an hour, Spring can return a time that is not later.
+	 */
 	private @Nullable Instant after(Instant time) {
-		ZonedDateTime next = this.expression.next(time.atZone(this.zone));
+		ZonedDateTime from = time.atZone(this.zone);
+		ZonedDateTime next = this.expression.next(from);
+		while (next != null && !next.toInstant().isAfter(time)) {
+			from = from.plusMinutes(1);
+			next = this.expression.next(from);
+		}
 		return (next != null) ? next.toInstant() : null;
 	}
 

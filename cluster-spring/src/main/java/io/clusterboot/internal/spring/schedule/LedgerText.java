@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param releasedChanged whether a member of the first release has written them last, or
  * they are all that there is
  * @param entries the entries in the present form
- * @param paused the digests of the names that are paused
+ * @param paused the keys of the pauses
  * @param damaged whether a part could not be read
  */
 record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<LedgerEntry> entries, List<String> paused,
@@ -87,21 +87,23 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 	}
 
 	/**
-	 * Returns a checkpoint that the first release can continue from whenever it could
-	 * have run the schedules. If both forms do not fit, the present one has only the
-	 * pauses.
+	 * Returns a checkpoint. If the first release may be the next owner and can run the
+	 * schedules, the present form gives way as far as necessary.
+	 * @param released null if there are too many schedules for the released form
 	 */
-	static String format(List<ReleasedRun> released, Collection<LedgerEntry> entries, Collection<String> paused) {
-		String old = format(released);
-		if (old.isEmpty() || old.length() > RELEASED_LIMIT) {
-			return PRESENT + LedgerEntry.digest("") + "|" + String.join(",", paused) + formatEntries(entries);
-		}
+	static String format(@Nullable List<ReleasedRun> released, Collection<LedgerEntry> entries,
+			Collection<String> paused, NextOwner next) {
 		String pauses = "|" + String.join(",", paused);
-		String both = old + ";" + PRESENT + LedgerEntry.digest(old) + pauses + formatEntries(entries);
-		if (both.length() <= RELEASED_LIMIT - RELEASED_RESERVE) {
+		String old = (released != null) ? format(released) : "";
+		if (released == null || old.length() > RELEASED_LIMIT) {
+			return PRESENT + LedgerEntry.digest("") + pauses + formatEntries(entries);
+		}
+		String head = old.isEmpty() ? PRESENT : old + ";" + PRESENT;
+		String both = head + LedgerEntry.digest(old) + pauses + formatEntries(entries);
+		if (next == NextOwner.PRESENT_BUILD || both.length() <= RELEASED_LIMIT - RELEASED_RESERVE) {
 			return both;
 		}
-		return paused.isEmpty() ? old : old + ";" + PRESENT + pauses;
+		return (paused.isEmpty() || head.length() + pauses.length() > RELEASED_LIMIT) ? old : head + pauses;
 	}
 
 	private static String format(List<ReleasedRun> released) {

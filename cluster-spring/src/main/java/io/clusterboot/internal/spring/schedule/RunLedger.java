@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,6 +32,9 @@ public final class RunLedger {
 
 	/** The released form of more schedules is too long in any case. */
 	private static final int MAX_RELEASED_ENTRIES = LedgerText.RELEASED_LIMIT / 16;
+
+	/** Beyond this, unused records are dropped early, so that the checkpoint fits. */
+	private static final int MAX_ENTRIES = 6000;
 
 	private final boolean explicitName;
 
@@ -122,12 +127,17 @@ public final class RunLedger {
 	private void matchChanged(List<Candidate> open, Instant now) {
 		match(open, (it, entry) -> it.hasMethod(entry) && it.mayHaveBean(entry) && it.hasDefinition(entry), now);
 		match(open, (it, entry) -> it.hasMethod(entry) && it.mayHaveBean(entry), now);
-		if (this.explicitName) {
-			match(open, (it, entry) -> it.mayHaveBean(entry) && it.hasDefinition(entry)
-					&& it.interval().equals(entry.interval), now);
-			match(open, (it, entry) -> it.mayHaveBean(entry) && it.hasDefinition(entry), now);
+		if (this.explicitName && !open.isEmpty()) {
+			Set<String> methods = new HashSet<>();
+			this.schedules.forEach((schedule) -> methods.add(LedgerEntry.digest(schedule.method())));
+			// only a method that the former owner had, and this one lacks, was renamed
+			BiPredicate<Candidate, LedgerEntry> renamed = (it, entry) -> it.mayHaveBean(entry) && entry.goneAt == null
+					&& !methods.contains(entry.method);
+			match(open, renamed.and((it, entry) -> it.hasDefinition(entry) && it.interval().equals(entry.interval)),
+					now);
+			match(open, renamed.and(Candidate::hasDefinition), now);
 			// a single run that took the record of another kind of job would never happen
-			match(open, (it, entry) -> it.mayHaveBean(entry) && (entry.definition.equals(LedgerEntry.UNKNOWN)
+			match(open, renamed.and((it, entry) -> entry.definition.equals(LedgerEntry.UNKNOWN)
 					|| !(it.schedule().policy() instanceof OncePolicy)), now);
 		}
 		open.forEach((it) -> create(it, RunRecord.first(it.begin(now))));
@@ -144,8 +154,22 @@ public final class RunLedger {
 				unused.remove(entry);
 				candidates.remove();
 				entry.record = continued(candidate, entry, now);
+				movePauses(entry, candidate);
 				bind(candidate, entry);
 			}
+		}
+	}
+
+	/** A pause follows its job to a new name. */
+	private void movePauses(LedgerEntry from, Candidate to) {
+		movePause(Pause.key(from.method, ""), Pause.key(to.method(), ""), from.method);
+		movePause(Pause.key("", from.bean), Pause.key("", to.bean()), from.bean);
+		movePause(Pause.key(from.method, from.bean), Pause.key(to.method(), to.bean()), from.bean);
+	}
+
+	private void movePause(String from, String to, String digest) {
+		if (!digest.equals(LedgerEntry.UNKNOWN) && this.paused.remove(from)) {
+			this.paused.add(to);
 		}
 	}
 
@@ -205,7 +229,14 @@ public final class RunLedger {
 		}
 		own.forEach((schedule, run) -> readRun(entry(schedule), schedule, run, others.values(), now));
 		Set<LedgerEntry> taken = new LinkedHashSet<>();
-		others.values().forEach((run) -> keep(run, text.releasedChanged(), taken));
+		// the first release never drops the entry of a former cron expression
+		Set<String> methods = new HashSet<>();
+		own.keySet().forEach((schedule) -> methods.add(schedule.method()));
+		others.values()
+			.stream()
+			.filter((run) -> !(run.isCron() && methods.contains(run.method())))
+			.sorted(Comparator.comparing(ReleasedRun::time).reversed())
+			.forEach((run) -> keep(run, text.releasedChanged(), taken));
 	}
 
 	private static void readRun(LedgerEntry entry, Schedule schedule, ReleasedRun run, Collection<ReleasedRun> others,
@@ -265,27 +296,28 @@ public final class RunLedger {
 		return Objects.requireNonNull(this.bySchedule.get(schedule), "The schedule is not in the ledger");
 	}
 
-	/** Whether one of the names of a job is paused. */
-	public synchronized boolean isPaused(Collection<String> names) {
-		return !this.paused.isEmpty() && names.stream().map(LedgerEntry::digest).anyMatch(this.paused::contains);
+	public synchronized boolean isPaused(String method, String bean) {
+		return !this.paused.isEmpty()
+				&& Pause.covering(method, bean).stream().map(Pause::key).anyMatch(this.paused::contains);
 	}
 
 	/** Ends some pauses and begins others, at one moment. */
-	public synchronized void changePauses(Collection<String> ending, Collection<String> beginning) {
-		ending.forEach((name) -> this.paused.remove(LedgerEntry.digest(name)));
-		beginning.forEach((name) -> this.paused.add(LedgerEntry.digest(name)));
+	public synchronized void changePauses(Collection<Pause> ending, Collection<Pause> beginning) {
+		ending.forEach((pause) -> this.paused.remove(pause.key()));
+		beginning.forEach((pause) -> this.paused.add(pause.key()));
 	}
 
 	/**
 	 * Returns the checkpoint for the next owner; empty if there is nothing to remember.
 	 */
-	public synchronized String checkpoint(Instant now) {
-		this.entries.removeIf((entry) -> entry.isExpired(now));
+	public synchronized String checkpoint(NextOwner next, Instant now) {
+		this.entries
+			.removeIf((entry) -> entry.isExpired(now) || (entry.schedule == null && this.entries.size() > MAX_ENTRIES));
 		if (this.entries.isEmpty() && this.paused.isEmpty()) {
 			return "";
 		}
-		return LedgerText.format((this.schedules.size() <= MAX_RELEASED_ENTRIES) ? released() : List.of(), this.entries,
-				this.paused);
+		return LedgerText.format((this.schedules.size() <= MAX_RELEASED_ENTRIES) ? released() : null, this.entries,
+				this.paused, next);
 	}
 
 	private List<ReleasedRun> released() {

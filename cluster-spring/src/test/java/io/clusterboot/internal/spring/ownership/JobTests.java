@@ -1,0 +1,408 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.spring.jobs.JobCommand;
+import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.spring.jobs.JobReports;
+import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.spring.schedule.CronPolicy;
+import io.clusterboot.internal.spring.schedule.IntervalPolicy;
+import io.clusterboot.internal.spring.schedule.OncePolicy;
+import io.clusterboot.internal.spring.schedule.SchedulePolicy;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.spring.JobRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.support.CronExpression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Tests when a {@link Job} runs while owners change, leases expire and operators send
+ * commands.
+ */
+class JobTests {
+
+	private static final SchedulePolicy EACH_MINUTE = new CronPolicy(CronExpression.parse("0 * * * * *"),
+			ZoneOffset.UTC);
+
+	private final SteppedScheduler scheduler = new SteppedScheduler("2026-12-20T12:00:30Z");
+
+	private final JobReports reports = mock();
+
+	/** The due times, as minutes and seconds. */
+	private final List<String> runs = new ArrayList<>();
+
+	private final List<String> jobs = new ArrayList<>();
+
+	private List<String> beans = List.of("bean");
+
+	private Runnable work = () -> {
+	};
+
+	private boolean repeats;
+
+	private Singleton owner;
+
+	private Claim claim = new Claim(0, "", true);
+
+	@Test
+	void aRunKnowsItsTokenAndItsDueTime() {
+		List<JobRun> seen = new ArrayList<>();
+		this.work = () -> seen.add(JobRun.current());
+		takeOver(EACH_MINUTE);
+		pass(30);
+		assertThat(seen).singleElement().satisfies((run) -> {
+			assertThat(run.token()).isOne();
+			assertThat(run.dueTime()).isEqualTo("2026-12-20T12:01:00Z");
+			assertThat(run.isOwner()).isTrue();
+		});
+		assertThat(JobRun.find()).isEmpty();
+	}
+
+	@Test
+	void theNextOwnerMakesUpForTheLastRunAndReportsTheOthers() {
+		takeOver(EACH_MINUTE);
+		crash();
+		pass(180);
+		takeOver(EACH_MINUTE);
+		pass(30);
+		assertThat(this.runs).containsExactly("03:00", "04:00");
+		then(this.reports).should()
+			.onSkipped(eq("job"), anyLong(), eq(Instant.parse("2026-12-20T12:01:00Z")), contains("no member"));
+	}
+
+	@Test
+	void anInterruptedRunIsRepeatedOnlyOnRequest() {
+		for (boolean repeats : List.of(false, true)) {
+			this.repeats = repeats;
+			this.work = this::crash;
+			takeOver(EACH_MINUTE);
+			pass(60);
+			this.work = () -> {
+			};
+			takeOver(EACH_MINUTE);
+			pass(0);
+			handOver();
+		}
+		assertThat(this.runs).containsExactly("01:00", "02:00", "02:00");
+	}
+
+	@Test
+	void aFailedRunIsReportedAndNotRepeated() {
+		this.repeats = true;
+		this.work = () -> {
+			throw new IllegalStateException("no database");
+		};
+		takeOver(EACH_MINUTE);
+		pass(30);
+		crash();
+		takeOver(EACH_MINUTE);
+		pass(30);
+		assertThat(this.runs).containsExactly("01:00");
+		assertThat(this.scheduler.failures).hasSize(1);
+		then(this.reports).should()
+			.onEnded(eq("job"), eq(Outcome.FAILED), any(), eq("java.lang.IllegalStateException: no database"));
+	}
+
+	@Test
+	void aRunWaitsForAValidLease() {
+		takeOver(EACH_MINUTE);
+		this.claim.valid = false;
+		pass(91);
+		assertThat(this.runs).isEmpty();
+		this.claim.valid = true;
+		pass(1);
+		assertThat(this.runs).as("one run makes up for both").containsExactly("02:00");
+	}
+
+	@Test
+	void aRunThatTheLeaderDoesNotConfirmIsLeftToTheNextOwner() {
+		takeOver(EACH_MINUTE);
+		this.claim.confirms = false;
+		pass(31);
+		assertThat(this.runs).isEmpty();
+		crash();
+		takeOver(EACH_MINUTE);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@Test
+	void aLeaseThatExpiresWhileARunIsRecordedIsReported() {
+		takeOver(EACH_MINUTE);
+		this.claim.onSave = this::crash;
+		pass(30);
+		assertThat(this.runs).isEmpty();
+		then(this.reports).should().onSkipped(eq("job"), anyLong(), any(), eq("no leader answered"));
+	}
+
+	@Test
+	void aFixedRateKeepsItsTimesAndDoesNotCatchUpAfterAChangeOfTheOwner() {
+		SchedulePolicy rate = new IntervalPolicy(true, Duration.ofSeconds(20), Duration.ZERO);
+		takeOver(rate);
+		pass(5);
+		handOver();
+		takeOver(rate);
+		pass(20);
+		handOver();
+		pass(50);
+		takeOver(rate);
+		pass(0);
+		assertThat(this.runs).containsExactly("00:30", "00:50", "01:45");
+	}
+
+	@Test
+	void afterACrashAnIntervalStartsAnewUnlessTheEndOfItsRunIsKnown() {
+		SchedulePolicy delay = new IntervalPolicy(false, Duration.ofMinutes(10), Duration.ZERO);
+		takeOver(delay);
+		pass(300);
+		crash();
+		this.work = this::crash;
+		takeOver(delay);
+		pass(360);
+		takeOver(delay);
+		pass(600);
+		assertThat(this.runs).containsExactly("00:30", "10:30", "21:30");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aLastRunInTheFutureIsReportedAndStopsNoJob(CapturedOutput output) {
+		for (SchedulePolicy policy : List.of(EACH_MINUTE,
+				new IntervalPolicy(false, Duration.ofMinutes(1), Duration.ZERO))) {
+			takeOver(policy);
+			pass(60);
+			handOver();
+			this.scheduler.now = this.scheduler.now.minusSeconds(3600);
+			this.runs.clear();
+			takeOver(policy);
+			pass(60);
+			assertThat(this.runs).hasSize(1);
+			handOver();
+		}
+		assertThat(output).contains("The last run of job 'job' is recorded for 2026-12-20T12:01:00Z");
+	}
+
+	@Test
+	void aTimeThatMeansNeverOverflowsNothing() {
+		Duration never = Duration.ofMillis(Long.MAX_VALUE);
+		takeOver(new IntervalPolicy(false, never, Duration.ZERO), new IntervalPolicy(true, never, never));
+		pass(60);
+		handOver();
+		takeOver(new IntervalPolicy(false, never, Duration.ZERO), new IntervalPolicy(true, never, never));
+		pass(60);
+		assertThat(this.runs).containsExactly("00:30");
+		assertThat(this.scheduler.failures).isEmpty();
+	}
+
+	@Test
+	void aRunEndsNormallyAfterTheSchedulerWasShutDown() {
+		takeOver(EACH_MINUTE);
+		this.scheduler.rejects = true;
+		pass(30);
+		assertThat(this.runs).hasSize(1);
+		assertThat(this.scheduler.failures).isEmpty();
+	}
+
+	@Test
+	void aPauseSurvivesACrashAndAChangedScheduleAndItsRunsAreNotMadeUpFor() {
+		takeOver(new IntervalPolicy(false, Duration.ofMinutes(1), Duration.ofMinutes(1)));
+		execute(JobCommand.PAUSE, "job");
+		crash();
+		takeOver(EACH_MINUTE);
+		pass(120);
+		execute(JobCommand.RESUME, "job");
+		crash();
+		takeOver(EACH_MINUTE);
+		pass(30);
+		assertThat(this.runs).containsExactly("03:00");
+		then(this.reports).should(atLeastOnce()).onSkipped(eq("job"), anyLong(), any(), contains("paused"));
+	}
+
+	@Test
+	void aSingleRunWaitsForTheEndOfAPause() {
+		takeOver(new OncePolicy(Duration.ofSeconds(10)));
+		execute(JobCommand.PAUSE, "job");
+		pass(60);
+		assertThat(this.runs).isEmpty();
+		execute(JobCommand.RESUME, "job");
+		pass(60);
+		assertThat(this.runs).containsExactly("00:40");
+	}
+
+	@Test
+	void aCommandMeansOneBeanOrAllOfThem() {
+		this.beans = List.of("a", "b", "c");
+		takeOver(EACH_MINUTE);
+		execute(JobCommand.PAUSE, "job");
+		execute(JobCommand.RESUME, "job[b]");
+		pass(30);
+		assertThat(this.jobs).containsExactly("job[b]");
+	}
+
+	@Test
+	void aRequestedRunHappensDuringAPauseAndLeavesTheScheduleAsItIs() {
+		takeOver(new IntervalPolicy(false, Duration.ofMinutes(1), Duration.ofMinutes(1)));
+		execute(JobCommand.PAUSE, "job");
+		pass(10);
+		execute(JobCommand.RUN, "job");
+		assertThatExceptionOfType(JobCommandException.class).isThrownBy(() -> execute(JobCommand.RUN, "job"))
+			.withMessage("'job' is running");
+		pass(10);
+		execute(JobCommand.RESUME, "job");
+		pass(40);
+		assertThat(this.runs).containsExactly("00:40", "01:30");
+	}
+
+	@Test
+	void aPauseThatTheLeaderDoesNotConfirmFails() {
+		takeOver(EACH_MINUTE);
+		this.claim.confirms = false;
+		assertThatExceptionOfType(JobCommandException.class).isThrownBy(() -> execute(JobCommand.PAUSE, "job"))
+			.extracting(JobCommandException::getReason)
+			.isEqualTo(JobCommandException.Reason.UNCONFIRMED);
+	}
+
+	@Test
+	void shortOutagesOfAnyKindNeitherLoseNorRepeatARun() {
+		Random random = new Random(38);
+		this.beans = List.of("a", "b");
+		takeOver(EACH_MINUTE);
+		while (this.scheduler.now.isBefore(Instant.parse("2026-12-20T12:59:00Z"))) {
+			this.claim.valid = random.nextInt(4) > 0;
+			this.claim.confirms = random.nextInt(4) > 0;
+			pass(random.nextInt(3));
+			if (random.nextBoolean()) {
+				crash();
+			}
+			else {
+				handOver();
+			}
+			pass(random.nextInt(20));
+			takeOver(EACH_MINUTE);
+			pass(random.nextInt(20));
+		}
+		assertThat(this.runs).containsExactlyElementsOf(
+				Stream.iterate(2, (i) -> i + 1).limit(2 * 59).map((i) -> "%02d:00".formatted(i / 2)).toList());
+	}
+
+	private void takeOver(SchedulePolicy... policies) {
+		this.owner = new Singleton("job", "", true);
+		Runnable task = () -> {
+			this.runs.add(JobRun.current().dueTime().toString().substring(14, 19));
+			this.jobs.add(JobRun.current().job());
+			this.work.run();
+		};
+		for (String bean : this.beans) {
+			this.owner.jobs()
+				.add(new JobDefinition("run", bean, false, this.repeats,
+						Stream.of(policies).map((policy) -> new ScheduledCall(task, "", (zone) -> policy)).toList()));
+		}
+		this.owner.jobs().activate(this.scheduler, this.reports, true);
+		this.claim = new Claim(this.claim.token + 1, this.claim.checkpoint, !this.claim.crashed);
+		this.owner.onGranted(this.claim);
+	}
+
+	private void handOver() {
+		this.owner.onRevoked(this.claim);
+	}
+
+	private void crash() {
+		this.claim.crashed = true;
+		assertThat(this.owner.jobs().stop()).isNotNull();
+	}
+
+	private void execute(JobCommand command, String name) {
+		this.owner.jobs().execute(command, name);
+	}
+
+	private void pass(int seconds) {
+		this.scheduler.pass(Duration.ofSeconds(seconds));
+	}
+
+	/** A checkpoint reaches the next owner even if the leader does not confirm it. */
+	private static final class Claim implements KeyClaim {
+
+		private final long token;
+
+		private final boolean handedOver;
+
+		private String checkpoint;
+
+		private boolean valid = true;
+
+		private boolean confirms = true;
+
+		private boolean crashed;
+
+		private Runnable onSave = () -> {
+		};
+
+		Claim(long token, String checkpoint, boolean handedOver) {
+			this.token = token;
+			this.checkpoint = checkpoint;
+			this.handedOver = handedOver;
+		}
+
+		@Override
+		public String key() {
+			return "job";
+		}
+
+		@Override
+		public boolean isOwner() {
+			return this.valid && !this.crashed;
+		}
+
+		@Override
+		public long token() {
+			return this.token;
+		}
+
+		@Override
+		public String checkpoint() {
+			return this.checkpoint;
+		}
+
+		@Override
+		public boolean isHandedOver() {
+			return this.handedOver;
+		}
+
+		@Override
+		public boolean saveCheckpoint(String text) {
+			if (this.crashed) {
+				throw new IllegalStateException("not the owner");
+			}
+			this.checkpoint = text;
+			this.onSave.run();
+			return this.confirms;
+		}
+
+		@Override
+		public void close() {
+			this.valid = false;
+		}
+
+	}
+
+}
