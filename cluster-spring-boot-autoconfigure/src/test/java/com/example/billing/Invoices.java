@@ -1,9 +1,11 @@
 package com.example.billing;
 
 import java.time.Duration;
+import java.time.Instant;
 
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 
 import org.springframework.scheduling.annotation.Scheduled;
@@ -28,6 +30,13 @@ class Invoices {
 		this.invoices.sendAll();
 	}
 
+	@Scheduled(cron = "0 0 3 1 * *", zone = "UTC")
+	@OnOneMember("statements")
+	void closeMonth() {
+		JobRun run = JobRun.current();
+		this.invoices.closeUpTo(run.dueTime(), run.token());
+	}
+
 	boolean pay(String invoice) throws InterruptedException {
 		try (ClusterLock lock = this.locks.tryAcquire("invoice-" + invoice, Duration.ofSeconds(5))) {
 			if (lock == null) {
@@ -42,6 +51,8 @@ class Invoices {
 	interface InvoiceRepository {
 
 		void sendAll();
+
+		void closeUpTo(Instant time, long token);
 
 		void markAsPaid(String invoice, long token);
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.google.protobuf.GeneratedMessageLite;
 import com.google.protobuf.StringValue;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.ownership.v1.JobUpdates;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.v1.Wire;
 import io.clusterboot.spring.ClusterExchange;
@@ -25,6 +26,7 @@ import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -65,11 +67,10 @@ class ClusterRuntimeHintsTests {
 	}
 
 	@Test
-	void registersTheMessagesAboutOwnershipAndTheWrapperOfScheduledMethods() throws ReflectiveOperationException {
+	void registersTheMessagesAboutOwnershipAndTheGuardOfLifecycleBeans() throws ReflectiveOperationException {
 		assertThat(reflection().onMethodInvocation(OwnershipReport.class.getMethod("parser"))).accepts(hints);
-		assertThat(reflection().onFieldAccess("org.springframework.scheduling.config.Task$OutcomeTrackingRunnable",
-				"runnable"))
-			.accepts(hints);
+		assertThat(reflection().onMethodInvocation(JobUpdates.class.getMethod("parser"))).accepts(hints);
+		assertThat(proxies().forInterfaces(ConfigurableListableBeanFactory.class)).accepts(hints);
 	}
 
 	@Test
