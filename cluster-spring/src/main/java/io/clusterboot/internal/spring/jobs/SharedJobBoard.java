@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -94,7 +95,7 @@ final class SharedJobBoard implements AutoCloseable {
 		this.board = new JobBoard(this.state);
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("cluster-jobs-");
 		threads.setDaemon(true);
-		this.timer = new ScheduledThreadPoolExecutor(1, threads, new ScheduledThreadPoolExecutor.DiscardPolicy());
+		this.timer = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
 		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));
@@ -125,8 +126,9 @@ final class SharedJobBoard implements AutoCloseable {
 	/** A message may arrive before the event about the state that it depends on. */
 	private void updateState() {
 		ClusterState present = this.cluster.state();
-		if (present != this.state) {
-			this.state = present;
+		boolean changed = !present.equals(this.state);
+		this.state = present;
+		if (changed) {
 			this.board.onState(present);
 			this.withoutBoard.removeIf((member) -> present.member(member).isEmpty() && this.busy.remove(member));
 		}

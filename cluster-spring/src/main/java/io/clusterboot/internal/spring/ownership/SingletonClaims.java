@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.ownership;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.ownership.DefaultOwnership;
@@ -39,11 +41,15 @@ final class SingletonClaims {
 	/** Completes when the work of all keys has ended. */
 	synchronized CompletableFuture<Void> releaseAll() {
 		this.wishes.clear();
-		return CompletableFuture
-			.allOf(Map.copyOf(this.held).keySet().stream().map(this::update).toArray(CompletableFuture[]::new));
+		List.copyOf(this.held.keySet()).forEach(this::update);
+		return CompletableFuture.allOf(this.held.values()
+			.stream()
+			.map((it) -> it.ended)
+			.filter(Objects::nonNull)
+			.toArray(CompletableFuture[]::new));
 	}
 
-	private CompletableFuture<Void> update(String key) {
+	private void update(String key) {
 		Wish wish = this.wishes.get(key);
 		Held present = this.held.get(key);
 		if (present == null) {
@@ -51,12 +57,11 @@ final class SingletonClaims {
 			if (wish != null && !(wish.purpose() == Purpose.MAINTENANCE && this.ownership.hasClaimed(key))) {
 				this.held.put(key, new Held(wish, this.ownership.claim(key, wish.owner(), wish.purpose())));
 			}
-			return CompletableFuture.completedFuture(null);
 		}
-		if (present.ended == null && !present.wish.equals(wish)) {
+		else if (present.ended == null && !present.wish.equals(wish)) {
 			present.ended = present.claim.stop().thenRun(() -> onEnded(key));
 		}
-		return (present.ended != null) ? present.ended : CompletableFuture.completedFuture(null);
+
 	}
 
 	private synchronized void onEnded(String key) {

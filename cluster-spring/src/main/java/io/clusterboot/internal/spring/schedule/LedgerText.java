@@ -38,6 +38,9 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 
 	private static final int RADIX = Character.MAX_RADIX;
 
+	/** The index is the form in the text. */
+	private static final List<Progress> PROGRESS = List.of(Progress.ENDED, Progress.UNFINISHED, Progress.UNKNOWN);
+
 	static LedgerText parse(String checkpoint) {
 		List<ReleasedRun> released = new ArrayList<>();
 		String present = null;
@@ -72,7 +75,7 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 			for (String group : groups.subList(1, groups.size())) {
 				List<String> fields = List.of(group.split(",", -1));
 				RunRecord record = new RunRecord(instant(head[3]), optionalInstant(fields.get(0)),
-						Progress.values()[Integer.parseInt(fields.get(1))]);
+						PROGRESS.get(Integer.parseInt(fields.get(1))));
 				for (String bean : fields.subList(2, fields.size())) {
 					LedgerEntry entry = new LedgerEntry(head[0], bean, head[1],
 							Duration.ofMillis(Long.parseLong(head[2], RADIX)), record);
@@ -127,7 +130,7 @@ record LedgerText(List<ReleasedRun> released, boolean releasedChanged, List<Ledg
 				.append(String.join(",", head.method(), head.definition(),
 						Long.toString(head.interval().toMillis(), RADIX), format(head.since()), format(head.goneAt())));
 			groups.forEach((last, beans) -> text.append('/')
-				.append(String.join(",", format(last.time()), String.valueOf(last.progress().ordinal()),
+				.append(String.join(",", format(last.time()), String.valueOf(PROGRESS.indexOf(last.progress())),
 						beans.toString())));
 		});
 		return text.toString();

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -51,7 +50,7 @@ record ReleasedRun(String name, Instant time, boolean unfinished) {
 		List<Schedule> ordered = new ArrayList<>(schedules);
 		ordered.sort(Comparator.comparingInt(ReleasedRun::orderOfScheduling));
 		Map<String, Integer> counts = new HashMap<>();
-		Map<Schedule, String> names = new IdentityHashMap<>();
+		Map<Schedule, String> names = new HashMap<>();
 		for (Schedule schedule : ordered) {
 			String name = (schedule.policy() instanceof CronPolicy cron) ? schedule.method() + " " + cron.expression()
 					: schedule.method();

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,7 +42,7 @@ public final class RunLedger {
 	/** The schedules of this member, in the order in which they were added. */
 	private final List<Schedule> schedules = new ArrayList<>();
 
-	private final Map<Schedule, LedgerEntry> bySchedule = new IdentityHashMap<>();
+	private final Map<Schedule, LedgerEntry> bySchedule = new HashMap<>();
 
 	private final Set<String> paused = new TreeSet<>();
 
@@ -211,7 +210,7 @@ public final class RunLedger {
 		Map<String, ReleasedRun> others = new LinkedHashMap<>();
 		text.released().forEach((run) -> others.put(run.name(), run));
 		Map<Schedule, String> names = ReleasedRun.names(this.schedules);
-		Map<Schedule, ReleasedRun> own = new IdentityHashMap<>();
+		Map<Schedule, ReleasedRun> own = new HashMap<>();
 		for (Schedule schedule : this.schedules) {
 			ReleasedRun run = others.remove(names.get(schedule));
 			if (run != null && text.releasedChanged()) {
@@ -247,7 +246,7 @@ public final class RunLedger {
 		}
 		if (schedule.policy() instanceof CronPolicy cron) {
 			// A time with a fraction of a second is no run, and says nothing of the zone.
-			boolean otherZone = run.time().getNano() == 0 && !cron.isDueAt(run.time());
+			boolean otherZone = run.time().toEpochMilli() % 1000 == 0 && !cron.isDueAt(run.time());
 			boolean replaced = others.stream()
 				.anyMatch((other) -> other.time().isAfter(run.time()) && other.method().equals(schedule.method())
 						&& !other.name().startsWith(schedule.method() + " " + cron.expression()));
