@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
+import io.clusterboot.internal.spring.ownership.RefreshScopeListener;
+import io.clusterboot.internal.spring.ownership.RelatedContextCheck;
 import io.clusterboot.internal.spring.ownership.SchedulingGuardInstaller;
 import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
 import io.clusterboot.internal.spring.ownership.Singletons;
@@ -28,6 +30,17 @@ class ClusterGuardConfiguration {
 	@Lazy(false)
 	static SingletonBeanPostProcessor clusterSingletonBeanPostProcessor(ConfigurableApplicationContext context) {
 		return new SingletonBeanPostProcessor(context);
+	}
+
+	@Bean
+	static RelatedContextCheck clusterRelatedContextCheck(ConfigurableApplicationContext context) {
+		return new RelatedContextCheck(context);
+	}
+
+	@Bean
+	static RefreshScopeListener clusterRefreshScopeListener(ConfigurableApplicationContext context,
+			SingletonBeanPostProcessor processor) {
+		return new RefreshScopeListener(context.getBeanFactory(), processor);
 	}
 
 	@Bean

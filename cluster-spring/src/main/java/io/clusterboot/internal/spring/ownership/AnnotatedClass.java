@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils.MethodFilter;
@@ -45,13 +47,15 @@ final class AnnotatedClass {
 	 * Annotations by which Spring calls a method, apart from those named "...Listener".
 	 */
 	private static final Set<String> CALLING_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy", "MessageMapping",
-			"ServiceActivator", "InboundChannelAdapter");
+			"ServiceActivator", "InboundChannelAdapter", "KafkaHandler", "RabbitHandler");
 
 	private static final Map<Class<?>, String> CALLBACKS = Map.of(InitializingBean.class, "afterPropertiesSet",
 			SmartInitializingSingleton.class, "afterSingletonsInstantiated", DisposableBean.class, "destroy");
 
 	private static final List<Class<?>> LISTENER_TYPES = List.of(ApplicationListener.class, ApplicationRunner.class,
-			CommandLineRunner.class);
+			CommandLineRunner.class, SchedulingConfigurer.class);
+
+	private static final String INTEGRATION_FLOW = "org.springframework.integration.dsl.IntegrationFlow";
 
 	private static final Map<Class<?>, AnnotatedClass> CACHE = new ConcurrentReferenceHashMap<>();
 
@@ -62,11 +66,27 @@ final class AnnotatedClass {
 	private final Set<Method> annotatedMethods;
 
 	private AnnotatedClass(Class<?> type) {
-		boolean foreign = type.getName().startsWith("org.springframework.") || type.getName().startsWith("java.");
+		boolean foreign = isFrameworkType(type);
 		this.type = type;
 		this.onClass = foreign ? null : AnnotatedElementUtils.findMergedAnnotation(type, OnOneMember.class);
-		this.annotatedMethods = foreign ? Set.of()
-				: select(type, (method) -> AnnotatedElementUtils.hasAnnotation(method, OnOneMember.class));
+		this.annotatedMethods = foreign ? Set.of() : annotatedMethods(type);
+	}
+
+	/** Searching all methods of the framework is slow. */
+	private static boolean isFrameworkType(Class<?> type) {
+		String name = type.getName();
+		return name.startsWith("java.")
+				|| (name.startsWith("org.springframework.") && !name.startsWith("org.springframework.samples."));
+	}
+
+	private static Set<Method> annotatedMethods(Class<?> type) {
+		try {
+			return select(type, (method) -> AnnotatedElementUtils.hasAnnotation(method, OnOneMember.class));
+		}
+		catch (IllegalStateException | NoClassDefFoundError ex) {
+			Loggers.OWNERSHIP.debug("{} has no jobs, as Spring cannot read its methods either", type.getName(), ex);
+			return Set.of();
+		}
 	}
 
 	static AnnotatedClass of(Object bean) {
@@ -118,6 +138,7 @@ final class AnnotatedClass {
 		}
 		for (Method method : this.annotatedMethods) {
 			if (AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
+				verifyNotCalledElsewhere(method);
 				if (!hasWork(method.getReturnType())) {
 					throw new UnguardedAnnotationException(place(method),
 							"has no effect, as " + method.getReturnType().getName() + " has no @Scheduled method",
@@ -134,6 +155,24 @@ final class AnnotatedClass {
 							"Add @Scheduled. In other code, use the bean Ownership or ClusterLocks");
 				}
 			}
+		}
+	}
+
+	/** Fails if the annotation on a bean misses the beans that do its work. */
+	void verifyBean() {
+		if (ClassUtils.getAllInterfacesForClassAsSet(this.type)
+			.stream()
+			.anyMatch((implemented) -> implemented.getName().equals(INTEGRATION_FLOW))) {
+			throw new UnguardedAnnotationException(name(),
+					"cannot guard the endpoints of a flow, which are beans that start on each member",
+					"Remove the annotation. Give the first endpoint a role, and set its autoStartup to false");
+		}
+	}
+
+	/** Fails if a job is one of the callbacks that the definition of its bean names. */
+	void verifyNoCallback(Method method, List<String> callbacks) {
+		if (callbacks.contains(method.getName())) {
+			throw calledElsewhere(method, List.of("the init or destroy method of its bean"));
 		}
 	}
 
@@ -159,12 +198,15 @@ final class AnnotatedClass {
 			}
 		});
 		if (!callers.isEmpty()) {
-			throw new UnguardedAnnotationException(place(method),
-					"cannot guard " + String.join(" and ", callers)
-							+ ", by which Spring calls the method on each member",
-					"Use a method of its own for this. For work that runs once after the start, use "
-							+ "@Scheduled(initialDelay = 0) or the bean ClusterLocks");
+			throw calledElsewhere(method, callers);
 		}
+	}
+
+	private UnguardedAnnotationException calledElsewhere(Method method, List<String> callers) {
+		return new UnguardedAnnotationException(place(method),
+				"cannot guard " + String.join(" and ", callers) + ", by which Spring calls the method on each member",
+				"Use a method of its own for this. For work that runs once after the start, use "
+						+ "@Scheduled(initialDelay = 0) or the bean ClusterLocks");
 	}
 
 	/** Returns the ways in which each member calls the bean, apart from its creation. */

@@ -70,6 +70,10 @@ final class GuardedMethod {
 		}
 	}
 
+	boolean calls(Method method) {
+		return this.method.equals(method);
+	}
+
 	synchronized List<ScheduledTask> tasks() {
 		return this.schedules.values().stream().map(ScheduleReader.Result::task).toList();
 	}

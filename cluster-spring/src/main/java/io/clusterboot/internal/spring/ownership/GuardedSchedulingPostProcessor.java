@@ -103,7 +103,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		Processing found = Objects.requireNonNull(this.processing.get(bean));
 		AnnotatedClass type = AnnotatedClass.of(bean);
 		AnnotatedClass.Cover cover = type.cover(method, type.onBean(beans(), found.beanName()));
-		if (cover == null) {
+		verifySameCover(bean, method, cover, found.beanName());
+		if (cover == null || SingletonBeanPostProcessor.hasFakeCluster(beans())) {
 			super.processScheduled(scheduled, method, bean);
 			return;
 		}
@@ -114,6 +115,18 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		found.methods()
 			.computeIfAbsent(method, (key) -> new GuardedMethod(singletons(), method, found.beanName(), cover))
 			.read(scheduled, runnable, this.resolver);
+	}
+
+	/** One object may be two beans, of which only one has the annotation. */
+	private void verifySameCover(Object bean, Method method, AnnotatedClass.@Nullable Cover cover, String beanName) {
+		Object target = AnnotatedClass.targetOf(bean);
+		boolean differs = (cover != null) ? cover.ofClass() && super.requiresDestruction(target)
+				: this.guarded.getOrDefault(target, List.of()).stream().anyMatch((other) -> other.calls(method));
+		if (differs) {
+			throw new UnguardedAnnotationException("the bean '" + beanName + "'",
+					"would run on each member, because its object is also another bean, and only one has the annotation",
+					"Put the annotation on the class, or give one bean both names");
+		}
 	}
 
 	/** Whether the scheduled methods of a bean have been taken from Spring. */

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.spring.ownership;
 
+import java.util.Set;
+
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -18,8 +20,11 @@ public final class SchedulingGuardInstaller implements BeanFactoryPostProcessor 
 
 	private static final String NAME = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 
+	private volatile Set<String> earlyObjects = Set.of();
+
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		this.earlyObjects = Set.of(beans.getSingletonNames());
 		if (beans instanceof BeanDefinitionRegistry registry && registry.containsBeanDefinition(NAME)) {
 			BeanDefinition original = registry.getBeanDefinition(NAME);
 			if (isSprings(original)) {
@@ -30,6 +35,11 @@ public final class SchedulingGuardInstaller implements BeanFactoryPostProcessor 
 				registry.registerBeanDefinition(NAME, guarded);
 			}
 		}
+	}
+
+	/** Whether a bean existed before Spring created any post-processor of beans. */
+	boolean precededPostProcessors(String beanName) {
+		return this.earlyObjects.contains(beanName);
 	}
 
 	private static boolean isSprings(BeanDefinition definition) {

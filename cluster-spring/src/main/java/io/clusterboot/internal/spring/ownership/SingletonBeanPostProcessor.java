@@ -5,26 +5,30 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.spring.OnOneMember;
-import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
-import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
@@ -32,12 +36,9 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  * Matches each {@link OnOneMember @OnOneMember} with its guard, and fails the start if
  * there is none. Passes the {@link Lifecycle} beans to the {@link Singletons}.
  */
-public final class SingletonBeanPostProcessor implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton,
-		ApplicationListener<ApplicationEvent> {
+public final class SingletonBeanPostProcessor implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
 
-	private static final String REFRESH_SCOPE = "refresh";
-
-	private static final String SCOPE_REFRESHED_EVENT = "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+	private static final String FAKE_CLUSTER = "io.clusterboot.spring.test.FakeCluster";
 
 	/** How long the destruction of a bean waits for it to stop, as Spring would. */
 	private static final long STOP_TIMEOUT_SECONDS = 10;
@@ -81,11 +82,21 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		type.verify();
 		OnOneMember onBean = (type.isAnnotated() || bean instanceof Lifecycle || hasAnnotatedFactoryMethod(beanName))
 				? type.onBean(this.beans, beanName) : null;
+		// the same object may be a second bean, whose definition lacks the annotation
+		if (onBean == null && bean instanceof Lifecycle && requiresDestruction(bean)) {
+			hide(beanName);
+		}
 		boolean hasJobs = !type.jobs(onBean).isEmpty();
-		if (onBean == null && !hasJobs) {
+		if ((onBean == null && !hasJobs) || hasFakeCluster(this.beans)) {
 			return;
 		}
-		type.jobs(onBean).forEach(type::verifyJob);
+		if (onBean != null) {
+			type.verifyBean();
+		}
+		type.jobs(onBean).forEach((method) -> {
+			type.verifyJob(method);
+			type.verifyNoCallback(method, callbacks(beanName));
+		});
 		if (this.seenClasses.add(type.name())) {
 			requireOwnership(type.name());
 			if (hasJobs) {
@@ -114,8 +125,34 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		return method != null && AnnotatedElementUtils.hasAnnotation(method, OnOneMember.class);
 	}
 
+	/** Returns the names of the init and destroy methods in the definition of a bean. */
+	private List<String> callbacks(String beanName) {
+		if (!this.beans.containsBeanDefinition(beanName)
+				|| !(this.beans.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)) {
+			return List.of();
+		}
+		return Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
+			.filter(Objects::nonNull)
+			.flatMap(Stream::of)
+			.toList();
+	}
+
+	/** A test with a {@code FakeCluster} has no other member that could run the work. */
+	static boolean hasFakeCluster(ListableBeanFactory beans) {
+		if (hasOwnership(beans)) {
+			return false;
+		}
+		String[] names = beans.getBeanNamesForType(Cluster.class, true, false);
+		return names.length == 1 && !beans.isTypeMatch(names[0], ClusterRuntime.class)
+				&& AopProxyUtils.ultimateTargetClass(beans.getBean(names[0])).getName().equals(FAKE_CLUSTER);
+	}
+
+	private static boolean hasOwnership(ListableBeanFactory beans) {
+		return beans.getBeanNamesForType(SingletonLifecycle.class, true, false).length > 0;
+	}
+
 	private void requireOwnership(String place) {
-		if (this.beans.getBeanNamesForType(SingletonLifecycle.class, true, false).length > 0) {
+		if (hasOwnership(this.beans)) {
 			return;
 		}
 		String problem = "would run on each member, because ";
@@ -146,10 +183,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	}
 
 	private void guard(Lifecycle bean, String beanName, OnOneMember annotation, AnnotatedClass type) {
-		this.lifecycleGuard.hide(beanName);
-		if (this.initialized) {
-			this.lifecycleGuard.install();
-		}
+		hide(beanName);
 		Singletons singletons = this.beans.getBean(Singletons.class);
 		Registration registration = new Registration(singletons, singletons.get(annotation, type.name()),
 				new OwnedBean(beanName, bean));
@@ -158,16 +192,22 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		}
 	}
 
+	private void hide(String beanName) {
+		this.lifecycleGuard.hide(beanName);
+		if (this.initialized) {
+			this.lifecycleGuard.install();
+		}
+	}
+
+	/** Returns the names of the beans that an annotation applies to. */
+	List<String> annotatedBeans() {
+		return List.copyOf(this.annotated);
+	}
+
 	/** Also finds the beans that were registered as objects, or created very early. */
 	@Override
 	public void afterSingletonsInstantiated() {
-		for (String name : this.beans.getBeanNamesForType(Lifecycle.class, false, false)) {
-			// the lifecycle processor would create a lazy bean and start it in one step
-			if (this.beans.containsBeanDefinition(name) && !this.beans.containsSingleton(name)
-					&& this.beans.findAnnotationOnBean(name, OnOneMember.class, false) != null) {
-				this.beans.getBean(name);
-			}
-		}
+		createLazyLifecycles();
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.annotated.contains(name) ? null : this.beans.getSingleton(name);
 			if (bean != null) {
@@ -181,13 +221,40 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 			.values()) {
 			this.withJobs.forEach((name, type) -> {
 				if (!scheduling.hasGuarded(name)) {
-					throw new UnguardedAnnotationException(type,
-							"has no effect, as Spring has not scheduled the bean '" + name + "'",
-							"Let Spring create the bean after its post-processors, and do not wrap it in an object that "
-									+ "hides its class");
+					onNotScheduled(name, type);
 				}
 			});
 		}
+	}
+
+	/**
+	 * The lifecycle processor would create each lazy {@link SmartLifecycle} and start it
+	 * in one step, and only the object tells for sure whether it has the annotation.
+	 */
+	private void createLazyLifecycles() {
+		for (String name : this.beans.getBeanNamesForType(Lifecycle.class, false, false)) {
+			String beanName = BeanFactoryUtils.transformedBeanName(name);
+			if (!this.beans.containsSingleton(beanName)) {
+				String own = this.beans.isFactoryBean(beanName) ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName;
+				if (this.beans.isTypeMatch(own, SmartLifecycle.class)
+						|| this.beans.findAnnotationOnBean(name, OnOneMember.class, false) != null) {
+					this.beans.getBean(own);
+				}
+			}
+		}
+	}
+
+	/** A test that replaces a bean with a mock registers an object. */
+	private void onNotScheduled(String beanName, String type) {
+		if (this.beans.containsBeanDefinition(beanName)
+				&& !this.beans.getBean(SchedulingGuardInstaller.class).precededPostProcessors(beanName)) {
+			throw new UnguardedAnnotationException(type,
+					"has no effect, as Spring has not scheduled the bean '" + beanName + "'",
+					"Let Spring create the bean after its post-processors, and do not wrap it in an object that "
+							+ "hides its class");
+		}
+		Loggers.OWNERSHIP.warn("The jobs of {} do not run on this member, because the bean '{}' was registered as an "
+				+ "object. Let Spring create it, unless it is a mock", type, beanName);
 	}
 
 	@Override
@@ -207,49 +274,6 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 				stopped.copy().completeOnTimeout(null, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
 			}
 		}
-	}
-
-	@Override
-	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof ContextRefreshedEvent refreshed) {
-			ApplicationContext source = refreshed.getApplicationContext();
-			verifyRelative((source == this.context) ? source.getParent() : source);
-		}
-		else if (event.getClass().getName().equals(SCOPE_REFRESHED_EVENT)) {
-			List.copyOf(this.annotated).stream().filter(this::isInRefreshScope).forEach(this.beans::getBean);
-		}
-	}
-
-	/**
-	 * Spring Cloud creates such a bean again only when it is used, which a job is not.
-	 */
-	private boolean isInRefreshScope(String beanName) {
-		return this.beans.containsBeanDefinition(beanName)
-				&& REFRESH_SCOPE.equals(this.beans.getBeanDefinition(beanName).getScope());
-	}
-
-	/** The post-processors of a context see no bean of its parents and children. */
-	private static void verifyRelative(@Nullable ApplicationContext relative) {
-		if (!(relative instanceof ConfigurableApplicationContext other) || !other.isActive()
-				|| other.getBeanNamesForType(SingletonBeanPostProcessor.class, true, false).length > 0) {
-			return;
-		}
-		ConfigurableListableBeanFactory beans = other.getBeanFactory();
-		boolean schedules = beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true,
-				false).length > 0;
-		for (String name : beans.getSingletonNames()) {
-			Object bean = beans.getSingleton(name);
-			if (bean != null && (schedules || bean instanceof Lifecycle)) {
-				AnnotatedClass type = AnnotatedClass.of(bean);
-				OnOneMember onBean = type.onBean(beans, name);
-				if (onBean != null || (schedules && !type.jobs(null).isEmpty())) {
-					throw new UnguardedAnnotationException(type.name(),
-							"would run on each member, because its application context is not that of the cluster",
-							"Move the bean '" + name + "' to the context that has the auto-configuration");
-				}
-			}
-		}
-		verifyRelative(other.getParent());
 	}
 
 	private record Registration(Singletons singletons, Singleton singleton, OwnedBean bean) {

@@ -1,0 +1,428 @@
+package io.clusterboot.spring.autoconfigure.ownership;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.spring.ownership.UnguardedAnnotationException;
+import io.clusterboot.spring.ClusterListener;
+import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.LifecycleProcessor;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.OverridingClassLoader;
+import org.springframework.integration.annotation.InboundChannelAdapter;
+import org.springframework.integration.dsl.IntegrationFlowAdapter;
+import org.springframework.integration.dsl.IntegrationFlowDefinition;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/**
+ * Tests where {@link OnOneMember} fails the start, where it warns, and what it leaves
+ * alone.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class UnguardedAnnotationTests {
+
+	static Stream<Arguments> refusals() {
+		return Stream.of(Arguments.of(Listener.class, "cannot guard @EventListener"),
+				Arguments.of(ListenerInAnnotatedClass.class, "cannot guard @EventListener"),
+				Arguments.of(AfterConstruction.class, "cannot guard @PostConstruct"),
+				Arguments.of(BeforeDestruction.class, "cannot guard @PreDestroy"),
+				Arguments.of(Initializing.class, "cannot guard InitializingBean"),
+				Arguments.of(InitMethod.class, "cannot guard the init or destroy method"),
+				Arguments.of(MessageListener.class, "cannot guard @ClusterListener"),
+				Arguments.of(Runner.class, "is not @Scheduled"),
+				Arguments.of(ReturnsFuture.class, "cannot tell when the work has ended"),
+				Arguments.of(Flow.class, "cannot guard the endpoints"),
+				Arguments.of(Adapter.class, "cannot guard @InboundChannelAdapter"),
+				Arguments.of(OwnProcessor.class, "cannot keep the bean 'ownProcessor' from scheduling"),
+				Arguments.of(OwnLifecycleProcessor.class, "from starting the bean on each member"),
+				Arguments.of(AnnotatedFirst.class, "is also another bean"),
+				Arguments.of(AnnotatedSecond.class, "is also another bean"),
+				Arguments.of(TooEarly.class, "Spring has not scheduled the bean"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("refusals")
+	void refusesWhatItCannotGuard(Class<?> beans, String problem) {
+		GuardedApplication.runner(beans).run((context) -> {
+			assertThat(context).hasFailed();
+			assertThat(context.getStartupFailure())
+				.hasStackTraceContaining(UnguardedAnnotationException.class.getName() + ": @OnOneMember on ")
+				.hasStackTraceContaining(problem);
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void explainsThatMessagingIsOff(CapturedOutput output) {
+		SpringApplicationBuilder application = new SpringApplicationBuilder(Journal.class, GuardedApplication.class)
+			.web(WebApplicationType.NONE)
+			.properties("clusterboot.port=0", "clusterboot.messaging.enabled=false");
+		assertThatException().isThrownBy(application::run);
+		assertThat(output).containsSubsequence("APPLICATION FAILED TO START", "Description:",
+				"would run on each member, because clusterboot.messaging.enabled is false", "Action:",
+				"Remove this property");
+	}
+
+	@Test
+	void refusesAJobInAChildContext() {
+		GuardedApplication.runner()
+			.run((parent) -> new ApplicationContextRunner().withParent(parent)
+				.withUserConfiguration(Scheduling.class, Nightly.class)
+				.run((child) -> assertThat(child).getFailure().hasMessageContaining("is not that of the cluster")));
+	}
+
+	@Test
+	void refusesAJobInAParentContext() {
+		new ApplicationContextRunner().withUserConfiguration(Scheduling.class, Nightly.class)
+			.run((parent) -> GuardedApplication.runner()
+				.withParent(parent)
+				.run((child) -> assertThat(child).getFailure().hasMessageContaining("is not that of the cluster")));
+	}
+
+	@Test
+	void acceptsAChildContextWithoutTheAnnotation() {
+		GuardedApplication.runner().run((parent) -> {
+			new ApplicationContextRunner().withParent(parent)
+				.withUserConfiguration(Scheduling.class)
+				.run((child) -> assertThat(child).hasNotFailed());
+			GuardedApplication.journal(parent).awaitMore(GuardedApplication.OWNED);
+		});
+	}
+
+	@Test
+	void warnsThatTheListenersOfAnAnnotatedClassAreLocal(CapturedOutput output) {
+		GuardedApplication.runner(WithListeners.class)
+			.run((context) -> assertThat(GuardedApplication.journal(context).entries()).contains("constructed",
+					"refreshed", "configured"));
+		assertThat(output).contains("@OnOneMember on " + WithListeners.class.getName()
+				+ " does not apply to [@EventListener refreshed(), ApplicationRunner, SchedulingConfigurer]");
+	}
+
+	@Test
+	void warnsIfSchedulingIsNotEnabled(CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
+					ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class))
+			.withPropertyValues("clusterboot.port=0")
+			.withUserConfiguration(Nightly.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("The jobs of " + Nightly.class.getName() + " do not run on this member",
+				"scheduling is not enabled");
+	}
+
+	/** This is how a test replaces a bean with a mock. */
+	@Test
+	void warnsAboutAJobThatIsRegisteredAsAnObject(CapturedOutput output) {
+		GuardedApplication.runner()
+			.withInitializer((context) -> context.getBeanFactory().registerSingleton("nightly", new Nightly()))
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("The jobs of " + Nightly.class.getName() + " do not run on this member",
+				"registered as an object");
+	}
+
+	@Test
+	void acceptsARegisteredObjectWhoseMethodsNeedAMissingClass() throws ReflectiveOperationException {
+		ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
+
+			@Override
+			protected boolean isEligibleForOverriding(String name) {
+				return name.equals(WithOptionalLibrary.class.getName());
+			}
+
+			@Override
+			public Class<?> loadClass(String name) throws ClassNotFoundException {
+				if (name.equals(Mono.class.getName())) {
+					throw new ClassNotFoundException(name);
+				}
+				return super.loadClass(name);
+			}
+
+		};
+		Object object = loader.loadClass(WithOptionalLibrary.class.getName()).getConstructor().newInstance();
+		GuardedApplication.runner()
+			.withInitializer((context) -> context.getBeanFactory().registerSingleton("object", object))
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	public static class WithOptionalLibrary {
+
+		Mono<Void> optional() {
+			return Mono.empty();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableScheduling
+	static class Scheduling {
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@Scheduled(cron = "0 0 2 * * *")
+	@OnOneMember
+	@interface NightlyJob {
+
+	}
+
+	static class Nightly {
+
+		@NightlyJob
+		void work() {
+		}
+
+	}
+
+	static class Listener {
+
+		@NightlyJob
+		@EventListener(ContextRefreshedEvent.class)
+		void work() {
+		}
+
+	}
+
+	@OnOneMember
+	static class ListenerInAnnotatedClass {
+
+		@Scheduled(cron = "0 0 2 * * *")
+		@EventListener(ContextRefreshedEvent.class)
+		void work() {
+		}
+
+	}
+
+	static class MessageListener {
+
+		@OnOneMember
+		@ClusterListener("orders")
+		void work(String order) {
+		}
+
+	}
+
+	static class AfterConstruction {
+
+		@NightlyJob
+		@PostConstruct
+		void work() {
+		}
+
+	}
+
+	static class BeforeDestruction {
+
+		@NightlyJob
+		@PreDestroy
+		void work() {
+		}
+
+	}
+
+	static class Initializing implements InitializingBean {
+
+		@Override
+		@NightlyJob
+		public void afterPropertiesSet() {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class InitMethod {
+
+		@Bean(initMethod = "work")
+		Nightly nightly() {
+			return new Nightly();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class AnnotatedFirst {
+
+		@Bean
+		@OnOneMember
+		GuardedJobTests.Plain job(Journal journal) {
+			return new GuardedJobTests.Plain(journal, "job");
+		}
+
+		@Bean
+		Object sameJob(GuardedJobTests.Plain job) {
+			return job;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class AnnotatedSecond {
+
+		@Bean
+		GuardedJobTests.Plain job(Journal journal) {
+			return new GuardedJobTests.Plain(journal, "job");
+		}
+
+		@Bean
+		@OnOneMember
+		GuardedJobTests.Plain sameJob(@Qualifier("job") GuardedJobTests.Plain job) {
+			return job;
+		}
+
+	}
+
+	static class Runner implements ApplicationRunner {
+
+		@Override
+		@OnOneMember
+		public void run(ApplicationArguments arguments) {
+		}
+
+	}
+
+	static class ReturnsFuture {
+
+		@NightlyJob
+		Future<String> work() {
+			return new CompletableFuture<>();
+		}
+
+	}
+
+	@OnOneMember
+	static class Flow extends IntegrationFlowAdapter {
+
+		@Override
+		protected IntegrationFlowDefinition<?> buildFlow() {
+			return fromSupplier(() -> "order").channel("orders");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Adapter {
+
+		@Bean
+		@OnOneMember
+		@InboundChannelAdapter("orders")
+		SmartLifecycle source(Journal journal) {
+			return new JournalingLifecycle(journal, "source");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnProcessor {
+
+		@Bean
+		static ScheduledAnnotationBeanPostProcessor ownProcessor() {
+			return new ScheduledAnnotationBeanPostProcessor();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnLifecycleProcessor {
+
+		@Bean
+		LifecycleProcessor lifecycleProcessor(ApplicationContext context) {
+			return new DefaultLifecycleProcessor() {
+
+				@Override
+				protected Map<String, Lifecycle> getLifecycleBeans() {
+					return context.getBeansOfType(Lifecycle.class);
+				}
+
+			};
+		}
+
+		@Bean
+		@OnOneMember
+		SmartLifecycle importer(Journal journal) {
+			return new JournalingLifecycle(journal, "importer");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Import(Nightly.class)
+	static class TooEarly {
+
+		@Bean
+		static BeanNameAutoProxyCreator orderedPostProcessor(Nightly nightly) {
+			return new BeanNameAutoProxyCreator();
+		}
+
+	}
+
+	@OnOneMember(role = GuardedApplication.ROLE)
+	record WithListeners(Journal journal) implements ApplicationRunner, SchedulingConfigurer {
+
+		@Scheduled(cron = "0 0 2 * * *")
+		void work() {
+		}
+
+		@PostConstruct
+		void constructed() {
+			this.journal.add("constructed");
+		}
+
+		@EventListener(ContextRefreshedEvent.class)
+		void refreshed() {
+			this.journal.add("refreshed");
+		}
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			this.journal.add("configured");
+		}
+
+		@Override
+		public void run(ApplicationArguments arguments) {
+		}
+
+	}
+
+}

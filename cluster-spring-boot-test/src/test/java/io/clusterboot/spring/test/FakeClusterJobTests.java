@@ -1,0 +1,48 @@
+package io.clusterboot.spring.test;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for an application with {@link OnOneMember} and a {@link FakeCluster} bean.
+ */
+class FakeClusterJobTests {
+
+	@Test
+	void aJobRunsAsWithoutACluster() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class))
+			.withUserConfiguration(Job.class)
+			.withBean(Cluster.class, FakeCluster::new)
+			.run((context) -> assertThat(context.getBean(Job.class).ran.await(20, TimeUnit.SECONDS)).isTrue());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableScheduling
+	static class Job {
+
+		private final CountDownLatch ran = new CountDownLatch(1);
+
+		@Scheduled(fixedDelay = 1000)
+		@OnOneMember
+		void run() {
+			this.ran.countDown();
+		}
+
+	}
+
+}
