@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.membership;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -9,7 +10,8 @@ import org.springframework.core.Ordered;
  * Tells a lifecycle bean whether its context can start again. A node that has left cannot
  * rejoin, so it remains a member while its context is only paused or stopped.
  */
-public final class ContextEnd implements ApplicationListener<ContextRefreshedEvent>, Ordered {
+public final class ContextEnd
+		implements ApplicationListener<ContextRefreshedEvent>, SmartInitializingSingleton, Ordered {
 
 	private final ConfigurableApplicationContext context;
 
@@ -17,6 +19,13 @@ public final class ContextEnd implements ApplicationListener<ContextRefreshedEve
 
 	public ContextEnd(ConfigurableApplicationContext context) {
 		this.context = context;
+	}
+
+	/** Listener methods have the same order by default, and have just been added. */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.context.removeApplicationListener(this);
+		this.context.addApplicationListener(this);
 	}
 
 	@Override
