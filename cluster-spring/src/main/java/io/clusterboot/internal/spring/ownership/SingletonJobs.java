@@ -316,7 +316,8 @@ final class SingletonJobs {
 	private static void request(List<Job> jobs) {
 		for (Job job : jobs) {
 			if (job.isBusy()) {
-				throw new JobCommandException(Reason.REFUSED, "'" + job.names().shown() + "' is running");
+				throw new JobCommandException(Reason.REFUSED,
+						"'" + job.names().shown() + "' is running already. No further run was started");
 			}
 		}
 		jobs.forEach(Job::request);

@@ -266,7 +266,7 @@ class JobTests {
 		pass(10);
 		execute(JobCommand.RUN, "job");
 		assertThatExceptionOfType(JobCommandException.class).isThrownBy(() -> execute(JobCommand.RUN, "job"))
-			.withMessage("'job' is running");
+			.withMessageStartingWith("'job' is running already");
 		pass(10);
 		execute(JobCommand.RESUME, "job");
 		pass(40);
