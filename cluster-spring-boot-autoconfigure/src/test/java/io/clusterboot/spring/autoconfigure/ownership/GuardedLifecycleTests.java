@@ -24,6 +24,7 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.integration.endpoint.AbstractEndpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that {@link OnOneMember} guards a lifecycle bean, whatever would start it.
@@ -74,6 +75,21 @@ class GuardedLifecycleTests {
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor())),
 				"hidden");
+	}
+
+	@Test
+	void stopsABeanBeforeALifecycleBeanThatItDependsOn() {
+		GuardedApplication.runner(UsesConnection.class)
+			.withPropertyValues(GuardedApplication.WITH_ROLE)
+			.run((context) -> {
+				Journal journal = GuardedApplication.journal(context);
+				journal.awaitEntries("user");
+				context.stop();
+				context.start();
+				await().until(() -> journal.count("user") == 2);
+				context.close();
+				assertThat(journal.count("user stops while connected")).isEqualTo(2);
+			});
 	}
 
 	@Test
@@ -253,6 +269,31 @@ class GuardedLifecycleTests {
 		@Override
 		protected void doStop() {
 			this.journal.add("endpoint stopped");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class UsesConnection {
+
+		@Bean
+		SmartLifecycle connection(Journal journal) {
+			return new JournalingLifecycle(journal, "connection") {
+			};
+		}
+
+		@Bean
+		@OnOneMember(value = "user", role = ROLE)
+		SmartLifecycle user(Journal journal, @Qualifier("connection") SmartLifecycle connection) {
+			return new JournalingLifecycle(journal, "user") {
+
+				@Override
+				public void stop(Runnable callback) {
+					journal.add(connection.isRunning() ? "user stops while connected" : "user stops too late");
+					super.stop(callback);
+				}
+
+			};
 		}
 
 	}

@@ -41,6 +41,10 @@ final class LifecycleGuard {
 		this.hidden.add(beanName);
 	}
 
+	boolean isHidden(String beanName) {
+		return this.hidden.contains(beanName);
+	}
+
 	/**
 	 * Gives the processor a view of the bean factory that lacks the hidden beans, and
 	 * checks that it no longer finds them. Does nothing while there are none.

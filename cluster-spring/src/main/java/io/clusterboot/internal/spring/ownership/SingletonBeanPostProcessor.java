@@ -216,6 +216,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		}
 		this.initialized = true;
 		this.lifecycleGuard.install();
+		this.annotated.forEach(this::stopBeforeDependencies);
 		for (GuardedSchedulingPostProcessor scheduling : this.beans
 			.getBeansOfType(GuardedSchedulingPostProcessor.class, true, false)
 			.values()) {
@@ -240,6 +241,22 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 						|| this.beans.findAnnotationOnBean(name, OnOneMember.class, false) != null) {
 					this.beans.getBean(own);
 				}
+			}
+		}
+	}
+
+	/** The beans of all other phases stop after the singletons anyway. */
+	private void stopBeforeDependencies(String beanName) {
+		if (!this.lifecycleGuard.isHidden(beanName)) {
+			return;
+		}
+		for (String dependency : this.beans.getDependenciesForBean(beanName)) {
+			if (this.beans.getSingleton(dependency) instanceof SmartLifecycle needed
+					&& needed.getPhase() == SmartLifecycle.DEFAULT_PHASE && !this.lifecycleGuard.isHidden(dependency)) {
+				this.beans.getBeansOfType(SingletonLifecycle.class).forEach((name, singletons) -> {
+					this.beans.registerDependentBean(dependency, name);
+					singletons.stopBeforeReturning();
+				});
 			}
 		}
 	}

@@ -39,6 +39,8 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	private volatile boolean running;
 
+	private volatile boolean awaited;
+
 	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
 			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
 		this.singletons = singletons;
@@ -86,7 +88,18 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored") // it does not fail
 	public void stop(Runnable callback) {
-		handOver().thenRun(callback);
+		CompletableFuture<Void> ended = handOver();
+		if (this.awaited) {
+			ended.join();
+		}
+		ended.thenRun(callback);
+	}
+
+	/**
+	 * Spring stops the next bean of this phase at once, which an owned bean still needs.
+	 */
+	void stopBeforeReturning() {
+		this.awaited = true;
 	}
 
 	/** At the end of the context, the shutdown of the node waits for all keys. */
@@ -96,7 +109,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		if (present != null) {
 			present.close();
 		}
-		if (this.end.isFinal()) {
+		if (this.end.isFinal() && !this.awaited) {
 			this.singletons.close();
 			return CompletableFuture.completedFuture(null);
 		}
