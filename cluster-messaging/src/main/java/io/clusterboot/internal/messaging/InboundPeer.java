@@ -42,6 +42,8 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 	/** Whether the peer sends no further messages and waits for the replies. */
 	private volatile boolean finishing;
 
+	private volatile boolean internal;
+
 	InboundPeer(ConversationHello hello, StreamAcceptor acceptor, MessagingSettings settings, Handlers handlers,
 			TrafficCounter counter) {
 		this.hello = hello;
@@ -54,6 +56,11 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	NodeId id() {
 		return this.hello.from();
+	}
+
+	/** Whether it carries messages to {@link InternalHandlers}. */
+	boolean isInternal() {
+		return this.internal;
 	}
 
 	void begin(Conversation opened) {
@@ -83,6 +90,7 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 	@Override
 	public void onMessages(List<Envelope> messages) {
 		if (!messages.isEmpty() && InternalHandlers.contains(messages.get(0).handler())) {
+			this.internal = true;
 			this.counter.detach();
 		}
 		this.counter.onReceived(messages);

@@ -7,6 +7,12 @@ package io.clusterboot.internal.messaging;
  */
 final class InternalHandlers {
 
+	/**
+	 * How long a node that has left waits for these conversations. It has one with each
+	 * member, and would otherwise wait for any member that hangs.
+	 */
+	static final long FINISH_TIMEOUT_MS = 1000;
+
 	private static final String PREFIX = "clusterboot.";
 
 	private InternalHandlers() {

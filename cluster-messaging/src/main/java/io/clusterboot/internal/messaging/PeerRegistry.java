@@ -157,8 +157,9 @@ final class PeerRegistry {
 			this.acceptor.onLeft(this.exits.lastMembership());
 		}
 		this.finishing.removeIf(OutboundPeer::hasEnded);
-		this.outbound.values().removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft));
-		this.internal.values().removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft));
+		this.outbound.values().removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft, FINISH_TIMEOUT_MS));
+		this.internal.values()
+			.removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft, InternalHandlers.FINISH_TIMEOUT_MS));
 		this.counters.removeIf((peer) -> this.cluster.state().member(peer).isEmpty());
 		this.acceptor.onMembersChanged(this.exits);
 	}
@@ -173,7 +174,7 @@ final class PeerRegistry {
 	 * Checks the peer against the current state, because peers of new members may be
 	 * added in the meantime.
 	 */
-	private boolean endIfGone(OutboundPeer peer, ClusterState seen, boolean thisNodeLeft) {
+	private boolean endIfGone(OutboundPeer peer, ClusterState seen, boolean thisNodeLeft, long finishTimeoutMs) {
 		UndeliveredException over = peer.reasonToEnd(this.cluster.state());
 		if (over == null) {
 			peer.onReachability(isReachable(peer.id()));
@@ -188,7 +189,7 @@ final class PeerRegistry {
 			this.timer.schedule(() -> {
 				peer.end(over);
 				this.finishing.remove(peer);
-			}, FINISH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+			}, finishTimeoutMs, TimeUnit.MILLISECONDS);
 		}
 		else {
 			peer.end(over);

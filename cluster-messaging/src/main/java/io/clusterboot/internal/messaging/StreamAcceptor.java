@@ -143,6 +143,8 @@ final class StreamAcceptor implements Conversations.Acceptor {
 	void onLeft(ClusterState last) {
 		this.leftAt = System.nanoTime();
 		this.lastMembership = last;
+		this.timer.schedule(() -> this.peers.stream().filter(InboundPeer::isInternal).forEach(this::end),
+				InternalHandlers.FINISH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
 		this.timer.schedule(() -> close("this node left the cluster"), PeerRegistry.FINISH_TIMEOUT_MS,
 				TimeUnit.MILLISECONDS);
 	}

@@ -121,6 +121,26 @@ class LeavingTests {
 	}
 
 	@Test
+	void messagesOfTheLibraryThatHangDoNotHoldUpALeavingMember() throws Exception {
+		CountDownLatch never = new CountDownLatch(1);
+		CountDownLatch arrived = new CountDownLatch(2);
+		try (Nodes nodes = new Nodes(2)) {
+			for (int i = 0; i < 2; i++) {
+				nodes.node(i).messenger().handle(HandlerRegistration.of("clusterboot.hang", (message) -> {
+					arrived.countDown();
+					never.await();
+					return null;
+				}, byte[].class));
+				nodes.node(1 - i).messenger().tell(nodes.node(i).id(), "clusterboot.hang", new byte[1], Map.of());
+			}
+			Nodes.await("both messages are received", () -> arrived.getCount() == 0);
+			leave(nodes.node(1));
+			assertThat(nodes.node(1).messenger().drain(Duration.ofSeconds(8))).succeedsWithin(SOON).isEqualTo(true);
+			never.countDown();
+		}
+	}
+
+	@Test
 	void aSingleNodeHandlesItsOwnMessagesBeforeItStops() throws Exception {
 		CountDownLatch later = new CountDownLatch(1);
 		AtomicInteger handled = new AtomicInteger();
