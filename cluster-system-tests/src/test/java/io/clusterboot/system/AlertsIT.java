@@ -82,6 +82,8 @@ class AlertsIT {
 	}
 
 	@Test
+	@Tag("long")
+	@Tag("turn-9")
 	void alertsAreSilentDuringARollingUpdateAndFireWhenTheyAreProvoked() throws Exception {
 		Assumptions.assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
 		assertThat(new ProcessBuilder("promtool", "check", "rules", MONITORING + "/alerts.yaml").start().waitFor())

@@ -193,6 +193,8 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
+	@Tag("long")
+	@Tag("turn-9")
 	void theClusterPortListsThousandsOfJobs() throws Exception {
 		Node node = member("spring.main.sources=" + Tenants.class.getName());
 		await().atMost(TIMEOUT)
