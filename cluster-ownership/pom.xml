@@ -11,6 +11,11 @@
 	<name>Cluster Ownership</name>
 	<description>Singletons and locks: one owner for each key in the cluster; knows no Spring</description>
 
+	<properties>
+		<!-- Many tests wait for timeouts. -->
+		<forkCount>2</forkCount>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>

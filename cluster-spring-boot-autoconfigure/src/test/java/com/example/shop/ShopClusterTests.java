@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -39,6 +40,7 @@ class ShopClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void threeReplicasShowOneClusterWithALeader(@TempDir Path directory) throws IOException {
 		String configuration = new ClassPathResource("application.yml", getClass())
 			.getContentAsString(StandardCharsets.UTF_8);

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -46,6 +47,7 @@ class LighthouseApplicationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void servesTheActuatorIfAServerPortIsSet() {
 		try (ConfigurableApplicationContext context = run("--server.port=0")) {
 			awaitAgreement(context);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import io.clusterboot.benchmarks.membership.Measure;
 import io.clusterboot.benchmarks.membership.MeasuredSystem;
 import io.clusterboot.benchmarks.membership.Profile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +25,7 @@ class ProcessRunnerTests {
 	private Path folder = Path.of(".");
 
 	@Test
+	@Tag("slow")
 	void returnsTheResultsOfARun() throws Exception {
 		List<ObjectNode> reported = new ArrayList<>();
 		Run run = new Run(1, new Setting(2, Profile.DEFAULT, false), MeasuredSystem.CLUSTERBOOT);

@@ -14,6 +14,7 @@ import io.clusterboot.settings.DowningSettings;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +109,7 @@ class IndirectlyConnectedTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void thousandsOfBadLinksAreCovered() {
 		Random random = new Random(7);
 		Set<BadLink> links = new HashSet<>();

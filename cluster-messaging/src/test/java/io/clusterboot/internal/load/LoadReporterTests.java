@@ -17,6 +17,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +91,7 @@ class LoadReporterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void continuesAfterAFailedSample() throws Exception {
 		BlockingQueue<String> samples = new LinkedBlockingQueue<>();
 		this.node.join(1);

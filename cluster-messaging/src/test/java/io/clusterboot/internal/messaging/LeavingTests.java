@@ -12,6 +12,7 @@ import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,6 +122,7 @@ class LeavingTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void messagesOfTheLibraryThatHangDoNotHoldUpALeavingMember() throws Exception {
 		CountDownLatch never = new CountDownLatch(1);
 		CountDownLatch arrived = new CountDownLatch(2);
@@ -158,6 +160,7 @@ class LeavingTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void unsentMessagesToACrashedMemberAreReturnedToTheSender() {
 		CountDownLatch never = new CountDownLatch(1);
 		AtomicInteger returned = new AtomicInteger();

@@ -52,6 +52,7 @@ class RandomSchedulesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void drawsTheNumberOfNodesUnlessItIsGiven() {
 		assertThat(LongStream.rangeClosed(1, 2000).mapToObj((seed) -> safety(seed).nodes()))
 			.allMatch((nodes) -> nodes >= 2 && nodes <= 20)

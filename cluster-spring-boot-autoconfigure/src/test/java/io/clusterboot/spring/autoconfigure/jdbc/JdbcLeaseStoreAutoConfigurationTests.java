@@ -13,6 +13,7 @@ import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.awaitility.Awaitility;
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,7 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void startsIfTheDatabaseIsNotAvailable(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start("--clusterboot.quorum.mode=witness",
 				"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:1/none",

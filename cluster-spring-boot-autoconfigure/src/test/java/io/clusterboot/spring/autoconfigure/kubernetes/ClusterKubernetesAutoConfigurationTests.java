@@ -16,6 +16,7 @@ import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class ClusterKubernetesAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeNamesAMissingPermissionAndLeadsOnceItsTokenIsReplaced() throws IOException {
 		Files.writeString(this.account.resolve("token"), "expired");
 		new ApplicationContextRunner()

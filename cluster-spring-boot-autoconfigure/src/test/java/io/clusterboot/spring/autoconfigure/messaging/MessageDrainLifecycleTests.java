@@ -9,6 +9,7 @@ import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -61,6 +62,7 @@ class MessageDrainLifecycleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void doesNotWaitIfTheShutdownTimeoutIsZero(CapturedOutput output) {
 		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.shutdown-timeout=0"),
 				(first, second) -> {

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.NodeAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class SeedNameWatchTests {
 			() -> this.closed.complete(null));
 
 	@Test
+	@Tag("slow")
 	void closesTheApplicationIfTheNameGetsASecondMachine(CapturedOutput output) {
 		this.machine.resolve("app", "10.0.0.1 10.0.0.2");
 		this.watch.start();
