@@ -7,13 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The runs of the job of the sample, by the logs of the nodes.
  */
 final class JobRuns {
 
-	private static final Pattern REPORT = Pattern.compile("Report of (\\S+):");
+	/** The time of the log line, and the due time. */
+	private static final Pattern REPORT = Pattern.compile("^(\\S+) .* Report of (\\S+):");
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -43,7 +45,7 @@ final class JobRuns {
 		Fleet.until(() -> {
 			found.clear();
 			nodes.stream()
-				.filter((node) -> times(node).stream().anyMatch((run) -> run.isAfter(time)))
+				.filter((node) -> starts(node).stream().anyMatch((run) -> run.isAfter(time)))
 				.forEach(found::add);
 			return !found.isEmpty();
 		}, TIMEOUT, () -> "a run after " + time + " in " + byDueTime());
@@ -62,12 +64,9 @@ final class JobRuns {
 	}
 
 	private List<Run> lastRuns() {
-		long seconds = this.period.toSeconds();
 		return this.fleet.nodes()
 			.stream()
-			.flatMap((node) -> times(node).stream()
-				.map((time) -> new Run(time.minusSeconds(time.getEpochSecond() % seconds), node.address(),
-						"succeeded")))
+			.flatMap((node) -> dueTimes(node).map((due) -> new Run(due, node.address(), "succeeded")))
 			.sorted(Comparator.comparing(Run::due).reversed())
 			.limit(HISTORY_LENGTH)
 			.toList();
@@ -83,18 +82,21 @@ final class JobRuns {
 			.toList();
 	}
 
-	static List<Instant> times(ClusterProcess node) {
-		return node.logOfAllStarts()
-			.stream()
-			.map(REPORT::matcher)
-			.filter(Matcher::find)
-			.map((matcher) -> Instant.parse(matcher.group(1)))
-			.toList();
+	static List<Instant> starts(ClusterProcess node) {
+		return reports(node).map((report) -> Instant.parse(report.group(1))).toList();
+	}
+
+	private static Stream<Instant> dueTimes(ClusterProcess node) {
+		return reports(node).map((report) -> Instant.parse(report.group(2)));
+	}
+
+	private static Stream<Matcher> reports(ClusterProcess node) {
+		return node.logOfAllStarts().stream().map(REPORT::matcher).filter(Matcher::find);
 	}
 
 	RunsByDueTime byDueTime() {
 		RunsByDueTime runs = new RunsByDueTime(this.period);
-		this.fleet.nodes().forEach((node) -> times(node).forEach((time) -> runs.add(time, node.address())));
+		this.fleet.nodes().forEach((node) -> dueTimes(node).forEach((due) -> runs.add(due, node.address())));
 		return runs;
 	}
 

@@ -107,8 +107,8 @@ class PartitionIT {
 					Duration.between(cut, Instant.now()), Duration.ofSeconds(14));
 			fleet.watch(fleet.nodes(), Duration.ofSeconds(60), (node, report) -> {
 			});
-			Instant last = two.stream().flatMap((node) -> JobRuns.times(node).stream()).max(Instant::compareTo).get();
-			assertThat(three.stream().flatMap((node) -> JobRuns.times(node).stream())).as("runs at the three")
+			Instant last = two.stream().flatMap((node) -> JobRuns.starts(node).stream()).max(Instant::compareTo).get();
+			assertThat(three.stream().flatMap((node) -> JobRuns.starts(node).stream())).as("runs at the three")
 				.allSatisfy((time) -> assertThat(time).isAfter(last));
 			network.heal();
 			fleet.awaitCluster(fleet.nodes(), TIMEOUT);

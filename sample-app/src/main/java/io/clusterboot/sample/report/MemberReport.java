@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,9 @@ class MemberReport {
 			.stream()
 			.filter((member) -> member.status() == MemberStatus.UP && member.reachable())
 			.count();
-		logger.info("Report of {}: {} members are up", Instant.now().truncatedTo(ChronoUnit.SECONDS), up);
+		// A run that a new owner makes up for starts later than it was due.
+		Instant due = JobRun.find().map(JobRun::dueTime).orElseGet(Instant::now);
+		logger.info("Report of {}: {} members are up", due.truncatedTo(ChronoUnit.SECONDS), up);
 	}
 
 }

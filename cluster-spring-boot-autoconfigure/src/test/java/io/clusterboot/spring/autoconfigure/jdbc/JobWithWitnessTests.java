@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.Cluster;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
+import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class JobWithWitnessTests {
 						Duration.between(time, next.time).toMillis());
 				start(killed, server);
 			}
-			assertThat(runs()).extracting(Run::nominalTime).doesNotHaveDuplicates();
+			assertThat(runs()).extracting(Run::due).doesNotHaveDuplicates();
 		}
 		finally {
 			for (Process process : this.processes) {
@@ -126,15 +126,11 @@ class JobWithWitnessTests {
 		return this.directory.resolve(number + ".log");
 	}
 
-	private record Run(Instant time, int voters) {
+	private record Run(Instant due, Instant time, int voters) {
 
 		private static Run parse(String line) {
 			String[] words = line.split(" ");
-			return new Run(Instant.parse(words[1]), Integer.parseInt(words[2]));
-		}
-
-		private Instant nominalTime() {
-			return this.time.truncatedTo(ChronoUnit.SECONDS);
+			return new Run(Instant.parse(words[1]), Instant.parse(words[2]), Integer.parseInt(words[3]));
 		}
 
 	}
@@ -163,7 +159,7 @@ class JobWithWitnessTests {
 				.stream()
 				.filter((voter) -> voter.state() == Voter.State.VOTES_HERE)
 				.count();
-			System.out.println(RUN + Instant.now() + " " + voters);
+			System.out.println(RUN + JobRun.current().dueTime() + " " + Instant.now() + " " + voters);
 		}
 
 	}

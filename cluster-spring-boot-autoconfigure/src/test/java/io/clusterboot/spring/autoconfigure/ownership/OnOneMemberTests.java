@@ -19,6 +19,7 @@ import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.ownership.OwnershipGrantedEvent;
 import io.clusterboot.ownership.OwnershipRevokedEvent;
+import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpoint;
@@ -63,7 +64,7 @@ import static org.mockito.Mockito.timeout;
  */
 class OnOneMemberTests {
 
-	/** The member that ran each second. */
+	/** The members that ran the job, by the second at which it was due. */
 	private static final Map<Long, List<String>> SECONDS = new ConcurrentSkipListMap<>();
 
 	private static final List<String> STEPS = new CopyOnWriteArrayList<>();
@@ -260,7 +261,8 @@ class OnOneMemberTests {
 		@Scheduled(cron = "* * * * * *")
 		@OnOneMember
 		void run() {
-			SECONDS.computeIfAbsent(System.currentTimeMillis() / 1000, (second) -> new CopyOnWriteArrayList<>())
+			SECONDS
+				.computeIfAbsent(JobRun.current().dueTime().getEpochSecond(), (second) -> new CopyOnWriteArrayList<>())
 				.add(this.member);
 		}
 
