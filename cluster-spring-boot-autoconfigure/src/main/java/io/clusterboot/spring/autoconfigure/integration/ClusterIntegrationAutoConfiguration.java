@@ -15,7 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -40,8 +40,9 @@ public final class ClusterIntegrationAutoConfiguration {
 	}
 
 	@Bean
-	OwnedRoles clusterOwnedRoles(ApplicationContext context, Ownership ownership, ClusterSettings settings) {
-		return new OwnedRoles(context, ownership, settings.shutdownTimeout());
+	OwnedRoles clusterOwnedRoles(ConfigurableApplicationContext context, Ownership ownership,
+			ClusterSettings settings) {
+		return new OwnedRoles(context, ownership, settings.shutdownTimeout(), OwnedRoles.START_TIMEOUT);
 	}
 
 	@Bean

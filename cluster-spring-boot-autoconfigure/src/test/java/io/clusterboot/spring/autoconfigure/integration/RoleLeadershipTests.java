@@ -34,6 +34,7 @@ import org.springframework.context.ApplicationContextException;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.integration.config.EnableIntegration;
 import org.springframework.integration.dsl.IntegrationFlow;
@@ -41,6 +42,7 @@ import org.springframework.integration.dsl.IntegrationFlowBuilder;
 import org.springframework.integration.dsl.MessageChannels;
 import org.springframework.integration.dsl.PollerSpec;
 import org.springframework.integration.dsl.Pollers;
+import org.springframework.integration.endpoint.MessageProducerSupport;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.leader.event.LeaderEventPublisher;
 import org.springframework.integration.support.SmartLifecycleRoleController;
@@ -49,6 +51,7 @@ import org.springframework.integration.support.locks.DefaultLockRegistry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link RoleLeadership} with real endpoints. The test plays the leader.
@@ -60,6 +63,8 @@ class RoleLeadershipTests {
 	private static final String KEY = "role:importer";
 
 	private static final Executor THREADS = new SimpleAsyncTaskExecutor();
+
+	private static final Executor LATE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
 	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
@@ -74,6 +79,8 @@ class RoleLeadershipTests {
 	private final Semaphore mayEnd = new Semaphore(0);
 
 	private Duration timeout = Duration.ofMinutes(1);
+
+	private Duration startTimeout = Duration.ofMinutes(1);
 
 	@AfterEach
 	void close() {
@@ -177,11 +184,7 @@ class RoleLeadershipTests {
 
 	@Test
 	void startFailsIfAnotherComponentOfARoleStartsAutomatically() {
-		this.context.registerBean(Component.class, () -> {
-			Component component = new Component(true);
-			controller().addLifecycleToRole(ROLE, component);
-			return component;
-		});
+		addToRole(new Component(true));
 		assertThatExceptionOfType(ApplicationContextException.class).isThrownBy(() -> start(flow(Flow.POLLER)))
 			.havingRootCause()
 			.withMessageContaining("of the role 'importer' would run on each member");
@@ -201,6 +204,73 @@ class RoleLeadershipTests {
 	}
 
 	@Test
+	void grantFailsWithTheCauseIfAnEndpointCannotStart() {
+		startWithAdapter(() -> {
+			throw new IllegalStateException("no broker");
+		});
+		assertThatIllegalStateException().isThrownBy(this::grant).withMessage("no broker");
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
+	void grantFailsAgainIfAnErrorHasLeftAnEndpointUnableToStart() {
+		startWithAdapter(() -> {
+			throw new NoClassDefFoundError("Broker");
+		});
+		assertThatExceptionOfType(NoClassDefFoundError.class).isThrownBy(this::grant);
+		assertThatIllegalStateException().isThrownBy(this::grant).withMessageContaining("'adapter'");
+	}
+
+	@Test
+	void grantWaitsForAnAsynchronousMulticaster() throws Exception {
+		publishEventsLate();
+		start(source(Pollers.fixedDelay(5)).nullChannel());
+		grant();
+		assertThat(controller().allEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
+	void grantFailsIfAnEndpointCannotStartOnAnotherThread() {
+		this.startTimeout = Duration.ofMillis(200);
+		publishEventsLate();
+		startWithAdapter(() -> {
+			throw new IllegalStateException("no broker");
+		});
+		assertThatIllegalStateException().isThrownBy(this::grant).withMessageContaining("adapter");
+	}
+
+	@Test
+	void grantWaitsForAComponentThatRunsLate() throws Exception {
+		addToRole(new Component(false) {
+
+			@Override
+			public void start() {
+				LATE.execute(super::start);
+			}
+
+		});
+		start(source(Pollers.fixedDelay(5)).nullChannel());
+		grant();
+		assertThat(controller().allEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
+	void grantFailsIfAnotherComponentCannotStart() {
+		this.startTimeout = Duration.ofMillis(10);
+		addToRole(new Component(false) {
+
+			@Override
+			public void start() {
+				throw new IllegalStateException("no broker");
+			}
+
+		});
+		start(source(Pollers.fixedDelay(5)).nullChannel());
+		assertThatIllegalStateException().isThrownBy(this::grant).withMessageContaining("of the role 'importer'");
+		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
+	}
+
+	@Test
 	void backsOffForTheInitiatorOfALockRegistry() {
 		this.context.registerBean(LockRegistryLeaderInitiator.class,
 				() -> new LockRegistryLeaderInitiator(new DefaultLockRegistry()));
@@ -217,6 +287,35 @@ class RoleLeadershipTests {
 	void backsOffForAPublisherOfLeaderEvents() {
 		this.context.registerBean(LeaderEventPublisher.class, () -> new DefaultLeaderEventPublisher());
 		assertBacksOff();
+	}
+
+	private void addToRole(Component component) {
+		this.context.registerBean(Component.class, () -> {
+			controller().addLifecycleToRole(ROLE, component);
+			return component;
+		});
+	}
+
+	private void publishEventsLate() {
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster(
+				this.context.getBeanFactory());
+		multicaster.setTaskExecutor(LATE);
+		this.context.getBeanFactory().registerSingleton("applicationEventMulticaster", multicaster);
+	}
+
+	private void startWithAdapter(Runnable onStart) {
+		MessageProducerSupport adapter = new MessageProducerSupport() {
+
+			@Override
+			protected void doStart() {
+				onStart.run();
+			}
+
+		};
+		adapter.setRole(ROLE);
+		adapter.setOutputChannelName("nullChannel");
+		this.context.registerBean("adapter", MessageProducerSupport.class, () -> adapter);
+		start(source(Pollers.fixedDelay(5)).nullChannel());
 	}
 
 	private void assertBacksOff() {
@@ -309,7 +408,7 @@ class RoleLeadershipTests {
 
 	private void start(IntegrationFlow flow) {
 		Leader leader = new Leader();
-		OwnedRoles roles = new OwnedRoles(this.context, leader, this.timeout);
+		OwnedRoles roles = new OwnedRoles(this.context, leader, this.timeout, this.startTimeout);
 		this.context.register(Integration.class);
 		this.context.registerBean("flow", IntegrationFlow.class, () -> flow);
 		this.context.registerBean(OwnedRoles.class, () -> roles);

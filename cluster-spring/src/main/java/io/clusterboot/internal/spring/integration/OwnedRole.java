@@ -30,6 +30,8 @@ final class OwnedRole implements KeyOwner {
 
 	private final RoleEndpoints endpoints;
 
+	private final RoleStart start;
+
 	private final ApplicationEventPublisher publisher;
 
 	private final Ownership ownership;
@@ -48,10 +50,11 @@ final class OwnedRole implements KeyOwner {
 	/** Whether the endpoints are meant to run. */
 	private boolean owned;
 
-	OwnedRole(String name, RoleEndpoints endpoints, ApplicationEventPublisher publisher, Ownership ownership,
-			Duration timeout) {
+	OwnedRole(String name, RoleEndpoints endpoints, RoleStart start, ApplicationEventPublisher publisher,
+			Ownership ownership, Duration timeout) {
 		this.name = name;
 		this.endpoints = endpoints;
+		this.start = start;
 		this.publisher = publisher;
 		this.ownership = ownership;
 		this.timeout = timeout;
@@ -105,15 +108,15 @@ final class OwnedRole implements KeyOwner {
 	}
 
 	@Override
-	public void onGranted(KeyClaim claim) {
+	public void onGranted(KeyClaim claim) throws InterruptedException {
 		// The application may have added endpoints, or replaced the advice of one.
 		guard();
 		setOwned(true);
 		this.polling = claim;
 		try {
-			this.publisher.publishEvent(new OnGrantedEvent(this, new RoleContext(claim), this.name));
+			this.start.run(new OnGrantedEvent(this, new RoleContext(claim), this.name));
 		}
-		catch (RuntimeException | Error ex) {
+		catch (InterruptedException | RuntimeException | Error ex) {
 			// some endpoints may have started, and another member takes over
 			onRevoked(claim);
 			throw ex;

@@ -8,8 +8,8 @@ import java.util.Map;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.Ownership;
 
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.integration.support.SmartLifecycleRoleController;
@@ -20,11 +20,16 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
  */
 public final class OwnedRoles implements ApplicationListener<ContextStartedEvent> {
 
-	private final ApplicationContext context;
+	/** Not the timeout of a shutdown, because that may be zero. */
+	public static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+
+	private final ConfigurableApplicationContext context;
 
 	private final Ownership ownership;
 
 	private final Duration timeout;
+
+	private final Duration startTimeout;
 
 	private final Map<String, OwnedRole> roles = new LinkedHashMap<>();
 
@@ -33,11 +38,14 @@ public final class OwnedRoles implements ApplicationListener<ContextStartedEvent
 	 * @param context has the endpoints, and receives the events
 	 * @param ownership moves a role that yields
 	 * @param timeout how long running work may delay a hand-over before it is interrupted
+	 * @param startTimeout how long to wait for components that start on another thread
 	 */
-	public OwnedRoles(ApplicationContext context, Ownership ownership, Duration timeout) {
+	public OwnedRoles(ConfigurableApplicationContext context, Ownership ownership, Duration timeout,
+			Duration startTimeout) {
 		this.context = context;
 		this.ownership = ownership;
 		this.timeout = timeout;
+		this.startTimeout = startTimeout;
 	}
 
 	/** Returns a bean that guards the endpoints before the context starts them. */
@@ -66,12 +74,18 @@ public final class OwnedRoles implements ApplicationListener<ContextStartedEvent
 			return;
 		}
 		for (String name : controller.getRoles()) {
-			OwnedRole role = this.roles.computeIfAbsent(name, (key) -> new OwnedRole(name,
-					new RoleEndpoints(name, controller, this.context), this.context, this.ownership, this.timeout));
+			OwnedRole role = this.roles.computeIfAbsent(name, (key) -> create(name, controller));
 			role.guard();
 			// Consumers without an output channel start in the first phase too.
 			role.stopUnlessOwned();
 		}
+	}
+
+	private OwnedRole create(String name, SmartLifecycleRoleController controller) {
+		RoleEndpoints endpoints = new RoleEndpoints(name, controller, this.context);
+		RoleStart start = new RoleStart(name, endpoints, this.context, this.startTimeout);
+		this.context.addApplicationListener(start);
+		return new OwnedRole(name, endpoints, start, this.context, this.ownership, this.timeout);
 	}
 
 	private synchronized void checkExplicitStart() {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.integration;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -87,6 +88,26 @@ final class RoleEndpoints {
 		return names;
 	}
 
+	/**
+	 * Starts the endpoints that do not run, but no other components. Unlike the
+	 * controller, it throws what an endpoint throws.
+	 * @return the names of all endpoints
+	 */
+	Set<String> startEndpoints() {
+		Set<String> names = new HashSet<>();
+		for (AbstractEndpoint endpoint : endpoints().stream()
+			.sorted(Comparator.comparingInt(AbstractEndpoint::getPhase))
+			.toList()) {
+			endpoint.start();
+			if (!endpoint.isRunning() && endpoint.isActive()) {
+				throw new IllegalStateException("'" + endpoint.getComponentName() + "' of the role '" + this.role
+						+ "' ignores start(), because an earlier start has ended with an Error");
+			}
+			names.add(endpoint.getComponentName());
+		}
+		return names;
+	}
+
 	/** Stops the endpoints, but no other components. */
 	void stopEndpoints() {
 		endpoints().forEach(AbstractEndpoint::stop);
@@ -108,7 +129,7 @@ final class RoleEndpoints {
 			.toList();
 	}
 
-	private Set<String> names() {
+	Set<String> names() {
 		return this.controller.getEndpointsRunningStatus(this.role).keySet();
 	}
 
