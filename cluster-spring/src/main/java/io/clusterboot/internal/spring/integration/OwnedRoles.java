@@ -65,14 +65,17 @@ public final class OwnedRoles implements ApplicationListener<ContextStartedEvent
 		// Spring Integration defines the controller after the conditions were evaluated.
 		SmartLifecycleRoleController controller = this.context.getBeanProvider(SmartLifecycleRoleController.class)
 			.getIfAvailable();
-		if (controller == null || controller.getRoles().isEmpty()) {
+		if (controller == null) {
 			return;
 		}
 		List<String> initiators = LeaderInitiators.in(this.context);
 		if (!initiators.isEmpty()) {
-			Loggers.OWNERSHIP.info("The roles of Spring Integration are left to the beans {}", initiators);
+			if (!controller.getRoles().isEmpty()) {
+				Loggers.OWNERSHIP.info("The roles of Spring Integration are left to the beans {}", initiators);
+			}
 			return;
 		}
+		new RoleAnnotations(this.context, controller).check();
 		for (String name : controller.getRoles()) {
 			OwnedRole role = this.roles.computeIfAbsent(name, (key) -> create(name, controller));
 			role.guard();
