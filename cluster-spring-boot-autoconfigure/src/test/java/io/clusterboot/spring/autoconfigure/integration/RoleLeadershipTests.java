@@ -3,11 +3,16 @@ package io.clusterboot.spring.autoconfigure.integration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,6 +41,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.integration.channel.ExecutorChannel;
+import org.springframework.integration.channel.PartitionedChannel;
+import org.springframework.integration.channel.PublishSubscribeChannel;
 import org.springframework.integration.config.EnableIntegration;
 import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.integration.dsl.IntegrationFlowBuilder;
@@ -48,6 +56,9 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
 import org.springframework.integration.support.SmartLifecycleRoleController;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessagingException;
+import org.springframework.messaging.support.GenericMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -78,6 +89,8 @@ class RoleLeadershipTests {
 
 	private final Semaphore mayEnd = new Semaphore(0);
 
+	private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+
 	private Duration timeout = Duration.ofMinutes(1);
 
 	private Duration startTimeout = Duration.ofMinutes(1);
@@ -86,6 +99,7 @@ class RoleLeadershipTests {
 	void close() {
 		endWork();
 		this.context.close();
+		this.oneThread.shutdown();
 	}
 
 	@ParameterizedTest
@@ -270,6 +284,88 @@ class RoleLeadershipTests {
 		assertThat(controller().noEndpointsRunning(ROLE)).isTrue();
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void handlesQueuedMessagesBeforeTheHandOver(Queue queue) throws Exception {
+		AtomicInteger handled = new AtomicInteger();
+		start(IntegrationFlow
+			.fromSupplier(this::nextOfFive, (endpoint) -> endpoint.role(ROLE).poller(Pollers.fixedDelay(1)))
+			.channel(channel(queue))
+			.handle(Integer.class, (payload, headers) -> {
+				work();
+				return payload;
+			}, (endpoint) -> endpoint.role(ROLE))
+			.channel(MessageChannels.executor(LATE))
+			.handle((message) -> {
+				handled.incrementAndGet();
+			}, (endpoint) -> endpoint.role(ROLE))
+			.get());
+		Claim claim = grant();
+		await(() -> this.polls.get() > 5);
+		CompletableFuture<Integer> released = claim.revoke().thenApply((done) -> handled.get());
+		assertNotDone(released);
+		endWork();
+		assertThat(released.get(10, TimeUnit.SECONDS)).isEqualTo(5);
+		assertThat(this.interrupted.getCount()).as("not interrupted").isOne();
+	}
+
+	@Test
+	void stopsAMessageDrivenAdapterBeforeItWaitsForQueuedMessages() throws Exception {
+		BlockingQueue<Runnable> queued = new LinkedBlockingQueue<>();
+		MessageProducerSupport adapter = new MessageProducerSupport() {
+
+			@Override
+			protected void doStop() {
+				sendMessage(new GenericMessage<>("last"));
+			}
+
+		};
+		adapter.setRole(ROLE);
+		endWork();
+		start(IntegrationFlow.from(adapter)
+			.channel(MessageChannels.executor(queued::add))
+			.handle((message) -> work(), (endpoint) -> endpoint.role(ROLE))
+			.get());
+		CompletableFuture<Void> released = grant().revoke();
+		assertNotDone(released);
+		queued.take().run();
+		released.get(10, TimeUnit.SECONDS);
+		assertThat(this.working.getCount()).as("handled").isZero();
+	}
+
+	@Test
+	void doesNotWaitForMessagesThatWereNeverQueued() throws Exception {
+		start(IntegrationFlow.from(MessageChannels.publishSubscribe("direct"))
+			.bridge((endpoint) -> endpoint.role(ROLE))
+			.channel(MessageChannels.executor((task) -> {
+				throw new RejectedExecutionException("full");
+			}))
+			.handle((message) -> work(), (endpoint) -> endpoint.role(ROLE))
+			.get());
+		Claim claim = grant();
+		assertThatExceptionOfType(MessagingException.class).isThrownBy(() -> send("direct"));
+		claim.revoke().get(10, TimeUnit.SECONDS);
+	}
+
+	@Test
+	void doesNotWaitForAChannelThatOtherSendersKeepBusy() throws Exception {
+		BlockingQueue<Runnable> queued = new LinkedBlockingQueue<>();
+		CompletableFuture<Void> released = revokeWithQueuedMessage(queued::add);
+		await(() -> {
+			send("shared");
+			queued.take().run();
+			return released.isDone();
+		});
+	}
+
+	@Test
+	void waitsForADiscardedMessageUntilTheTimeoutAndThenForgetsIt() throws Exception {
+		this.timeout = Duration.ofSeconds(1);
+		revokeWithQueuedMessage((task) -> {
+		}).get(10, TimeUnit.SECONDS);
+		grant().revoke().get(900, TimeUnit.MILLISECONDS);
+	}
+
 	@Test
 	void backsOffForTheInitiatorOfALockRegistry() {
 		this.context.registerBean(LockRegistryLeaderInitiator.class,
@@ -318,6 +414,39 @@ class RoleLeadershipTests {
 		start(source(Pollers.fixedDelay(5)).nullChannel());
 	}
 
+	private CompletableFuture<Void> revokeWithQueuedMessage(Executor executor) throws Exception {
+		endWork();
+		start(IntegrationFlow.from(MessageChannels.executor("shared", executor))
+			.handle((message) -> work(), (endpoint) -> endpoint.role(ROLE))
+			.get());
+		Claim claim = grant();
+		send("shared");
+		CompletableFuture<Void> released = claim.revoke();
+		assertNotDone(released);
+		return released;
+	}
+
+	private void send(String channel) {
+		this.context.getBean(channel, MessageChannel.class).send(new GenericMessage<>("file"));
+	}
+
+	private @Nullable Integer nextOfFive() {
+		int next = this.polls.incrementAndGet();
+		return (next <= 5) ? next : null;
+	}
+
+	private MessageChannel channel(Queue queue) {
+		return switch (queue) {
+			case EXECUTOR -> new ExecutorChannel(this.oneThread);
+			case PUBLISH_SUBSCRIBE -> new PublishSubscribeChannel(this.oneThread);
+			case PARTITIONED -> {
+				PartitionedChannel channel = new PartitionedChannel(1, (message) -> 0);
+				channel.setWorkerQueueSize(5);
+				yield channel;
+			}
+		};
+	}
+
 	private void assertBacksOff() {
 		start(flow(Flow.POLLER));
 		assertThat(this.claims).isEmpty();
@@ -332,7 +461,7 @@ class RoleLeadershipTests {
 		released.get(10, TimeUnit.SECONDS);
 	}
 
-	private static void assertNotDone(CompletableFuture<Void> released) {
+	private static void assertNotDone(CompletableFuture<?> released) {
 		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> released.get(100, TimeUnit.MILLISECONDS));
 	}
 
@@ -416,6 +545,12 @@ class RoleLeadershipTests {
 		this.context.registerBean("guard", SmartLifecycle.class, roles::guard);
 		this.context.registerBean("check", SmartLifecycle.class, roles::explicitStartCheck);
 		this.context.refresh();
+	}
+
+	enum Queue {
+
+		EXECUTOR, PUBLISH_SUBSCRIBE, PARTITIONED
+
 	}
 
 	enum Flow {

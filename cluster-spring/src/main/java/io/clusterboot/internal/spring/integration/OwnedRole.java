@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.integration;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
@@ -11,13 +13,10 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.integration.channel.AbstractExecutorChannel;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
-import org.springframework.messaging.Message;
-import org.springframework.messaging.MessageChannel;
-import org.springframework.messaging.MessageHandler;
-import org.springframework.messaging.support.ExecutorChannelInterceptor;
 
 /**
  * One role of Spring Integration. It publishes the events on which Spring Integration
@@ -42,7 +41,7 @@ final class OwnedRole implements KeyOwner {
 
 	private final MethodInterceptor polls = this::poll;
 
-	private final MessageTracker messages = new MessageTracker();
+	private final Map<AbstractExecutorChannel, ChannelWork> channels = new ConcurrentHashMap<>();
 
 	/** The claim under which a poll may begin; null if none may. */
 	private volatile @Nullable KeyClaim polling;
@@ -65,7 +64,13 @@ final class OwnedRole implements KeyOwner {
 	}
 
 	void guard() {
-		this.endpoints.guard(this.polls, this.messages);
+		this.endpoints.guard(this.polls);
+		for (AbstractExecutorChannel channel : this.endpoints.executorChannels()) {
+			ChannelWork tasks = this.channels.computeIfAbsent(channel, (key) -> new ChannelWork(channel, this.work));
+			if (!channel.getInterceptors().contains(tasks)) {
+				channel.addInterceptor(0, tasks);
+			}
+		}
 	}
 
 	synchronized void stopUnlessOwned() {
@@ -124,13 +129,50 @@ final class OwnedRole implements KeyOwner {
 	}
 
 	/**
-	 * Polls end before the endpoints stop, because their messages may need the other
-	 * endpoints, and because stopping a poller interrupts it.
+	 * Polls and queued messages end before the endpoints stop, because they may need the
+	 * other endpoints, and because stopping a poller interrupts it.
 	 */
 	@Override
 	public void onRevoked(KeyClaim claim) {
 		this.polling = null;
-		boolean inTime = endsInTime(claim);
+		boolean inTime = false;
+		try {
+			inTime = drainsInTime(claim);
+		}
+		finally {
+			stop(claim, inTime);
+		}
+	}
+
+	/** Returns false if the lease or the timeout ends before the accepted messages. */
+	private boolean drainsInTime(KeyClaim claim) {
+		long deadline = deadline();
+		if (!endsInTime(claim, deadline)) {
+			return false;
+		}
+		if (this.channels.isEmpty()) {
+			return true;
+		}
+		this.endpoints.stopMessageDriven();
+		try {
+			// Each round takes the messages at least one channel further.
+			for (int round = 0; round < this.channels.size(); round++) {
+				boolean begun = true;
+				for (ChannelWork channel : this.channels.values()) {
+					begun &= claim.isOwner() && channel.awaitBegin(deadline);
+				}
+				if (!begun || !endsInTime(claim, deadline)) {
+					return false;
+				}
+			}
+			return true;
+		}
+		catch (InterruptedException ex) {
+			return false;
+		}
+	}
+
+	private void stop(KeyClaim claim, boolean inTime) {
 		if (!inTime) {
 			this.work.interrupt();
 		}
@@ -141,44 +183,28 @@ final class OwnedRole implements KeyOwner {
 		finally {
 			// A listener may have failed before Spring Integration got the event.
 			this.endpoints.stopAll();
-			if (!inTime || !endsInTime(claim)) {
+			if (!inTime || !endsInTime(claim, deadline())) {
 				this.work.interruptAndAwaitEnd();
 			}
 		}
 	}
 
 	/** Returns false if the lease or the timeout ends before the running work. */
-	private boolean endsInTime(KeyClaim claim) {
+	private boolean endsInTime(KeyClaim claim, long deadline) {
 		try {
-			return claim.isOwner() && this.work.awaitEnd(this.timeout);
+			return claim.isOwner() && this.work.awaitEnd(deadline);
 		}
 		catch (InterruptedException ex) {
 			return false;
 		}
 	}
 
-	private synchronized void setOwned(boolean owned) {
-		this.owned = owned;
+	private long deadline() {
+		return System.nanoTime() + this.timeout.toNanos();
 	}
 
-	/**
-	 * Counts a message that an executor handles as work. On a channel without an
-	 * executor, a message is part of the work of its sender.
-	 */
-	private final class MessageTracker implements ExecutorChannelInterceptor {
-
-		@Override
-		public Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
-			OwnedRole.this.work.enter();
-			return message;
-		}
-
-		@Override
-		public void afterMessageHandled(Message<?> message, MessageChannel channel, MessageHandler handler,
-				@Nullable Exception ex) {
-			OwnedRole.this.work.exit();
-		}
-
+	private synchronized void setOwned(boolean owned) {
+		this.owned = owned;
 	}
 
 	private final class RoleContext implements Context {

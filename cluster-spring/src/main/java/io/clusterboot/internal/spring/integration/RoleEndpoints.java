@@ -12,11 +12,12 @@ import org.aopalliance.aop.Advice;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.integration.channel.AbstractExecutorChannel;
+import org.springframework.integration.channel.PublishSubscribeChannel;
 import org.springframework.integration.endpoint.AbstractEndpoint;
 import org.springframework.integration.endpoint.AbstractPollingEndpoint;
 import org.springframework.integration.endpoint.EventDrivenConsumer;
+import org.springframework.integration.endpoint.IntegrationConsumer;
 import org.springframework.integration.support.SmartLifecycleRoleController;
-import org.springframework.messaging.support.ChannelInterceptor;
 
 /**
  * The components that Spring Integration has in one role: its endpoints, and other
@@ -26,6 +27,9 @@ final class RoleEndpoints {
 
 	/** The property of a poller that has a setter, but no getter. */
 	private static final String ADVICE_CHAIN = "adviceChain";
+
+	/** The field of a channel that has no getter. */
+	private static final String EXECUTOR = "executor";
 
 	private final String role;
 
@@ -40,21 +44,15 @@ final class RoleEndpoints {
 	}
 
 	/**
-	 * Keeps the context from starting the endpoints, and intercepts their work. Calling
+	 * Keeps the context from starting the endpoints, and intercepts their polls. Calling
 	 * it again adds nothing twice.
 	 * @param polls surrounds each poll, with the handling of its message
-	 * @param messages is added to a consumer's channel that may have an executor
 	 */
-	void guard(Advice polls, ChannelInterceptor messages) {
+	void guard(Advice polls) {
 		for (AbstractEndpoint endpoint : endpoints()) {
 			endpoint.setAutoStartup(false);
 			if (endpoint instanceof AbstractPollingEndpoint poller) {
 				advise(poller, polls);
-			}
-			else if (endpoint instanceof EventDrivenConsumer consumer
-					&& consumer.getInputChannel() instanceof AbstractExecutorChannel channel
-					&& !channel.getInterceptors().contains(messages)) {
-				channel.addInterceptor(messages);
 			}
 		}
 	}
@@ -66,6 +64,26 @@ final class RoleEndpoints {
 			present.stream().map(Advice.class::cast).filter((advice) -> !advice.equals(first)).forEach(chain::add);
 		}
 		poller.setAdviceChain(chain);
+	}
+
+	/**
+	 * Returns the channels that call a consumer on another thread. On any other, a
+	 * message is part of the work of its sender.
+	 */
+	List<AbstractExecutorChannel> executorChannels() {
+		List<AbstractExecutorChannel> channels = new ArrayList<>();
+		for (AbstractEndpoint endpoint : endpoints()) {
+			if (endpoint instanceof EventDrivenConsumer consumer
+					&& consumer.getInputChannel() instanceof AbstractExecutorChannel channel && hasExecutor(channel)) {
+				channels.add(channel);
+			}
+		}
+		return channels;
+	}
+
+	private static boolean hasExecutor(AbstractExecutorChannel channel) {
+		return !(channel instanceof PublishSubscribeChannel)
+				|| new DirectFieldAccessor(channel).getPropertyValue(EXECUTOR) != null;
 	}
 
 	/** Returns the names of the components that do their work without polls. */
@@ -106,6 +124,14 @@ final class RoleEndpoints {
 			names.add(endpoint.getComponentName());
 		}
 		return names;
+	}
+
+	/** Stops the adapters and gateways that receive messages without polls. */
+	void stopMessageDriven() {
+		endpoints().stream()
+			.filter((endpoint) -> !(endpoint instanceof AbstractPollingEndpoint
+					|| endpoint instanceof IntegrationConsumer))
+			.forEach(AbstractEndpoint::stop);
 	}
 
 	/** Stops the endpoints, but no other components. */

@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.integration;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +34,10 @@ final class RunningWork {
 	/**
 	 * Waits for the work that runs now. Later work does not count, because a channel may
 	 * have other subscribers that keep it busy.
+	 * @param deadline a value of {@link System#nanoTime()}
 	 * @return whether the work has ended in time
 	 */
-	boolean awaitEnd(Duration timeout) throws InterruptedException {
-		long deadline = System.nanoTime() + timeout.toNanos();
+	boolean awaitEnd(long deadline) throws InterruptedException {
 		for (Work work : running()) {
 			if (!work.ended.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
 				return false;
