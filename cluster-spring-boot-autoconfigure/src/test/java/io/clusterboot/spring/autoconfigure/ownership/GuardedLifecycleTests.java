@@ -124,6 +124,16 @@ class GuardedLifecycleTests {
 	}
 
 	@Test
+	void stopsABeanThatDoesNotReportThatItRuns() {
+		GuardedApplication.runner(NeverRunning.class).run((context) -> {
+			Journal journal = GuardedApplication.journal(context);
+			journal.awaitEntries("never running");
+			context.pause();
+			assertThat(journal.count("never running stopped")).isOne();
+		});
+	}
+
+	@Test
 	void aDirectCallIsAnOrdinaryCall() {
 		GuardedApplication.runner(Final.class).run((context) -> {
 			context.getBean(Final.class).start();
@@ -294,6 +304,20 @@ class GuardedLifecycleTests {
 				}
 
 			};
+		}
+
+	}
+
+	@OnOneMember
+	static class NeverRunning extends JournalingLifecycle {
+
+		NeverRunning(Journal journal) {
+			super(journal, "never running");
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
 		}
 
 	}

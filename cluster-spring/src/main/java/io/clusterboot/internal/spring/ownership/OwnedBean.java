@@ -59,14 +59,16 @@ final class OwnedBean {
 	}
 
 	/**
-	 * Stops the bean if it runs.
+	 * Stops the bean if it was started here, or if it runs.
 	 * @param destroy whether it must not start again
 	 * @return completes when it has stopped
 	 */
 	CompletableFuture<Void> stop(boolean destroy) {
 		CompletableFuture<Void> end = new CompletableFuture<>();
+		boolean wasStarted;
 		this.starting.lock();
 		try {
+			wasStarted = this.started;
 			this.started = false;
 			this.destroyed |= destroy;
 			if (this.stopped != null) {
@@ -77,17 +79,19 @@ final class OwnedBean {
 		finally {
 			this.starting.unlock();
 		}
-		stop(end);
+		stop(wasStarted, end);
 		return end;
 	}
 
-	private void stop(CompletableFuture<Void> end) {
+	private void stop(boolean wasStarted, CompletableFuture<Void> end) {
 		try {
-			if (this.bean.isRunning()) {
-				if (this.bean instanceof SmartLifecycle smart) {
-					smart.stop(() -> end.complete(null));
-					return;
-				}
+			boolean running = this.bean.isRunning();
+			// Spring gives no callback to a bean that does not run, so it may ignore one
+			if (running && this.bean instanceof SmartLifecycle smart) {
+				smart.stop(() -> end.complete(null));
+				return;
+			}
+			if (running || wasStarted) {
 				this.bean.stop();
 			}
 		}
