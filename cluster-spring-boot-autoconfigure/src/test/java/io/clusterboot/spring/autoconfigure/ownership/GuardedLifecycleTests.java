@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -131,6 +132,12 @@ class GuardedLifecycleTests {
 			context.pause();
 			assertThat(journal.count("never running stopped")).isOne();
 		});
+	}
+
+	@Test
+	void startsThePlainLifecycleBeansThatABeanDependsOnWithIt() {
+		GuardedApplication.assertGuarded(GuardedApplication.runner(UsesSession.class), "socket", "session after socket",
+				"reader after session");
 	}
 
 	@Test
@@ -318,6 +325,55 @@ class GuardedLifecycleTests {
 		@Override
 		public boolean isRunning() {
 			return false;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class UsesSession {
+
+		@Bean
+		Lifecycle socket(Journal journal) {
+			return new PlainLifecycle(() -> journal.add("socket"));
+		}
+
+		@Bean
+		Lifecycle session(Journal journal, @Qualifier("socket") Lifecycle socket) {
+			return new PlainLifecycle(() -> journal.add(socket.isRunning() ? "session after socket" : "too early"));
+		}
+
+		@Bean
+		@OnOneMember(role = ROLE)
+		Lifecycle reader(Journal journal, @Qualifier("session") Lifecycle session) {
+			return new PlainLifecycle(() -> journal.add(session.isRunning() ? "reader after session" : "too early"));
+		}
+
+	}
+
+	static class PlainLifecycle implements Lifecycle {
+
+		private final Runnable onStart;
+
+		private volatile boolean running;
+
+		PlainLifecycle(Runnable onStart) {
+			this.onStart = onStart;
+		}
+
+		@Override
+		public void start() {
+			this.onStart.run();
+			this.running = true;
+		}
+
+		@Override
+		public void stop() {
+			this.running = false;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running;
 		}
 
 	}

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.util.ReflectionUtils;
@@ -70,6 +73,36 @@ final class LifecycleGuard {
 		throw new UnguardedAnnotationException(place,
 				"cannot keep " + found.getClass().getName() + " from starting the bean on each member",
 				"Let the bean '" + PROCESSOR + "' be a DefaultLifecycleProcessor that finds beans in its bean factory");
+	}
+
+	/**
+	 * Starts the plain {@link Lifecycle} beans that a hidden bean depends on, as the
+	 * processor does before it starts a bean. It stops them with the context. They start
+	 * only on an owner, as they may do the work of the bean.
+	 */
+	void startDependencies(String beanName) {
+		startDependencies(beanName, new HashSet<>(Set.of(beanName)));
+	}
+
+	private void startDependencies(String beanName, Set<String> seen) {
+		for (String name : this.beans.getDependenciesForBean(beanName)) {
+			if (seen.add(name) && this.beans.containsSingleton(name)
+					&& this.beans.getSingleton(name) instanceof Lifecycle dependency) {
+				startDependencies(name, seen);
+				if (!(dependency instanceof SmartLifecycle) && !isHidden(name)) {
+					startUnlessRunning(dependency);
+				}
+			}
+		}
+	}
+
+	/** Each singleton starts on a thread of its own, and two may share a dependency. */
+	private static void startUnlessRunning(Lifecycle dependency) {
+		synchronized (dependency) {
+			if (!dependency.isRunning()) {
+				dependency.start();
+			}
+		}
 	}
 
 	private @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {

@@ -21,6 +21,8 @@ final class OwnedBean {
 
 	private final Lifecycle bean;
 
+	private final Runnable startDependencies;
+
 	/** Held while the bean starts, so that it is not stopped before it runs. */
 	private final Lock starting = new ReentrantLock();
 
@@ -31,9 +33,10 @@ final class OwnedBean {
 	/** The end of the last stop; null if the bean was started since, or never stopped. */
 	private @Nullable CompletableFuture<Void> stopped;
 
-	OwnedBean(String name, Lifecycle bean) {
+	OwnedBean(String name, Lifecycle bean, Runnable startDependencies) {
 		this.name = name;
 		this.bean = bean;
+		this.startDependencies = startDependencies;
 	}
 
 	String name() {
@@ -49,6 +52,7 @@ final class OwnedBean {
 		try {
 			if (!this.started && !this.destroyed) {
 				this.stopped = null;
+				this.startDependencies.run();
 				this.bean.start();
 				this.started = true;
 			}

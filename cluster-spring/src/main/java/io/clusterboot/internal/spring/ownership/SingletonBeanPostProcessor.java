@@ -186,7 +186,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		hide(beanName);
 		Singletons singletons = this.beans.getBean(Singletons.class);
 		Registration registration = new Registration(singletons, singletons.get(annotation, type.name()),
-				new OwnedBean(beanName, bean));
+				new OwnedBean(beanName, bean, () -> this.lifecycleGuard.startDependencies(beanName)));
 		if (this.lifecycles.putIfAbsent(AnnotatedClass.targetOf(bean), registration) == null) {
 			singletons.add(registration.singleton(), registration.bean());
 		}

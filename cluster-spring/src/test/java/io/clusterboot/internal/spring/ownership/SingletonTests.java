@@ -125,8 +125,8 @@ class SingletonTests {
 		SmartLifecycle last = mock();
 		willThrow(new IllegalStateException("no mailbox")).given(failing).start();
 		CompletableFuture<Void> stopped = addBean(first).thenAccept(Runnable::run);
-		this.singleton.add(new OwnedBean("failing", failing));
-		this.singleton.add(new OwnedBean("last", last));
+		this.singleton.add(new OwnedBean("failing", failing, mock()));
+		this.singleton.add(new OwnedBean("last", last, mock()));
 		assertThatIllegalStateException().isThrownBy(() -> this.singleton.onGranted(this.claim));
 		assertThat(stopped).isDone();
 		then(last).should(never()).start();
@@ -144,7 +144,7 @@ class SingletonTests {
 		CompletableFuture<Runnable> callback = new CompletableFuture<>();
 		given(bean.isRunning()).willReturn(true);
 		willAnswer((call) -> callback.complete(call.getArgument(0))).given(bean).stop(any());
-		this.singleton.add(new OwnedBean("bean", bean));
+		this.singleton.add(new OwnedBean("bean", bean, mock()));
 		return callback;
 	}
 
