@@ -76,6 +76,7 @@ class UnguardedAnnotationTests {
 				Arguments.of(ReturnsFuture.class, "cannot tell when the work has ended"),
 				Arguments.of(Flow.class, "cannot guard the endpoints"),
 				Arguments.of(Adapter.class, "cannot guard @InboundChannelAdapter"),
+				Arguments.of(TwoRoles.class, "or give each annotation a name"),
 				Arguments.of(OwnProcessor.class, "cannot keep the bean 'ownProcessor' from scheduling"),
 				Arguments.of(OwnLifecycleProcessor.class, "from starting the bean on each member"),
 				Arguments.of(AnnotatedFirst.class, "is also another bean"),
@@ -421,6 +422,23 @@ class UnguardedAnnotationTests {
 
 		@Override
 		public void run(ApplicationArguments arguments) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class TwoRoles {
+
+		@Bean
+		@OnOneMember(role = "east")
+		SmartLifecycle east(Journal journal) {
+			return new JournalingLifecycle(journal, "east");
+		}
+
+		@Bean
+		@OnOneMember(role = "west")
+		SmartLifecycle west(Journal journal) {
+			return new JournalingLifecycle(journal, "west");
 		}
 
 	}

@@ -72,8 +72,10 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 		synchronized (this) {
 			Singleton singleton = this.byName.computeIfAbsent(name, (key) -> new Singleton(name, role, explicit));
 			if (!singleton.role().equals(role)) {
-				throw new UnguardedAnnotationException(place, "has the role '" + role + "', but '" + name
-						+ "' has the role '" + singleton.role() + "' elsewhere", "Use one role for each name");
+				throw new UnguardedAnnotationException(place,
+						"has the role '" + role + "', but '" + name + "' has the role '" + singleton.role()
+								+ "' elsewhere",
+						"Use one role for each name, or give each annotation a name of its own");
 			}
 			return singleton;
 		}
