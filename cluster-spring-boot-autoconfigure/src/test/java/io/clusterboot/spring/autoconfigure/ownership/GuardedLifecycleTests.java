@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
+import io.clusterboot.ownership.OwnedKey;
+import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.OnOneMember;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
@@ -138,6 +140,18 @@ class GuardedLifecycleTests {
 	void startsThePlainLifecycleBeansThatABeanDependsOnWithIt() {
 		GuardedApplication.assertGuarded(GuardedApplication.runner(UsesSession.class), "socket", "session after socket",
 				"reader after session");
+	}
+
+	@Test
+	void aFactoryAndItsProductHaveOneKey() {
+		GuardedApplication.runner(ImporterFactory.class)
+			.withPropertyValues(GuardedApplication.WITH_ROLE)
+			.run((context) -> {
+				context.getBean(Final.class);
+				GuardedApplication.journal(context).awaitEntries("factory", "final", GuardedApplication.OWNED);
+				assertThat(context.getBean(Ownership.class).owners().join()).extracting(OwnedKey::key)
+					.containsExactlyInAnyOrder(ImporterFactory.class.getName(), GuardedApplication.OWNED);
+			});
 	}
 
 	@Test
@@ -374,6 +388,27 @@ class GuardedLifecycleTests {
 		@Override
 		public boolean isRunning() {
 			return this.running;
+		}
+
+	}
+
+	static class ImporterFactory extends Importer implements FactoryBean<Final> {
+
+		private final Final product;
+
+		ImporterFactory(Journal journal) {
+			super(journal, "factory");
+			this.product = new Final(journal);
+		}
+
+		@Override
+		public Final getObject() {
+			return this.product;
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return Final.class;
 		}
 
 	}

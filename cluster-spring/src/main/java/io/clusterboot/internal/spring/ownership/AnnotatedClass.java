@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationListener;
@@ -114,13 +116,26 @@ final class AnnotatedClass {
 				? beans.findAnnotationOnBean(beanName, OnOneMember.class, false) : this.onClass;
 	}
 
+	/**
+	 * Returns the default name of a bean. A factory with a lifecycle may start its
+	 * product, so both need the same owner.
+	 */
+	String defaultName(ConfigurableListableBeanFactory beans, String beanName) {
+		if (Lifecycle.class.isAssignableFrom(this.type) && beans.containsSingleton(beanName)
+				&& beans.getSingleton(beanName) instanceof FactoryBean<?> factory && factory instanceof Lifecycle) {
+			return of(factory).name();
+		}
+		return name();
+	}
+
 	/** Returns the annotation that applies to a scheduled method; null for none. */
-	@Nullable Cover cover(Method method, @Nullable OnOneMember onBean) {
+	@Nullable Cover cover(Method method, ConfigurableListableBeanFactory beans, String beanName) {
 		OnOneMember annotation = AnnotatedElementUtils.findMergedAnnotation(method, OnOneMember.class);
 		if (annotation != null) {
 			return new Cover(annotation, name() + "." + method.getName(), false);
 		}
-		return (onBean != null) ? new Cover(onBean, name(), true) : null;
+		OnOneMember onBean = onBean(beans, beanName);
+		return (onBean != null) ? new Cover(onBean, defaultName(beans, beanName), true) : null;
 	}
 
 	/** Returns the scheduled methods that an annotation applies to. */

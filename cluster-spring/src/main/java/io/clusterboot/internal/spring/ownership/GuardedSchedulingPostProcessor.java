@@ -102,7 +102,7 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
 		Processing found = Objects.requireNonNull(this.processing.get(bean));
 		AnnotatedClass type = AnnotatedClass.of(bean);
-		AnnotatedClass.Cover cover = type.cover(method, type.onBean(beans(), found.beanName()));
+		AnnotatedClass.Cover cover = type.cover(method, beans(), found.beanName());
 		verifySameCover(bean, method, cover, found.beanName());
 		if (cover == null || SingletonBeanPostProcessor.hasFakeCluster(beans())) {
 			super.processScheduled(scheduled, method, bean);

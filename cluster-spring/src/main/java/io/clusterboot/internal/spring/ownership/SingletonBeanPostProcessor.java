@@ -185,7 +185,8 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	private void guard(Lifecycle bean, String beanName, OnOneMember annotation, AnnotatedClass type) {
 		hide(beanName);
 		Singletons singletons = this.beans.getBean(Singletons.class);
-		Registration registration = new Registration(singletons, singletons.get(annotation, type.name()),
+		Registration registration = new Registration(singletons,
+				singletons.get(annotation, type.defaultName(this.beans, beanName)),
 				new OwnedBean(beanName, bean, () -> this.lifecycleGuard.startDependencies(beanName)));
 		if (this.lifecycles.putIfAbsent(AnnotatedClass.targetOf(bean), registration) == null) {
 			singletons.add(registration.singleton(), registration.bean());
