@@ -45,7 +45,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.OverridingClassLoader;
+import org.springframework.integration.annotation.Filter;
 import org.springframework.integration.annotation.InboundChannelAdapter;
+import org.springframework.integration.annotation.Publisher;
 import org.springframework.integration.dsl.IntegrationFlowAdapter;
 import org.springframework.integration.dsl.IntegrationFlowDefinition;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -72,7 +74,11 @@ class UnguardedAnnotationTests {
 				Arguments.of(Initializing.class, "cannot guard InitializingBean"),
 				Arguments.of(InitMethod.class, "cannot guard the init or destroy method"),
 				Arguments.of(MessageListener.class, "cannot guard @ClusterListener"),
-				Arguments.of(Runner.class, "is not @Scheduled"),
+				Arguments.of(Runner.class, "cannot guard ApplicationRunner"),
+				Arguments.of(ScheduledStart.class, "Put the annotation on the class"),
+				Arguments.of(Closing.class, "cannot guard the init or destroy method"),
+				Arguments.of(InferredDestroyMethod.class, "cannot guard the init or destroy method"),
+				Arguments.of(Filtering.class, "cannot guard @Filter"),
 				Arguments.of(ReturnsFuture.class, "cannot tell when the work has ended"),
 				Arguments.of(Flow.class, "cannot guard the endpoints"),
 				Arguments.of(Adapter.class, "cannot guard @InboundChannelAdapter"),
@@ -131,6 +137,13 @@ class UnguardedAnnotationTests {
 				.run((child) -> assertThat(child).hasNotFailed());
 			GuardedApplication.journal(parent).awaitMore(GuardedApplication.OWNED);
 		});
+	}
+
+	@Test
+	void acceptsJobsThatOnlyResembleCallbacks() {
+		GuardedApplication.runner()
+			.withBean("lookalike", Lookalike.class, Lookalike::new, (bean) -> bean.setDestroyMethodName(""))
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -439,6 +452,71 @@ class UnguardedAnnotationTests {
 		@OnOneMember(role = "west")
 		SmartLifecycle west(Journal journal) {
 			return new JournalingLifecycle(journal, "west");
+		}
+
+	}
+
+	static class ScheduledStart extends JournalingLifecycle {
+
+		ScheduledStart(Journal journal) {
+			super(journal, "scheduled");
+		}
+
+		@Override
+		@NightlyJob
+		public void start() {
+			super.start();
+		}
+
+	}
+
+	static class Closing implements AutoCloseable {
+
+		@Override
+		@NightlyJob
+		public void close() {
+		}
+
+	}
+
+	static class ShuttingDown {
+
+		@NightlyJob
+		public void shutdown() {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class InferredDestroyMethod {
+
+		@Bean
+		ShuttingDown shuttingDown() {
+			return new ShuttingDown();
+		}
+
+	}
+
+	static class Filtering {
+
+		@NightlyJob
+		@Filter(inputChannel = "orders")
+		boolean accept() {
+			return true;
+		}
+
+	}
+
+	static class Lookalike extends Closing implements ApplicationRunner {
+
+		@NightlyJob
+		@Publisher("orders")
+		String run() {
+			return "order";
+		}
+
+		@Override
+		public void run(ApplicationArguments arguments) {
 		}
 
 	}

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.OnOneMember;
@@ -21,10 +22,13 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -37,6 +41,7 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
@@ -46,13 +51,16 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
 final class AnnotatedClass {
 
 	/**
-	 * Annotations by which Spring calls a method, apart from those named "...Listener".
+	 * Annotations by which Spring calls a method, apart from those named "...Listener"
+	 * and those for endpoints of Spring Integration.
 	 */
 	private static final Set<String> CALLING_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy", "MessageMapping",
-			"ServiceActivator", "InboundChannelAdapter", "KafkaHandler", "RabbitHandler");
+			"KafkaHandler", "RabbitHandler");
 
-	private static final Map<Class<?>, String> CALLBACKS = Map.of(InitializingBean.class, "afterPropertiesSet",
-			SmartInitializingSingleton.class, "afterSingletonsInstantiated", DisposableBean.class, "destroy");
+	private static final String INTEGRATION_ANNOTATIONS = "org.springframework.integration.annotation";
+
+	private static final List<Class<?>> CALLBACK_TYPES = List.of(InitializingBean.class,
+			SmartInitializingSingleton.class, DisposableBean.class);
 
 	private static final List<Class<?>> LISTENER_TYPES = List.of(ApplicationListener.class, ApplicationRunner.class,
 			CommandLineRunner.class, SchedulingConfigurer.class);
@@ -152,6 +160,11 @@ final class AnnotatedClass {
 					"Add one, or implement SmartLifecycle");
 		}
 		for (Method method : this.annotatedMethods) {
+			if (implementsMethodOf(Lifecycle.class, method) || implementsMethodOf(SmartLifecycle.class, method)) {
+				throw new UnguardedAnnotationException(place(method),
+						"cannot guard a method of Lifecycle, which Spring calls on each member",
+						"Put the annotation on the class or on its @Bean method");
+			}
 			if (AnnotatedElementUtils.hasAnnotation(method, Bean.class)) {
 				verifyNotCalledElsewhere(method);
 				if (!hasWork(method.getReturnType())) {
@@ -184,11 +197,27 @@ final class AnnotatedClass {
 		}
 	}
 
-	/** Fails if a job is one of the callbacks that the definition of its bean names. */
-	void verifyNoCallback(Method method, List<String> callbacks) {
-		if (callbacks.contains(method.getName())) {
+	/** Fails if a job is one of the callbacks of the definition of its bean. */
+	void verifyNoCallback(Method method, RootBeanDefinition definition) {
+		if (ObjectUtils.containsElement(definition.getInitMethodNames(), method.getName())
+				|| ObjectUtils.containsElement(definition.getDestroyMethodNames(), method.getName())
+				|| method.getName().equals(inferredDestroyMethod(definition))) {
 			throw calledElsewhere(method, List.of("the init or destroy method of its bean"));
 		}
+	}
+
+	/** See {@link Bean#destroyMethod()}. */
+	private @Nullable String inferredDestroyMethod(RootBeanDefinition definition) {
+		String declared = definition.getDestroyMethodName();
+		boolean infers = (declared != null) ? declared.equals(AbstractBeanDefinition.INFER_METHOD)
+				: AutoCloseable.class.isAssignableFrom(this.type);
+		if (!infers || DisposableBean.class.isAssignableFrom(this.type)) {
+			return null;
+		}
+		return Stream.of("close", "shutdown")
+			.filter((name) -> ClassUtils.hasMethod(this.type, name))
+			.findFirst()
+			.orElse(null);
 	}
 
 	/** Fails if the work of a scheduled method could run on two members. */
@@ -207,14 +236,18 @@ final class AnnotatedClass {
 
 	private void verifyNotCalledElsewhere(Method method) {
 		List<String> callers = callingAnnotations(method);
-		CALLBACKS.forEach((callback, name) -> {
-			if (callback.isAssignableFrom(this.type) && name.equals(method.getName())) {
-				callers.add(callback.getSimpleName());
-			}
-		});
+		Stream.concat(CALLBACK_TYPES.stream(), LISTENER_TYPES.stream())
+			.filter((callback) -> implementsMethodOf(callback, method))
+			.forEach((callback) -> callers.add(callback.getSimpleName()));
 		if (!callers.isEmpty()) {
 			throw calledElsewhere(method, callers);
 		}
+	}
+
+	private boolean implementsMethodOf(Class<?> callback, Method method) {
+		return callback.isAssignableFrom(this.type) && Stream.of(callback.getMethods())
+			.anyMatch((declared) -> declared.getName().equals(method.getName())
+					&& declared.getParameterCount() == method.getParameterCount());
 	}
 
 	private UnguardedAnnotationException calledElsewhere(Method method, List<String> callers) {
@@ -236,18 +269,25 @@ final class AnnotatedClass {
 		return listeners;
 	}
 
-	/** Goes by names, as each messaging library brings an annotation of its own. */
 	private static List<String> callingAnnotations(Method method) {
 		List<String> found = new ArrayList<>();
 		for (MergedAnnotation<Annotation> annotation : MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)) {
-			String name = annotation.getType().getSimpleName();
 			String root = "@" + annotation.getRoot().getType().getSimpleName();
-			if ((name.endsWith("Listener") || name.endsWith("Listeners") || CALLING_ANNOTATIONS.contains(name))
-					&& !found.contains(root)) {
+			if (isCalling(annotation.getType()) && !found.contains(root)) {
 				found.add(root);
 			}
 		}
 		return found;
+	}
+
+	/** Goes by names, as each messaging library brings an annotation of its own. */
+	private static boolean isCalling(Class<? extends Annotation> annotation) {
+		if (annotation.getPackageName().equals(INTEGRATION_ANNOTATIONS)) {
+			// the others, such as @Publisher, create no endpoint
+			return ClassUtils.hasMethod(annotation, "autoStartup");
+		}
+		String name = annotation.getSimpleName();
+		return name.endsWith("Listener") || name.endsWith("Listeners") || CALLING_ANNOTATIONS.contains(name);
 	}
 
 	private String place(Method method) {

@@ -5,12 +5,10 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
@@ -95,7 +93,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		}
 		type.jobs(onBean).forEach((method) -> {
 			type.verifyJob(method);
-			type.verifyNoCallback(method, callbacks(beanName));
+			type.verifyNoCallback(method, definition(beanName));
 		});
 		if (this.seenClasses.add(type.name())) {
 			requireOwnership(type.name());
@@ -117,24 +115,15 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	}
 
 	private boolean hasAnnotatedFactoryMethod(String beanName) {
-		if (!this.beans.containsBeanDefinition(beanName)
-				|| !(this.beans.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)) {
-			return false;
-		}
-		Method method = definition.getResolvedFactoryMethod();
+		Method method = definition(beanName).getResolvedFactoryMethod();
 		return method != null && AnnotatedElementUtils.hasAnnotation(method, OnOneMember.class);
 	}
 
-	/** Returns the names of the init and destroy methods in the definition of a bean. */
-	private List<String> callbacks(String beanName) {
-		if (!this.beans.containsBeanDefinition(beanName)
-				|| !(this.beans.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)) {
-			return List.of();
-		}
-		return Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
-			.filter(Objects::nonNull)
-			.flatMap(Stream::of)
-			.toList();
+	/** Returns an empty definition for a bean that has none. */
+	private RootBeanDefinition definition(String beanName) {
+		return (this.beans.containsBeanDefinition(beanName)
+				&& this.beans.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition) ? definition
+						: new RootBeanDefinition();
 	}
 
 	/** A test with a {@code FakeCluster} has no other member that could run the work. */
