@@ -24,7 +24,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.integration.endpoint.AbstractEndpoint;
+import org.springframework.integration.endpoint.MessageProducerSupport;
+import org.springframework.messaging.support.GenericMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -152,6 +156,11 @@ class GuardedLifecycleTests {
 				assertThat(context.getBean(Ownership.class).owners().join()).extracting(OwnedKey::key)
 					.containsExactlyInAnyOrder(ImporterFactory.class.getName(), GuardedApplication.OWNED);
 			});
+	}
+
+	@Test
+	void guardsAProducerThatIsNoPartOfAFlow() {
+		GuardedApplication.assertGuarded(GuardedApplication.runner(ProducerNextToAFlow.class), "producer");
 	}
 
 	@Test
@@ -409,6 +418,32 @@ class GuardedLifecycleTests {
 		@Override
 		public Class<?> getObjectType() {
 			return Final.class;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class ProducerNextToAFlow {
+
+		@Bean
+		@OnOneMember(role = ROLE)
+		MessageProducerSupport producer() {
+			MessageProducerSupport producer = new MessageProducerSupport() {
+
+				@Override
+				protected void doStart() {
+					sendMessage(new GenericMessage<>("producer"));
+				}
+
+			};
+			producer.setOutputChannelName("flow.input");
+			return producer;
+		}
+
+		@Bean
+		IntegrationFlow flow(Journal journal) {
+			return (flow) -> flow.handle((message) -> journal.add(message.getPayload().toString()));
 		}
 
 	}

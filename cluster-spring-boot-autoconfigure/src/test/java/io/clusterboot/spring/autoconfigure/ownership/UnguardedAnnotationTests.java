@@ -48,8 +48,15 @@ import org.springframework.core.OverridingClassLoader;
 import org.springframework.integration.annotation.Filter;
 import org.springframework.integration.annotation.InboundChannelAdapter;
 import org.springframework.integration.annotation.Publisher;
+import org.springframework.integration.config.ConsumerEndpointFactoryBean;
+import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.integration.dsl.IntegrationFlowAdapter;
 import org.springframework.integration.dsl.IntegrationFlowDefinition;
+import org.springframework.integration.dsl.Pollers;
+import org.springframework.integration.endpoint.MessageProducerSupport;
+import org.springframework.integration.endpoint.MethodInvokingMessageSource;
+import org.springframework.integration.transformer.MessageTransformingHandler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -83,6 +90,12 @@ class UnguardedAnnotationTests {
 				Arguments.of(Flow.class, "cannot guard the endpoints"),
 				Arguments.of(Adapter.class, "cannot guard @InboundChannelAdapter"),
 				Arguments.of(TwoRoles.class, "or give each annotation a name"),
+				Arguments.of(PolledSource.class, "'source' cannot keep 'flow."),
+				Arguments.of(ProducerInFlow.class, "'producer' cannot keep 'flow' of Spring Integration"),
+				Arguments.of(ConsumedHandler.class, "'handler' cannot keep 'consumer' of Spring Integration"),
+				Arguments.of(StartAsInitMethod.class, "calling start() on each member as its init method"),
+				Arguments.of(StartAsListener.class, "calling start() on each member as @EventListener"),
+				Arguments.of(Starter.class, "because another bean has started it"),
 				Arguments.of(OwnProcessor.class, "cannot keep the bean 'ownProcessor' from scheduling"),
 				Arguments.of(OwnLifecycleProcessor.class, "from starting the bean on each member"),
 				Arguments.of(AnnotatedFirst.class, "is also another bean"),
@@ -153,6 +166,14 @@ class UnguardedAnnotationTests {
 					"refreshed", "configured"));
 		assertThat(output).contains("@OnOneMember on " + WithListeners.class.getName()
 				+ " does not apply to [@EventListener refreshed(), ApplicationRunner, SchedulingConfigurer]");
+	}
+
+	@Test
+	void warnsAboutABeanThatAlwaysReportsThatItRuns(CapturedOutput output) {
+		GuardedApplication.runner()
+			.withBean("always", AlwaysRunning.class)
+			.run((context) -> GuardedApplication.journal(context).awaitEntries("always"));
+		assertThat(output).contains("'always' has @OnOneMember, and reports that it runs");
 	}
 
 	@Test
@@ -517,6 +538,121 @@ class UnguardedAnnotationTests {
 
 		@Override
 		public void run(ApplicationArguments arguments) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class PolledSource {
+
+		@Bean
+		@OnOneMember
+		MethodInvokingMessageSource source() {
+			MethodInvokingMessageSource source = new MethodInvokingMessageSource();
+			source.setObject("order");
+			source.setMethodName("toString");
+			return source;
+		}
+
+		@Bean
+		IntegrationFlow flow(MethodInvokingMessageSource source) {
+			return IntegrationFlow.from(source, (adapter) -> adapter.poller(Pollers.fixedDelay(1000))).nullChannel();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class ProducerInFlow {
+
+		@Bean
+		@OnOneMember
+		MessageProducerSupport producer() {
+			return new MessageProducerSupport() {
+			};
+		}
+
+		@Bean
+		IntegrationFlow flow(MessageProducerSupport producer) {
+			return IntegrationFlow.from(producer).nullChannel();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableIntegration
+	static class ConsumedHandler {
+
+		@Bean
+		@OnOneMember
+		MessageTransformingHandler handler() {
+			return new MessageTransformingHandler((message) -> message);
+		}
+
+		@Bean
+		ConsumerEndpointFactoryBean consumer(MessageTransformingHandler handler) {
+			ConsumerEndpointFactoryBean consumer = new ConsumerEndpointFactoryBean();
+			consumer.setHandler(handler);
+			consumer.setInputChannelName("errorChannel");
+			return consumer;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class StartAsInitMethod {
+
+		@Bean(initMethod = "start")
+		@OnOneMember
+		SmartLifecycle importer(Journal journal) {
+			return new JournalingLifecycle(journal, "importer");
+		}
+
+	}
+
+	@OnOneMember
+	static class StartAsListener extends JournalingLifecycle {
+
+		StartAsListener(Journal journal) {
+			super(journal, "listener");
+		}
+
+		@Override
+		@EventListener(ContextRefreshedEvent.class)
+		public void start() {
+			super.start();
+		}
+
+	}
+
+	@Import(GuardedLifecycleTests.Final.class)
+	static class Starter extends JournalingLifecycle {
+
+		private final Lifecycle owned;
+
+		Starter(Journal journal, GuardedLifecycleTests.Final owned) {
+			super(journal, "starter");
+			this.owned = owned;
+		}
+
+		@Override
+		public void start() {
+			this.owned.start();
+		}
+
+	}
+
+	@OnOneMember
+	static class AlwaysRunning extends JournalingLifecycle {
+
+		AlwaysRunning(Journal journal) {
+			super(journal, "always");
+		}
+
+		@Override
+		public boolean isRunning() {
+			return true;
 		}
 
 	}

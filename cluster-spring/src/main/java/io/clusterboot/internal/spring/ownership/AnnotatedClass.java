@@ -186,14 +186,26 @@ final class AnnotatedClass {
 		}
 	}
 
-	/** Fails if the annotation on a bean misses the beans that do its work. */
-	void verifyBean() {
+	/** Fails if each member would start a bean, or the beans that do its work. */
+	void verifyBean(RootBeanDefinition definition) {
 		if (ClassUtils.getAllInterfacesForClassAsSet(this.type)
 			.stream()
 			.anyMatch((implemented) -> implemented.getName().equals(INTEGRATION_FLOW))) {
 			throw new UnguardedAnnotationException(name(),
 					"cannot guard the endpoints of a flow, which are beans that start on each member",
 					"Remove the annotation. Give the first endpoint a role, and set its autoStartup to false");
+		}
+		if (Lifecycle.class.isAssignableFrom(this.type)) {
+			Method start = ClassUtils.getMethod(this.type, "start", new Class<?>[0]);
+			List<String> callers = callingAnnotations(start);
+			if (ObjectUtils.containsElement(definition.getInitMethodNames(), start.getName())) {
+				callers.add("its init method");
+			}
+			if (!callers.isEmpty()) {
+				throw new UnguardedAnnotationException(name(),
+						"cannot keep Spring from calling start() on each member as " + String.join(" and ", callers),
+						"Remove this declaration. The bean starts when its member becomes the owner");
+			}
 		}
 	}
 

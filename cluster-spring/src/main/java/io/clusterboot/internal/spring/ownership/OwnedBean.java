@@ -26,6 +26,9 @@ final class OwnedBean {
 	/** Held while the bean starts, so that it is not stopped before it runs. */
 	private final Lock starting = new ReentrantLock();
 
+	/** Whether the bean did not run when all beans had been created. */
+	private volatile boolean wasIdle;
+
 	private boolean started;
 
 	private boolean destroyed;
@@ -45,6 +48,37 @@ final class OwnedBean {
 
 	int phase() {
 		return (this.bean instanceof Phased phased) ? phased.getPhase() : 0;
+	}
+
+	/**
+	 * A bean that reports by now that it runs may always do so, which harms no other
+	 * member.
+	 */
+	void onBeansCreated() {
+		this.wasIdle = !reportsRunning();
+		if (!this.wasIdle) {
+			Loggers.OWNERSHIP.warn("'{}' has @OnOneMember, and reports that it runs before this member has started it. "
+					+ "If it does, it runs on each member. Let its work begin in start()", this.name);
+		}
+	}
+
+	/** Fails if the bean has begun to run before this member takes part. */
+	void verifyNotStarted() {
+		if (this.wasIdle && reportsRunning()) {
+			throw new UnguardedAnnotationException("the bean '" + this.name + "'",
+					"would run on each member, because another bean has started it",
+					"Put the annotation on the bean that starts it. Give an endpoint of Spring Integration a role");
+		}
+	}
+
+	private boolean reportsRunning() {
+		try {
+			return this.bean.isRunning();
+		}
+		catch (RuntimeException ex) {
+			Loggers.OWNERSHIP.debug("'{}' cannot tell whether it runs before it has started", this.name, ex);
+			return false;
+		}
 	}
 
 	void start() {

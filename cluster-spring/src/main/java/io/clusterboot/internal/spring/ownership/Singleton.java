@@ -63,6 +63,10 @@ final class Singleton implements KeyOwner {
 		this.beans.remove(bean);
 	}
 
+	void verifyNotStarted() {
+		this.beans.forEach(OwnedBean::verifyNotStarted);
+	}
+
 	private List<OwnedBean> beansByPhase() {
 		return this.beans.stream().sorted(Comparator.comparingInt(OwnedBean::phase)).toList();
 	}

@@ -29,6 +29,7 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.util.ClassUtils;
 
 /**
  * Matches each {@link OnOneMember @OnOneMember} with its guard, and fails the start if
@@ -37,6 +38,9 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 public final class SingletonBeanPostProcessor implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
 
 	private static final String FAKE_CLUSTER = "io.clusterboot.spring.test.FakeCluster";
+
+	private static final boolean INTEGRATION_PRESENT = ClassUtils.isPresent(
+			"org.springframework.integration.dsl.IntegrationFlow", SingletonBeanPostProcessor.class.getClassLoader());
 
 	/** How long the destruction of a bean waits for it to stop, as Spring would. */
 	private static final long STOP_TIMEOUT_SECONDS = 10;
@@ -89,7 +93,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 			return;
 		}
 		if (onBean != null) {
-			type.verifyBean();
+			type.verifyBean(definition(beanName));
 		}
 		type.jobs(onBean).forEach((method) -> {
 			type.verifyJob(method);
@@ -206,6 +210,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		}
 		this.initialized = true;
 		this.lifecycleGuard.install();
+		verifyLifecycles();
 		this.annotated.forEach(this::stopBeforeDependencies);
 		for (GuardedSchedulingPostProcessor scheduling : this.beans
 			.getBeansOfType(GuardedSchedulingPostProcessor.class, true, false)
@@ -233,6 +238,16 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 				}
 			}
 		}
+	}
+
+	/** Looks for what starts an owned bean, apart from the lifecycle processor. */
+	private void verifyLifecycles() {
+		IdentityHashMap<Object, OwnedBean> owned = new IdentityHashMap<>();
+		this.lifecycles.forEach((target, registration) -> owned.put(target, registration.bean()));
+		if (INTEGRATION_PRESENT && !owned.isEmpty()) {
+			new IntegrationEndpointCheck(this.beans, owned).verify();
+		}
+		owned.values().forEach(OwnedBean::onBeansCreated);
 	}
 
 	/** The beans of all other phases stop after the singletons anyway. */

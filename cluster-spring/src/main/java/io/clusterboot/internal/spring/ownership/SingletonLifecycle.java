@@ -55,6 +55,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	@Override
 	public void start() {
+		this.singletons.verifyNotStarted();
 		this.running = true;
 		this.singletons.start(this.node);
 		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {

@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.ownership;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -125,6 +126,17 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 	synchronized void onScheduler(TaskScheduler scheduler) {
 		this.scheduler = scheduler;
 		this.byName.values().forEach(this::update);
+	}
+
+	/**
+	 * Fails if one of the earlier phases of the first start has started an owned bean.
+	 */
+	void verifyNotStarted() {
+		List<Singleton> unclaimed;
+		synchronized (this) {
+			unclaimed = (this.node == null) ? List.copyOf(this.byName.values()) : List.of();
+		}
+		unclaimed.forEach(Singleton::verifyNotStarted);
 	}
 
 	synchronized void start(Node node) {
