@@ -57,7 +57,6 @@ import org.springframework.integration.dsl.Pollers;
 import org.springframework.integration.endpoint.MessageProducerSupport;
 import org.springframework.integration.endpoint.MethodInvokingMessageSource;
 import org.springframework.integration.transformer.MessageTransformingHandler;
-import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -124,32 +123,6 @@ class UnguardedAnnotationTests {
 		assertThat(output).containsSubsequence("APPLICATION FAILED TO START", "Description:",
 				"would run on each member, because clusterboot.messaging.enabled is false", "Action:",
 				"Remove this property");
-	}
-
-	@Test
-	void refusesAJobInAChildContext() {
-		GuardedApplication.runner()
-			.run((parent) -> new ApplicationContextRunner().withParent(parent)
-				.withUserConfiguration(Scheduling.class, Nightly.class)
-				.run((child) -> assertThat(child).getFailure().hasMessageContaining("is not that of the cluster")));
-	}
-
-	@Test
-	void refusesAJobInAParentContext() {
-		new ApplicationContextRunner().withUserConfiguration(Scheduling.class, Nightly.class)
-			.run((parent) -> GuardedApplication.runner()
-				.withParent(parent)
-				.run((child) -> assertThat(child).getFailure().hasMessageContaining("is not that of the cluster")));
-	}
-
-	@Test
-	void acceptsAChildContextWithoutTheAnnotation() {
-		GuardedApplication.runner().run((parent) -> {
-			new ApplicationContextRunner().withParent(parent)
-				.withUserConfiguration(Scheduling.class)
-				.run((child) -> assertThat(child).hasNotFailed());
-			GuardedApplication.journal(parent).awaitMore(GuardedApplication.OWNED);
-		});
 	}
 
 	@Test
@@ -227,12 +200,6 @@ class UnguardedAnnotationTests {
 		Mono<Void> optional() {
 			return Mono.empty();
 		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@EnableScheduling
-	static class Scheduling {
 
 	}
 

@@ -1,10 +1,19 @@
 package io.clusterboot.internal.spring.ownership;
 
-import io.clusterboot.spring.OnOneMember;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 
+import io.clusterboot.spring.OnOneMember;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -12,44 +21,154 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
- * Fails the start if a parent or a child of the context of the cluster would run work
- * with {@link OnOneMember @OnOneMember}, as post-processors see only their own context.
+ * Fails the start if a relative of the context of the cluster would run work with
+ * {@link OnOneMember @OnOneMember}, as post-processors see only their own context. This
+ * bean checks the contexts that started earlier, and the {@link Initializer} those that
+ * start later.
  */
-public final class RelatedContextCheck implements ApplicationListener<ContextRefreshedEvent> {
+public final class RelatedContextCheck implements BeanFactoryPostProcessor, ApplicationListener<ContextRefreshedEvent> {
 
-	private final ApplicationContext context;
+	/** The contexts that have a parent, which does not know its children. */
+	private static final Set<ConfigurableApplicationContext> children = Collections.newSetFromMap(new WeakHashMap<>());
 
-	public RelatedContextCheck(ApplicationContext context) {
+	private final ConfigurableApplicationContext context;
+
+	public RelatedContextCheck(ConfigurableApplicationContext context) {
 		this.context = context;
 	}
 
 	@Override
-	public void onApplicationEvent(ContextRefreshedEvent event) {
-		ApplicationContext source = event.getApplicationContext();
-		verify((source == this.context) ? source.getParent() : source);
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		register(this.context);
+		verifyRelatives();
 	}
 
-	private static void verify(@Nullable ApplicationContext relative) {
-		if (!(relative instanceof ConfigurableApplicationContext other) || !other.isActive()
-				|| other.getBeanNamesForType(SingletonBeanPostProcessor.class, true, false).length > 0) {
-			return;
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (event.getApplicationContext() == this.context) {
+			// this context may have used a lazy bean of its parent
+			verifyRelatives();
 		}
-		ConfigurableListableBeanFactory beans = other.getBeanFactory();
-		boolean schedules = beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true,
-				false).length > 0;
-		for (String name : beans.getSingletonNames()) {
-			Object bean = beans.getSingleton(name);
-			if (bean != null && (schedules || bean instanceof Lifecycle)) {
-				AnnotatedClass type = AnnotatedClass.of(bean);
-				OnOneMember onBean = type.onBean(beans, name);
-				if (onBean != null || (schedules && !type.jobs(null).isEmpty())) {
-					throw new UnguardedAnnotationException(type.name(),
-							"would run on each member, because its application context is not that of the cluster",
-							"Move the bean '" + name + "' to the context that has the auto-configuration");
-				}
+		else if (event.getApplicationContext() instanceof ConfigurableApplicationContext child) {
+			// only a SpringApplication has the initializer
+			verify(child);
+		}
+	}
+
+	/**
+	 * The work of a relative has begun, and would outlast the failure of this context.
+	 */
+	private void verifyRelatives() {
+		UnguardedAnnotationException failure = null;
+		for (ConfigurableApplicationContext relative : relatives(this.context)) {
+			try {
+				verify(relative);
+			}
+			catch (UnguardedAnnotationException ex) {
+				relative.close();
+				failure = ex;
 			}
 		}
-		verify(other.getParent());
+		if (failure != null) {
+			throw failure;
+		}
+	}
+
+	private static void verify(ConfigurableApplicationContext context) {
+		if (!context.isActive() || hasGuard(context)) {
+			return;
+		}
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		Refusal refusal = new Refusal(beans);
+		for (String name : beans.getSingletonNames()) {
+			Object bean = beans.getSingleton(name);
+			if (bean != null) {
+				refusal.postProcessAfterInitialization(bean, name);
+			}
+		}
+	}
+
+	private static void register(ConfigurableApplicationContext context) {
+		if (context.getParent() != null) {
+			synchronized (children) {
+				children.add(context);
+			}
+		}
+	}
+
+	/** Returns the ancestors of a context, and their other descendants. */
+	private static List<ConfigurableApplicationContext> relatives(ApplicationContext context) {
+		if (context.getParent() == null) {
+			return List.of();
+		}
+		List<ConfigurableApplicationContext> relatives = new ArrayList<>();
+		synchronized (children) {
+			children.stream()
+				.filter((other) -> other != context && root(other) == root(context))
+				.forEach(relatives::add);
+		}
+		for (ApplicationContext parent = context.getParent(); parent != null; parent = parent.getParent()) {
+			if (parent instanceof ConfigurableApplicationContext ancestor && !relatives.contains(ancestor)) {
+				relatives.add(ancestor);
+			}
+		}
+		return relatives;
+	}
+
+	private static ApplicationContext root(ApplicationContext context) {
+		ApplicationContext parent = context.getParent();
+		return (parent != null) ? root(parent) : context;
+	}
+
+	private static boolean hasGuard(ConfigurableApplicationContext context) {
+		return context.isActive() && has(context.getBeanFactory(), SingletonBeanPostProcessor.class);
+	}
+
+	private static boolean has(ListableBeanFactory beans, Class<?> type) {
+		return beans.getBeanNamesForType(type, true, false).length > 0;
+	}
+
+	/** Lets a relative of the context of the cluster fail before its work begins. */
+	static final class Initializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+		@Override
+		public void initialize(ConfigurableApplicationContext context) {
+			// by then, the context has its parent and its definitions
+			context.addBeanFactoryPostProcessor((beans) -> {
+				register(context);
+				if (relatives(context).stream().anyMatch(RelatedContextCheck::hasGuard) && !hasGuard(context)) {
+					beans.addBeanPostProcessor(new Refusal(beans));
+				}
+			});
+		}
+
+	}
+
+	/** Refuses the annotated beans that a context without the guard would run. */
+	private static final class Refusal implements BeanPostProcessor {
+
+		private final ListableBeanFactory beans;
+
+		private final boolean schedules;
+
+		private Refusal(ListableBeanFactory beans) {
+			this.beans = beans;
+			this.schedules = has(beans, ScheduledAnnotationBeanPostProcessor.class);
+		}
+
+		@Override
+		public Object postProcessAfterInitialization(Object bean, String beanName) {
+			if (this.schedules || bean instanceof Lifecycle) {
+				AnnotatedClass type = AnnotatedClass.of(bean);
+				if (type.onBean(this.beans, beanName) != null || (this.schedules && !type.jobs(null).isEmpty())) {
+					throw new UnguardedAnnotationException(type.name(),
+							"would run on each member, because its application context is not that of the cluster",
+							"Move the bean '" + beanName + "' to the context that has the auto-configuration");
+				}
+			}
+			return bean;
+		}
+
 	}
 
 }
