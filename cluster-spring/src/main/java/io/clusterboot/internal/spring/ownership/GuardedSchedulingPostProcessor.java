@@ -27,6 +27,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.StringValueResolver;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Spring's processor of {@link Scheduled @Scheduled}, except that it passes methods with
@@ -44,6 +45,9 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private final Map<Object, List<GuardedMethod>> guarded = Collections.synchronizedMap(new IdentityHashMap<>());
 
 	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
+
+	private final SingletonSupplier<Boolean> fakeCluster = SingletonSupplier
+		.of(() -> SingletonBeanPostProcessor.hasFakeCluster(beans()));
 
 	private @Nullable ConfigurableListableBeanFactory beans;
 
@@ -104,7 +108,7 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		AnnotatedClass type = AnnotatedClass.of(bean);
 		AnnotatedClass.Cover cover = type.cover(method, beans(), found.beanName());
 		verifySameCover(bean, method, cover, found.beanName());
-		if (cover == null || SingletonBeanPostProcessor.hasFakeCluster(beans())) {
+		if (cover == null || this.fakeCluster.obtain()) {
 			super.processScheduled(scheduled, method, bean);
 			return;
 		}

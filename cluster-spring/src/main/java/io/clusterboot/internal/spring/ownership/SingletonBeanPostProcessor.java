@@ -30,6 +30,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Matches each {@link OnOneMember @OnOneMember} with its guard, and fails the start if
@@ -51,6 +52,8 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 
 	private final LifecycleGuard lifecycleGuard;
 
+	private final SingletonSupplier<Boolean> fakeCluster;
+
 	/** The beans that an annotation applies to. */
 	private final Set<String> annotated = ConcurrentHashMap.newKeySet();
 
@@ -68,6 +71,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		this.context = context;
 		this.beans = context.getBeanFactory();
 		this.lifecycleGuard = new LifecycleGuard(this.beans);
+		this.fakeCluster = SingletonSupplier.of(() -> hasFakeCluster(this.beans));
 	}
 
 	@Override
@@ -89,7 +93,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 			hide(beanName);
 		}
 		boolean hasJobs = !type.jobs(onBean).isEmpty();
-		if ((onBean == null && !hasJobs) || hasFakeCluster(this.beans)) {
+		if ((onBean == null && !hasJobs) || this.fakeCluster.obtain()) {
 			return;
 		}
 		if (onBean != null) {
@@ -130,7 +134,10 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 						: new RootBeanDefinition();
 	}
 
-	/** A test with a {@code FakeCluster} has no other member that could run the work. */
+	/**
+	 * A test with a {@code FakeCluster} has no other member that could run the work. Each
+	 * call searches all definitions.
+	 */
 	static boolean hasFakeCluster(ListableBeanFactory beans) {
 		if (hasOwnership(beans)) {
 			return false;
