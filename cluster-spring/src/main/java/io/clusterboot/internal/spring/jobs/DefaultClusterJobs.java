@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.ownership.v1.JobCheckpoint;
 import io.clusterboot.internal.ownership.v1.JobDescription;
 import io.clusterboot.internal.ownership.v1.JobOutcome;
 import io.clusterboot.internal.ownership.v1.JobRelation;
@@ -35,6 +36,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	private final JobCommands commands;
 
+	private final CheckpointQueries checkpoints;
+
 	private final String application;
 
 	private final long startedAt = System.currentTimeMillis();
@@ -47,6 +50,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		this.cluster = cluster;
 		this.board = new SharedJobBoard(cluster, messenger);
 		this.commands = new JobCommands(cluster, messenger, this.board, handler);
+		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
 		this.application = application;
 	}
 
@@ -116,6 +120,21 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public boolean hasOtherMember(String singleton) {
 		return this.board.read((board) -> board.hasOtherMember(singleton));
+	}
+
+	@Override
+	public CompletableFuture<Void> collectCheckpoints(String singleton) {
+		return this.checkpoints.collect(singleton);
+	}
+
+	@Override
+	public Optional<String> copyOfCheckpoint(String singleton) {
+		return this.board.read((board) -> board.checkpoint(singleton)).map(JobCheckpoint::getText);
+	}
+
+	@Override
+	public void onCheckpoint(String singleton, long token, String checkpoint) {
+		this.board.change((board) -> board.saveCheckpoint(singleton, token, checkpoint));
 	}
 
 	/** Completes when the other members know of the last runs, or after a short time. */
@@ -200,6 +219,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public void close() {
 		this.commands.close();
+		this.checkpoints.close();
 		this.board.close();
 	}
 

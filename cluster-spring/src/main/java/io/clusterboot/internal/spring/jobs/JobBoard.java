@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.ownership.v1.JobCheckpoint;
 import io.clusterboot.internal.ownership.v1.JobDescription;
 import io.clusterboot.internal.ownership.v1.JobOutcome;
 import io.clusterboot.internal.ownership.v1.JobRelation;
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * Each member tells all others which jobs it has. The owner of a job also tells them each
  * change, until they confirm it. A new member gets the history from the owner, and from
  * the two oldest members in case the job has none. These two also repeat the history of
- * an owner that has failed, as it may have reached only some of the members.
+ * an owner that has failed, as it may have reached only some of the members. They also
+ * give a new member the {@link CheckpointCopies}.
  */
 final class JobBoard {
 
@@ -64,6 +67,11 @@ final class JobBoard {
 	 */
 	private final Map<NodeId, Map<String, Long>> pending = new HashMap<>();
 
+	private final CheckpointCopies checkpoints = new CheckpointCopies();
+
+	/** For each other member, the singletons whose checkpoint it has yet to get. */
+	private final Map<NodeId, Set<String>> pendingCheckpoints = new HashMap<>();
+
 	/** The members that are known to keep a board. */
 	private final Set<NodeId> participants = new HashSet<>();
 
@@ -85,6 +93,7 @@ final class JobBoard {
 		if (!state.self().equals(before.self())) {
 			// the others have dropped all that the former incarnation has told them
 			this.pending.clear();
+			this.pendingCheckpoints.clear();
 		}
 		for (Member member : before.members()) {
 			if (state.member(member.id()).isEmpty()) {
@@ -95,6 +104,7 @@ final class JobBoard {
 			NodeId id = member.id();
 			if (member.supports(Capability.JOBS) && !id.equals(state.self()) && !this.pending.containsKey(id)) {
 				this.pending.put(id, introduction());
+				this.pendingCheckpoints.put(id, new HashSet<>(isKeeper() ? this.checkpoints.singletons() : Set.of()));
 			}
 		}
 	}
@@ -115,6 +125,7 @@ final class JobBoard {
 
 	private void onRemoved(NodeId member) {
 		this.pending.remove(member);
+		this.pendingCheckpoints.remove(member);
 		this.participants.remove(member);
 		boolean keeper = isKeeper();
 		for (JobEntry entry : this.entries.values()) {
@@ -242,11 +253,22 @@ final class JobBoard {
 		entry.put(entry.ownRun, this.version);
 	}
 
+	/** Records a checkpoint of this member that the leader has confirmed. */
+	void saveCheckpoint(String singleton, long token, String text) {
+		this.checkpoints.write(singleton, token, text);
+		this.pendingCheckpoints.values().forEach((singletons) -> singletons.add(singleton));
+	}
+
+	Optional<JobCheckpoint> checkpoint(String singleton) {
+		return Optional.ofNullable(this.checkpoints.get(singleton));
+	}
+
 	/** Returns the members that this one has something to tell. */
 	List<NodeId> receivers() {
 		return this.pending.entrySet()
 			.stream()
-			.filter((peer) -> !peer.getValue().isEmpty())
+			.filter((peer) -> !peer.getValue().isEmpty()
+					|| !this.pendingCheckpoints.getOrDefault(peer.getKey(), Set.of()).isEmpty())
 			.map(Map.Entry::getKey)
 			.toList();
 	}
@@ -268,6 +290,15 @@ final class JobBoard {
 			}
 			jobs.remove();
 		}
+		Iterator<String> singletons = this.pendingCheckpoints.getOrDefault(to, new HashSet<>()).iterator();
+		// with room of their own, as frequent jobs can fill each batch
+		for (bytes = 0; singletons.hasNext() && bytes < MAX_BATCH_BYTES; singletons.remove()) {
+			JobCheckpoint checkpoint = this.checkpoints.get(singletons.next());
+			if (checkpoint != null) {
+				updates.addCheckpoints(checkpoint);
+				bytes += checkpoint.getSerializedSize();
+			}
+		}
 		return new Batch(to, updates.build(), taken);
 	}
 
@@ -276,10 +307,15 @@ final class JobBoard {
 		if (jobs != null) {
 			batch.versions().forEach((name, after) -> jobs.merge(name, after, Math::min));
 		}
+		Set<String> singletons = this.pendingCheckpoints.get(batch.to());
+		if (singletons != null) {
+			batch.updates().getCheckpointsList().forEach((checkpoint) -> singletons.add(checkpoint.getSingleton()));
+		}
 	}
 
 	void onUpdates(NodeId from, JobUpdates updates) {
 		this.participants.add(from);
+		updates.getCheckpointsList().forEach(this.checkpoints::merge);
 		for (JobUpdate update : updates.getUpdatesList()) {
 			this.compositionChanged |= !this.entries.containsKey(update.getName());
 			JobEntry entry = this.entries.computeIfAbsent(update.getName(), JobEntry::new);
@@ -291,12 +327,15 @@ final class JobBoard {
 
 	/** Drops the jobs that no member has had for long. */
 	void prune(Instant now) {
+		Set<String> dropped = new HashSet<>(singletons().keySet());
 		this.entries.values().removeIf((entry) -> {
 			Instant absentSince = (entry.absentSince != null) ? entry.absentSince : now;
 			entry.absentSince = relations(entry).isEmpty() ? absentSince : null;
 			return entry.absentSince != null && now.isAfter(absentSince.plus(MIN_ABSENCE))
 					&& now.isAfter(Instant.ofEpochMilli(entry.standing.getWritten()).plus(RETENTION));
 		});
+		dropped.removeAll(singletons().keySet());
+		dropped.forEach(this.checkpoints::remove);
 	}
 
 	/** Returns the members that have a job. */

@@ -2,6 +2,8 @@ package io.clusterboot.internal.spring.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,15 @@ public interface JobReports {
 
 	/** Whether another member has reported that it can run the jobs of a singleton. */
 	boolean hasOtherMember(String singleton);
+
+	/** Completes when {@link #copyOfCheckpoint} knows what the reachable members know. */
+	CompletableFuture<Void> collectCheckpoints(String singleton);
+
+	/** Returns a checkpoint of a former owner, which may not be its last one. */
+	Optional<String> copyOfCheckpoint(String singleton);
+
+	/** The leader has confirmed a checkpoint of this member. */
+	void onCheckpoint(String singleton, long token, String checkpoint);
 
 	/** This member has a job. It may be called again with another value. */
 	void onDeclared(String job, String singleton, String role, boolean canRun);

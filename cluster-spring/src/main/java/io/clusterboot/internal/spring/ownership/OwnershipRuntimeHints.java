@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.ownership;
 import java.lang.reflect.Method;
 import java.util.List;
 
+import io.clusterboot.internal.ownership.v1.JobCheckpoint;
 import io.clusterboot.internal.ownership.v1.JobCommandRequest;
 import io.clusterboot.internal.ownership.v1.JobCommandResponse;
 import io.clusterboot.internal.ownership.v1.JobDescription;
@@ -38,8 +39,8 @@ public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 	private static final List<Class<?>> MESSAGES = List.of(OwnershipAnswer.class, OwnershipCheckpoint.class,
 			OwnershipClaim.class, OwnershipGrant.class, OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class,
 			OwnershipQuery.class, OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class,
-			JobUpdates.class, JobUpdate.class, JobDescription.class, JobStanding.class, JobRunState.class,
-			JobCommandRequest.class, JobCommandResponse.class);
+			JobUpdates.class, JobUpdate.class, JobCheckpoint.class, JobDescription.class, JobStanding.class,
+			JobRunState.class, JobCommandRequest.class, JobCommandResponse.class);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

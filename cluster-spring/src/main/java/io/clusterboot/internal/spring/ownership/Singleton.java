@@ -73,6 +73,10 @@ final class Singleton implements KeyOwner {
 
 	@Override
 	public void onGranted(KeyClaim claim) {
+		if (!awaitUnlessInterrupted(this.jobs.prepare(claim))) {
+			// the key is revoked next
+			return;
+		}
 		try {
 			beansByPhase().forEach(OwnedBean::start);
 			this.jobs.start(claim);
@@ -108,7 +112,7 @@ final class Singleton implements KeyOwner {
 		this.jobs.handOver();
 	}
 
-	/** Returns false if the lease or the time for the shutdown ends before the work. */
+	/** Returns false if the lease or the time for the shutdown ends first. */
 	private static boolean awaitUnlessInterrupted(CompletableFuture<Void> end) {
 		try {
 			end.get();
@@ -118,7 +122,7 @@ final class Singleton implements KeyOwner {
 			return false;
 		}
 		catch (ExecutionException ex) {
-			throw new IllegalStateException("The end of work is never a failure", ex);
+			throw new IllegalStateException("A wait of a singleton never fails", ex);
 		}
 	}
 

@@ -136,7 +136,7 @@ final class SingletonJobs {
 						.noneMatch((other) -> other.method().equals(job.method()) && other.bean().equals(job.bean())))
 					.toList();
 		if (this.claim != null && !starting.isEmpty()) {
-			addToLedger(this.claim, starting);
+			addToLedger(this.claim, starting, this.reports);
 		}
 		report(jobs, this.reports);
 		Tenure present = this.tenure;
@@ -183,18 +183,22 @@ final class SingletonJobs {
 		return bean;
 	}
 
-	private void addToLedger(KeyClaim claim, List<Job> jobs) {
+	private void addToLedger(KeyClaim claim, List<Job> jobs, JobReports reports) {
 		List<Schedule> schedules = jobs.stream().flatMap((job) -> job.schedules().stream()).toList();
 		Clock clock = jobs.get(0).clock();
 		if (this.tenure == null) {
-			this.tenure = new Tenure(claim,
-					new RunLedger(claim.checkpoint(), schedules, this.explicitName, clock.instant()), clock,
-					this::nextOwner);
+			this.tenure = tenure(claim, schedules, clock, reports);
 		}
 		else {
 			this.tenure.ledger().add(schedules, clock.instant());
 		}
 		this.started.addAll(jobs);
+	}
+
+	private Tenure tenure(KeyClaim claim, List<Schedule> schedules, Clock clock, JobReports reports) {
+		return new Tenure(claim,
+				(checkpoint) -> new RunLedger(checkpoint, schedules, this.explicitName, clock.instant()), clock,
+				this::nextOwner, reports);
 	}
 
 	/** Without a successor, the next owner is a member that has yet to start. */
@@ -239,17 +243,22 @@ final class SingletonJobs {
 		});
 	}
 
+	/** Completes when a new owner knows all that the members know of the last runs. */
+	CompletableFuture<Void> prepare(KeyClaim claim) {
+		JobReports board = this.reports;
+		return (board != null && size() > 0 && claim.checkpoint().isEmpty()) ? board.collectCheckpoints(this.name)
+				: CompletableFuture.completedFuture(null);
+	}
+
 	/** This member has become the owner. */
 	void start(KeyClaim claim) {
+		JobReports board = this.reports;
 		synchronized (this) {
 			this.claim = claim;
 			update();
-			if (this.tenure == null && !claim.checkpoint().isEmpty()) {
+			if (this.tenure == null && board != null && !claim.checkpoint().isEmpty()) {
 				// the former owner had jobs, which are gone now
-				Clock clock = Clock.systemUTC();
-				this.tenure = new Tenure(claim,
-						new RunLedger(claim.checkpoint(), List.of(), this.explicitName, clock.instant()), clock,
-						this::nextOwner);
+				this.tenure = tenure(claim, List.of(), Clock.systemUTC(), board);
 			}
 		}
 		// the next owner needs to know since when the schedules have been there

@@ -3,9 +3,11 @@ package io.clusterboot.internal.spring.ownership;
 import java.time.Clock;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.ownership.KeyClaim;
@@ -20,7 +22,7 @@ final class Tenure {
 
 	private final long token;
 
-	private final boolean handedOver;
+	private final Origin origin;
 
 	private final RunLedger ledger;
 
@@ -28,19 +30,29 @@ final class Tenure {
 
 	private final Supplier<NextOwner> next;
 
+	private final JobReports reports;
+
 	/** Prevents an older checkpoint from replacing a newer one. */
 	private final Lock saving = new ReentrantLock();
 
 	private String confirmed = "";
 
-	Tenure(KeyClaim claim, RunLedger ledger, Clock clock, Supplier<NextOwner> next) {
+	/**
+	 * Begins a tenure.
+	 * @param reader continues from the checkpoint of the former owner
+	 */
+	Tenure(KeyClaim claim, Function<String, RunLedger> reader, Clock clock, Supplier<NextOwner> next,
+			JobReports reports) {
+		String checkpoint = claim.checkpoint();
+		String copy = checkpoint.isEmpty() ? reports.copyOfCheckpoint(claim.key()).orElse("") : "";
 		this.claim = claim;
 		this.token = claim.token();
-		this.handedOver = claim.isHandedOver();
-		this.ledger = ledger;
+		this.origin = !copy.isEmpty() ? Origin.COPY : (claim.isHandedOver() ? Origin.HAND_OVER : Origin.CRASH);
+		this.ledger = reader.apply(copy.isEmpty() ? checkpoint : copy);
 		this.clock = clock;
 		this.next = next;
-		if (ledger.isDamaged()) {
+		this.reports = reports;
+		if (this.ledger.isDamaged()) {
 			Loggers.OWNERSHIP
 				.warn("The checkpoint of '{}' is not that of a job, so its last runs are unknown. Its jobs "
 						+ "begin anew. Check that no other code claims this name", claim.key());
@@ -55,8 +67,8 @@ final class Tenure {
 		return this.token;
 	}
 
-	boolean isHandedOver() {
-		return this.handedOver;
+	Origin origin() {
+		return this.origin;
 	}
 
 	/** See {@link KeyClaim#isOwner}. The claim outlives this tenure. */
@@ -93,6 +105,7 @@ final class Tenure {
 		try {
 			if (this.claim.token() == this.token && this.claim.saveCheckpoint(checkpoint)) {
 				this.confirmed = checkpoint;
+				this.reports.onCheckpoint(this.claim.key(), this.token, checkpoint);
 				return true;
 			}
 		}
@@ -100,6 +113,20 @@ final class Tenure {
 			Loggers.OWNERSHIP.debug("The lease of '{}' expired before a checkpoint", this.claim.key(), ex);
 		}
 		return false;
+	}
+
+	/** Where the records of a new owner come from. */
+	enum Origin {
+
+		/** The former owner has released the key. */
+		HAND_OVER,
+
+		/** The former owner has failed. Each cron run that it has started is recorded. */
+		CRASH,
+
+		/** The leader had no checkpoint. The copy of a member may lack the last runs. */
+		COPY
+
 	}
 
 }

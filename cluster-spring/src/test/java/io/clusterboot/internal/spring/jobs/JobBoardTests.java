@@ -184,6 +184,29 @@ class JobBoardTests {
 		}
 	}
 
+	@Test
+	void theLastCheckpointOutlivesAllMembersThatHaveSeenItsOwner() {
+		NodeId former = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId owner = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId other = join(JobRelation.JOB_RELATION_NONE);
+		this.boards.get(owner).saveCheckpoint(JOB, 20, "first");
+		deliver();
+		this.boards.get(owner).saveCheckpoint(JOB, 20, "last");
+		send(owner, false, false);
+		this.boards.get(former).saveCheckpoint(JOB, 10, "late");
+		deliver();
+		remove(former);
+		remove(owner);
+		NodeId next = join(JobRelation.JOB_RELATION_NONE);
+		deliver();
+		remove(other);
+		JobBoard board = this.boards.get(next);
+		assertThat(board.checkpoint(JOB).orElseThrow().getText()).isEqualTo("last");
+		board.prune(this.now);
+		board.prune(this.now.plus(Duration.ofDays(8)));
+		assertThat(board.checkpoint(JOB)).as("dropped with its jobs").isEmpty();
+	}
+
 	private NodeId any(Random random) {
 		return this.members.get(random.nextInt(this.members.size())).id();
 	}

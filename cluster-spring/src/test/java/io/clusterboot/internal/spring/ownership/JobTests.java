@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.jobs.JobCommand;
@@ -18,6 +20,7 @@ import io.clusterboot.internal.spring.schedule.OncePolicy;
 import io.clusterboot.internal.spring.schedule.SchedulePolicy;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.JobRun;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -31,7 +34,9 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
@@ -60,9 +65,18 @@ class JobTests {
 
 	private boolean repeats;
 
+	private String copy;
+
 	private Singleton owner;
 
 	private Claim claim = new Claim(0, "", true);
+
+	@BeforeEach
+	void keepCopiesOfCheckpoints() {
+		given(this.reports.collectCheckpoints("job")).willReturn(CompletableFuture.completedFuture(null));
+		given(this.reports.copyOfCheckpoint("job")).willAnswer((call) -> Optional.ofNullable(this.copy));
+		willAnswer((call) -> this.copy = call.getArgument(2)).given(this.reports).onCheckpoint(any(), anyLong(), any());
+	}
 
 	@Test
 	void aRunKnowsItsTokenAndItsDueTime() {
@@ -236,6 +250,35 @@ class JobTests {
 		pass(30);
 		assertThat(this.runs).containsExactly("03:00");
 		then(this.reports).should(atLeastOnce()).onSkipped(eq("job"), anyLong(), any(), contains("paused"));
+	}
+
+	@Test
+	void theLastRunsAndAPauseSurviveALeaderWithoutTheCheckpoint() {
+		SchedulePolicy[] policies = { new IntervalPolicy(false, Duration.ofMinutes(10), Duration.ZERO),
+				new OncePolicy(Duration.ofSeconds(10)) };
+		takeOver(policies);
+		pass(60);
+		execute(JobCommand.PAUSE, "job");
+		handOver();
+		this.claim.checkpoint = "";
+		takeOver(policies);
+		pass(600);
+		execute(JobCommand.RESUME, "job");
+		pass(600);
+		assertThat(this.runs).containsExactly("00:30", "00:40", "20:30");
+	}
+
+	@Test
+	void aCopyThatLacksTheLastCronRunDoesNotRepeatIt() {
+		takeOver(EACH_MINUTE);
+		String outdated = this.copy;
+		pass(40);
+		crash();
+		this.claim.checkpoint = "";
+		this.copy = outdated;
+		takeOver(EACH_MINUTE);
+		pass(60);
+		assertThat(this.runs).containsExactly("01:00", "02:00");
 	}
 
 	@Test

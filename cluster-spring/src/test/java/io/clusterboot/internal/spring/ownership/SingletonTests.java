@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
@@ -55,6 +56,7 @@ class SingletonTests {
 	void prepare() throws InterruptedException {
 		given(this.claim.isOwner()).willReturn(true);
 		given(this.claim.checkpoint()).willReturn("");
+		given(this.reports.collectCheckpoints(any())).willReturn(CompletableFuture.completedFuture(null));
 		given(this.claim.saveCheckpoint(any())).willReturn(true);
 		this.singleton.jobs().activate(this.scheduler, this.reports, true);
 	}
@@ -130,6 +132,19 @@ class SingletonTests {
 		assertThatIllegalStateException().isThrownBy(() -> this.singleton.onGranted(this.claim));
 		assertThat(stopped).isDone();
 		then(last).should(never()).start();
+	}
+
+	@Test
+	void nothingStartsIfTheLeaseEndsWhileCheckpointsAreCollected() {
+		given(this.reports.collectCheckpoints(any())).willReturn(new CompletableFuture<>());
+		SmartLifecycle bean = mock();
+		this.singleton.add(new OwnedBean("bean", bean));
+		addJob(() -> {
+		});
+		Thread.currentThread().interrupt();
+		this.singleton.onGranted(this.claim);
+		then(bean).should(never()).start();
+		then(this.reports).should(never()).onOwned(any(), anyLong());
 	}
 
 	private JobDefinition addJob(Runnable task) {
