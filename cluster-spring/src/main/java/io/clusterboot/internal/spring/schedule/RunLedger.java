@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
-
 /**
  * The records of all schedules of one singleton, and its pauses, while this member is the
  * owner. The former owner may have had other code, so the ledger decides which record
@@ -34,6 +32,9 @@ public final class RunLedger {
 
 	/** Beyond this, unused records are dropped early, so that the checkpoint fits. */
 	private static final int MAX_ENTRIES = 6000;
+
+	/** A schedule that is cancelled for longer was disabled, and not just refreshed. */
+	private static final Duration REFRESH_TIME = Duration.ofSeconds(10);
 
 	private final boolean explicitName;
 
@@ -97,8 +98,17 @@ public final class RunLedger {
 		}
 	}
 
-	private List<Candidate> candidates(List<Schedule> added, Instant now) {
+	private void age(Instant now) {
+		for (LedgerEntry entry : this.entries) {
+			if (entry.cancelledAt != null && now.isAfter(entry.cancelledAt.plus(REFRESH_TIME))) {
+				entry.goneAt = entry.cancelledAt;
+			}
+		}
 		this.entries.removeIf((entry) -> entry.isExpired(now));
+	}
+
+	private List<Candidate> candidates(List<Schedule> added, Instant now) {
+		age(now);
 		Map<String, Set<String>> beans = new HashMap<>();
 		this.schedules.forEach((schedule) -> beans.computeIfAbsent(schedule.method(), (method) -> new TreeSet<>())
 			.add(schedule.bean()));
@@ -135,9 +145,7 @@ public final class RunLedger {
 			match(open, renamed.and((it, entry) -> it.hasDefinition(entry) && it.interval().equals(entry.interval)),
 					now);
 			match(open, renamed.and(Candidate::hasDefinition), now);
-			// a single run that took the record of another kind of job would never happen
-			match(open, renamed.and((it, entry) -> entry.definition.equals(LedgerEntry.UNKNOWN)
-					|| !(it.schedule().policy() instanceof OncePolicy)), now);
+			match(open, renamed, now);
 		}
 		open.forEach((it) -> create(it, RunRecord.first(it.begin(now))));
 		open.clear();
@@ -148,7 +156,10 @@ public final class RunLedger {
 		unused.removeIf((entry) -> entry.schedule != null);
 		for (Iterator<Candidate> candidates = open.iterator(); candidates.hasNext();) {
 			Candidate candidate = candidates.next();
-			LedgerEntry entry = unused.stream().filter((it) -> rule.test(candidate, it)).findFirst().orElse(null);
+			LedgerEntry entry = unused.stream()
+				.filter((it) -> rule.test(candidate, it) && candidate.canContinue(it))
+				.findFirst()
+				.orElse(null);
 			if (entry != null) {
 				unused.remove(entry);
 				candidates.remove();
@@ -181,8 +192,7 @@ public final class RunLedger {
 		if (entry.definition.equals(LedgerEntry.UNKNOWN)) {
 			return policy.restore(record, now);
 		}
-		return new RunRecord(candidate.begin(now), record.last(),
-				(record.progress() == Progress.ENDED) ? Progress.ENDED : Progress.UNKNOWN);
+		return record.withSince(candidate.begin(now));
 	}
 
 	private LedgerEntry create(Candidate candidate, RunRecord record) {
@@ -310,8 +320,8 @@ public final class RunLedger {
 	 * Returns the checkpoint for the next owner; empty if there is nothing to remember.
 	 */
 	public synchronized String checkpoint(NextOwner next, Instant now) {
-		this.entries
-			.removeIf((entry) -> entry.isExpired(now) || (entry.schedule == null && this.entries.size() > MAX_ENTRIES));
+		age(now);
+		this.entries.removeIf((entry) -> entry.schedule == null && this.entries.size() > MAX_ENTRIES);
 		if (this.entries.isEmpty() && this.paused.isEmpty()) {
 			return "";
 		}
@@ -354,6 +364,11 @@ public final class RunLedger {
 		/** The name of a bean matters only among several. */
 		boolean mayHaveBean(LedgerEntry entry) {
 			return this.onlyBean || this.bean.equals(entry.bean) || entry.bean.equals(LedgerEntry.UNKNOWN);
+		}
+
+		/** A single run would take the last run of a repeating schedule for its own. */
+		boolean canContinue(LedgerEntry entry) {
+			return !(this.schedule.policy() instanceof OncePolicy) || entry.interval.equals(UNKNOWN_INTERVAL);
 		}
 
 		Instant begin(Instant now) {

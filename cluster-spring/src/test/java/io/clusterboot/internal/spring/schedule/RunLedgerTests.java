@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.clusterboot.internal.spring.schedule.CronPolicyTests.cron;
@@ -127,6 +128,16 @@ class RunLedgerTests {
 	}
 
 	@Test
+	void aMethodThatBecomesASingleRunRunsOnce() {
+		deploy(job("run", AT_TWO));
+		run(0);
+		deploy(job("run", new OncePolicy(Duration.ZERO)));
+		assertThat(run(0)).isEqualTo(this.now);
+		deploy(job("run", new OncePolicy(Duration.ZERO)));
+		assertThat(due(0)).isNull();
+	}
+
+	@Test
 	void anInitialDelayCountsFromTheFirstAppearanceAndAnewAfterAChange() {
 		Instant appeared = this.now;
 		for (int deployment = 0; deployment < 4; deployment++) {
@@ -163,6 +174,24 @@ class RunLedgerTests {
 		this.schedules = List.of(job("run", delay(24, 1)));
 		this.ledger.add(this.schedules, this.now);
 		assertThat(due(0)).isEqualTo(last.plus(Duration.ofHours(24)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, false, 2026-12-20T02:00:00Z", "3, true, 2026-12-20T02:00:00Z", "60, false, 2026-12-21T02:00:00Z",
+			"60, true, 2026-12-21T02:00:00Z" })
+	void aCancelledCronJobMakesUpForARunOnlyIfItReturnsAtOnce(int seconds, boolean otherOwner, Instant next) {
+		this.now = Instant.parse("2026-12-20T01:59:59Z");
+		deploy(job("run", AT_TWO));
+		this.ledger.cancel(this.schedules.get(0), this.now);
+		this.now = this.now.plusSeconds(seconds);
+		if (otherOwner) {
+			deploy(job("run", AT_TWO));
+		}
+		else {
+			this.schedules = List.of(job("run", AT_TWO));
+			this.ledger.add(this.schedules, this.now);
+		}
+		assertThat(due(0)).isEqualTo(next);
 	}
 
 	@Test
