@@ -323,8 +323,16 @@ final class Job {
 		}
 		run.working = true;
 		this.reports.onStarted(run.job, run.token(), run.due, run.timetable.now(), run.start == null);
-		report((run.start != null) ? run.timetable.following(run.tenure.ledger(), run.due) : null,
-				isPaused(run.tenure));
+		report(following(run), isPaused(run.tenure));
+	}
+
+	/** Returns when the next run is due, which has to wait for this one. */
+	private @Nullable Instant following(Run run) {
+		if (run.start != null) {
+			return run.timetable.following(run.tenure.ledger(), run.due);
+		}
+		Due next = next(run.tenure);
+		return (next != null) ? next.time() : null;
 	}
 
 	/** The scheduler handles an exception, as it does for any other task. */

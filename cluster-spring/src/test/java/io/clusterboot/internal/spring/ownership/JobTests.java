@@ -31,6 +31,7 @@ import org.springframework.scheduling.support.CronExpression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
@@ -118,6 +119,19 @@ class JobTests {
 			handOver();
 		}
 		assertThat(this.runs).containsExactly("01:00", "02:00", "02:00");
+	}
+
+	@Test
+	void anInterruptedRunIsRepeatedByAnOwnerWithAnotherInitialDelay() {
+		this.repeats = true;
+		this.work = this::crash;
+		takeOver(new IntervalPolicy(true, Duration.ofHours(1), Duration.ofSeconds(17)));
+		pass(60);
+		this.work = () -> {
+		};
+		takeOver(new IntervalPolicy(true, Duration.ofHours(1), Duration.ofSeconds(42)));
+		pass(60);
+		assertThat(this.runs).containsExactly("00:47", "00:47");
 	}
 
 	@Test
@@ -314,6 +328,19 @@ class JobTests {
 		execute(JobCommand.RESUME, "job");
 		pass(40);
 		assertThat(this.runs).containsExactly("00:40", "01:30");
+	}
+
+	@Test
+	void aRequestedRunThatHangsLeavesTheNextRunVisible() {
+		takeOver(EACH_MINUTE);
+		execute(JobCommand.RUN, "job");
+		List<Instant> planned = new ArrayList<>();
+		willAnswer((call) -> planned.add(call.getArgument(2))).given(this.reports)
+			.onPlanned(any(), any(), any(), anyBoolean());
+		List<Instant> duringRun = new ArrayList<>();
+		this.work = () -> duringRun.addAll(planned);
+		pass(0);
+		assertThat(duringRun).containsExactly(Instant.parse("2026-12-20T12:01:00Z"));
 	}
 
 	@Test
