@@ -16,6 +16,8 @@ import reactor.core.publisher.Sinks;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -41,6 +43,25 @@ class ReactiveJobTests {
 				job.end.tryEmitEmpty().orThrow();
 				journal.awaitEntries("released pending");
 				assertThat(paused).succeedsWithin(Duration.ofSeconds(20));
+				assertThat(journal.count("cancelled")).isZero();
+			});
+	}
+
+	@Test
+	void aCancelledScheduleKeepsItsKeyUntilItsPublisherCompletes() {
+		GuardedApplication.runner(Pending.class, GuardedJobTests.Releases.class)
+			.withPropertyValues("spring.task.scheduling.pool.size=2")
+			.run((context) -> {
+				Journal journal = GuardedApplication.journal(context);
+				journal.awaitEntries("subscribed");
+				context.getBean(ScheduledTaskHolder.class)
+					.getScheduledTasks()
+					.stream()
+					.filter((task) -> task.toString().endsWith("Pending.work"))
+					.forEach(ScheduledTask::cancel);
+				GuardedApplication.assertIdle(context, "released pending");
+				context.getBean(Pending.class).end.tryEmitEmpty().orThrow();
+				journal.awaitEntries("released pending");
 				assertThat(journal.count("cancelled")).isZero();
 			});
 	}

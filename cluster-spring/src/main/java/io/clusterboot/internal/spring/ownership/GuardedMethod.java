@@ -88,7 +88,8 @@ final class GuardedMethod {
 		if (this.schedules.remove(handle) == null) {
 			return false;
 		}
-		unregister(interrupt);
+		// a publisher that is cancelled does not tell when its work has ended
+		unregister(interrupt && !ReactiveMethodRunnable.isReactive(this.method));
 		register();
 		return true;
 	}
