@@ -53,6 +53,7 @@ class LockReasonsTests {
 			logger.detachAppender(lines);
 		}
 		assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage)
+			.filteredOn((line) -> line.contains("was not acquired"))
 			.singleElement()
 			.asString()
 			.startsWith("Lock 'a\\nb' was not acquired, because this node has not joined a cluster within");

@@ -38,7 +38,8 @@ class KotlinAndAgentsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-	private static final Duration PERIOD = Duration.ofSeconds(3);
+	/** Well above the first suspending call under an agent, which loads many classes. */
+	private static final Duration PERIOD = Duration.ofSeconds(5);
 
 	private static final List<String> CRON_JOBS = List.of("plain", "suspending", "flow", "final-plain");
 
@@ -122,7 +123,9 @@ class KotlinAndAgentsIT {
 		if (lines("BEGIN", singleton, List.of(to)).isEmpty()) {
 			String command = "{\"operation\":\"move\",\"singleton\":\"%s\",\"to\":\"%s\"}".formatted(singleton,
 					to.address());
-			assertThat(Shop.send(to, "POST", "/actuator/cluster", command).statusCode()).as(command).isEqualTo(204);
+			// refused until the leader has the claim of the target
+			Fleet.until(() -> Shop.send(to, "POST", "/actuator/cluster", command).statusCode() == 204, TIMEOUT,
+					() -> command + " is accepted");
 		}
 	}
 

@@ -19,8 +19,6 @@ class LighthouseIT {
 
 	@Test
 	void restartsOfLighthousesDoNotAffectApplications() {
-		// The applications have lower ports than the lighthouses and are ready before
-		// them, so one of them is the leader and the leader does not change.
 		List<ClusterProcess> nodes = new ArrayList<>(ClusterProcess.samples("guest", 3));
 		List<ClusterProcess> samples = List.copyOf(nodes);
 		List<ClusterProcess> lighthouses = List.of(ClusterProcess.lighthouse("lighthouse-0"),
@@ -30,13 +28,13 @@ class LighthouseIT {
 			nodes.forEach((node) -> node.withSeeds(lighthouses));
 			fleet.startAndAgree(samples.size());
 			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
+			// If the applications join late, a lighthouse is the first leader. Its
+			// successor is an application, as these have the lower ports.
+			String leader = fleet.node(0).report().orElseThrow().leader();
+			lighthouses.stream().filter((node) -> node.address().equals(leader)).forEach((node) -> restart(node, fleet));
 			for (ClusterProcess lighthouse : lighthouses) {
 				List<Integer> logStart = samples.stream().map((node) -> node.log().size()).toList();
-				lighthouse.signal("TERM");
-				assertThat(lighthouse.awaitExit(TIMEOUT)).isPresent().get().isIn(0, 143);
-				fleet.awaitCluster(fleet.without(lighthouse), TIMEOUT);
-				lighthouse.start();
-				fleet.awaitCluster(nodes, TIMEOUT);
+				restart(lighthouse, fleet);
 				for (int i = 0; i < samples.size(); i++) {
 					assertLoggedOnlyTheRestart(samples.get(i), lighthouse, nodes, logStart.get(i));
 				}
@@ -46,6 +44,14 @@ class LighthouseIT {
 				assertThat(node.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
 			});
 		}
+	}
+
+	private static void restart(ClusterProcess node, Fleet fleet) {
+		node.signal("TERM");
+		assertThat(node.awaitExit(TIMEOUT)).isPresent().get().isIn(0, 143);
+		fleet.awaitCluster(fleet.without(node), TIMEOUT);
+		node.start();
+		fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 	}
 
 	private static void assertLoggedOnlyTheRestart(ClusterProcess observer, ClusterProcess restarted,

@@ -53,7 +53,7 @@ class FinalJobs {
 
 }
 
-private const val CRON = "*/3 * * * * *"
+private const val CRON = "*/5 * * * * *"
 
 private const val SHORT_MILLIS = 100L
 

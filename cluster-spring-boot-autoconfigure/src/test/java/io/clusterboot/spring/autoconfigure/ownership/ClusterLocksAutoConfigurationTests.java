@@ -119,20 +119,23 @@ class ClusterLocksAutoConfigurationTests {
 	@Test
 	@Tag("slow")
 	void eachJobOfAColdStartRunsOnOneOfThreeMembersThatWait() throws Exception {
-		List<Integer> ports = List.of(freePort(), freePort(), freePort());
-		String seeds = "--clusterboot.seed-nodes=127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(ports.get(0),
-				ports.get(1), ports.get(2));
-		CountDownLatch initialized = new CountDownLatch(3);
+		int seedPort = freePort();
+		String seeds = "--clusterboot.seed-nodes=127.0.0.1:" + seedPort;
+		List<Thread> ready = new CopyOnWriteArrayList<>();
 		List<FutureTask<ApplicationContext>> starts = new ArrayList<>();
-		for (int port : ports) {
-			starts.add(inBackground((context) -> {
-				initialized.countDown();
-				initialized.await();
-			}, (context) -> {
+		while (starts.size() < 3) {
+			starts.add(inBackground(NOTHING, (context) -> {
+				ready.add(Thread.currentThread());
 				run(context, "first");
 				run(context, "second");
-			}, "--clusterboot.port=" + port, seeds));
+			}, "--clusterboot.port=0", seeds));
+			// Logback cannot be initialized by several threads at once
+			await().atMost(MINUTE).until(() -> ready.size() == starts.size());
 		}
+		// longer than an ordinary attempt
+		await().during(1200, TimeUnit.MILLISECONDS)
+			.until(() -> ready.stream().allMatch((thread) -> thread.getState() == Thread.State.TIMED_WAITING));
+		start(NOTHING, NOTHING, "--clusterboot.port=" + seedPort, seeds);
 		for (FutureTask<ApplicationContext> start : starts) {
 			start.get();
 		}
@@ -143,6 +146,9 @@ class ClusterLocksAutoConfigurationTests {
 	@Tag("slow")
 	void aMemberThatWaitsToJoinRunsOnlyTheJobsThatNoOtherMemberHasFinishedMeanwhile() throws Exception {
 		ApplicationContext seed = start(NOTHING, (context) -> run(context, "earlier"), "--clusterboot.port=0");
+		// its lock must have been free for clearly longer than the other member waits
+		Instant longAgo = Instant.now().plusSeconds(2);
+		await().until(() -> Instant.now().isAfter(longAgo));
 		ClusterRuntime leader = seed.getBean(ClusterRuntime.class);
 		CompletableFuture<Thread> waiting = new CompletableFuture<>();
 		CountDownLatch finished = new CountDownLatch(1);

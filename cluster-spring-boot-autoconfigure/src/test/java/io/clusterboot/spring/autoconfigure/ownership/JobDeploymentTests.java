@@ -117,6 +117,7 @@ class JobDeploymentTests {
 		AWAIT.until(() -> !this.runs.isEmpty());
 		first.close();
 		ConfigurableApplicationContext second = start(1, "* * * * * *");
+		awaitOwner(second);
 		AWAIT.untilAsserted(() -> assertThat(job(second).runs()).extracting(RunReport::outcome)
 			.containsExactly(RunReport.Outcome.SKIPPED, RunReport.Outcome.SUCCEEDED));
 		assertThat(this.runs).hasSize(1);

@@ -3,7 +3,6 @@ package io.clusterboot.spring.autoconfigure.shedlock;
 import java.time.Duration;
 import java.util.Optional;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.ownership.LockName;
@@ -19,7 +18,6 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Runs the contract tests of ShedLock with {@link ClusterLockProvider}.
@@ -30,10 +28,10 @@ class ClusterLockProviderContractTests extends AbstractExtensibleLockProviderInt
 	private static ConfigurableApplicationContext context;
 
 	@BeforeAll
-	static void start() {
+	static void start() throws InterruptedException {
 		context = SpringApplication.run(ClusterLockProviderTests.Application.class, "--clusterboot.port=0",
 				"--spring.main.web-application-type=none");
-		await().until(() -> context.getBean(Cluster.class).isLeader());
+		ClusterLockProviderTests.awaitLocks(context);
 	}
 
 	@AfterAll

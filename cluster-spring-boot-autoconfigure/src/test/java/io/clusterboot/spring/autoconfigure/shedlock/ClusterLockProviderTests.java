@@ -6,8 +6,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
+import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -22,20 +22,24 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link ClusterLockProvider}.
  */
 class ClusterLockProviderTests {
 
+	/** The first attempt of a process can take longer than ShedLock waits. */
+	static void awaitLocks(ConfigurableApplicationContext context) throws InterruptedException {
+		context.getBean(ClusterLocks.class).acquire("first", Duration.ofSeconds(30)).close();
+	}
+
 	@Test
-	void aLostLockIsNotExtended() {
+	void aLostLockIsNotExtended() throws Exception {
 		Duration minute = Duration.ofMinutes(1);
 		SimpleLock lock;
 		try (ConfigurableApplicationContext stopped = SpringApplication.run(Application.class, "--clusterboot.port=0",
 				"--clusterboot.shutdown-timeout=0", "--spring.main.web-application-type=none")) {
-			await().until(() -> stopped.getBean(Cluster.class).isLeader());
+			awaitLocks(stopped);
 			lock = stopped.getBean(LockProvider.class)
 				.lock(new LockConfiguration(Instant.now(), "report", minute, Duration.ZERO))
 				.orElseThrow();
@@ -44,10 +48,10 @@ class ClusterLockProviderTests {
 	}
 
 	@Test
-	void acceptsAllNamesAndTimesThatShedLockAccepts() {
+	void acceptsAllNamesAndTimesThatShedLockAccepts() throws Exception {
 		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--clusterboot.port=0",
 				"--spring.main.web-application-type=none")) {
-			await().until(() -> context.getBean(Cluster.class).isLeader());
+			awaitLocks(context);
 			LockProvider provider = context.getBean(LockProvider.class);
 			for (String name : List.of(" ", "n".repeat(255), "n".repeat(5000))) {
 				for (Duration time : List.of(Duration.ofMillis(Long.MAX_VALUE), ChronoUnit.FOREVER.getDuration())) {
