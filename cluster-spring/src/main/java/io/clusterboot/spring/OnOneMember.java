@@ -31,7 +31,7 @@ public @interface OnOneMember {
 	 * The name that the members agree on. It may contain placeholders. Methods and beans
 	 * with the same name run on the same member.
 	 * @return the name; by default that of the class, followed by that of the method if
-	 * the annotation is on a method
+	 * the annotation is on a scheduled method
 	 */
 	String value() default "";
 
