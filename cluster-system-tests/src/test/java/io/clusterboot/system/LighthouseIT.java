@@ -31,7 +31,9 @@ class LighthouseIT {
 			// If the applications join late, a lighthouse is the first leader. Its
 			// successor is an application, as these have the lower ports.
 			String leader = fleet.node(0).report().orElseThrow().leader();
-			lighthouses.stream().filter((node) -> node.address().equals(leader)).forEach((node) -> restart(node, fleet));
+			lighthouses.stream()
+				.filter((node) -> node.address().equals(leader))
+				.forEach((node) -> restart(node, fleet));
 			for (ClusterProcess lighthouse : lighthouses) {
 				List<Integer> logStart = samples.stream().map((node) -> node.log().size()).toList();
 				restart(lighthouse, fleet);

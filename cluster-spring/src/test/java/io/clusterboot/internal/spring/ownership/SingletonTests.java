@@ -138,7 +138,8 @@ class SingletonTests {
 	void nothingStartsIfTheLeaseEndsWhileCheckpointsAreCollected() {
 		given(this.reports.collectCheckpoints(any())).willReturn(new CompletableFuture<>());
 		SmartLifecycle bean = mock();
-		this.singleton.add(new OwnedBean("bean", bean));
+		this.singleton.add(new OwnedBean("bean", bean, () -> {
+		}));
 		addJob(() -> {
 		});
 		Thread.currentThread().interrupt();
