@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the executable jars of the sample, the lighthouse and clusterctl work
  * together.
  */
+@Tag("slow")
 class SmokeIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.sample.SampleApplication;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -31,6 +32,7 @@ class QuoteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeWithoutTheRoleServesNoQuotes() {
 		try (ConfigurableApplicationContext context = start("web")) {
 			assertThat(mvc(context).get().uri("/quotes/ACME")).hasStatus(HttpStatus.SERVICE_UNAVAILABLE)
