@@ -62,15 +62,9 @@ final class JobBoard {
 
 	private final SortedMap<String, JobEntry> entries = new TreeMap<>();
 
-	/**
-	 * For each other member, the jobs to send and the last version that it has of them.
-	 */
-	private final Map<NodeId, Map<String, Long>> pending = new HashMap<>();
+	private final Map<NodeId, Pending> pending = new HashMap<>();
 
 	private final CheckpointCopies checkpoints = new CheckpointCopies();
-
-	/** For each other member, the singletons whose checkpoint it has yet to get. */
-	private final Map<NodeId, Set<String>> pendingCheckpoints = new HashMap<>();
 
 	/** The members that are known to keep a board. */
 	private final Set<NodeId> participants = new HashSet<>();
@@ -93,7 +87,6 @@ final class JobBoard {
 		if (!state.self().equals(before.self())) {
 			// the others have dropped all that the former incarnation has told them
 			this.pending.clear();
-			this.pendingCheckpoints.clear();
 		}
 		for (Member member : before.members()) {
 			if (state.member(member.id()).isEmpty()) {
@@ -104,7 +97,6 @@ final class JobBoard {
 			NodeId id = member.id();
 			if (member.supports(Capability.JOBS) && !id.equals(state.self()) && !this.pending.containsKey(id)) {
 				this.pending.put(id, introduction());
-				this.pendingCheckpoints.put(id, new HashSet<>(isKeeper() ? this.checkpoints.singletons() : Set.of()));
 			}
 		}
 	}
@@ -125,7 +117,6 @@ final class JobBoard {
 
 	private void onRemoved(NodeId member) {
 		this.pending.remove(member);
-		this.pendingCheckpoints.remove(member);
 		this.participants.remove(member);
 		boolean keeper = isKeeper();
 		for (JobEntry entry : this.entries.values()) {
@@ -136,7 +127,7 @@ final class JobBoard {
 		}
 	}
 
-	private Map<String, Long> introduction() {
+	private Pending introduction() {
 		boolean keeper = isKeeper();
 		Map<String, Long> jobs = new LinkedHashMap<>();
 		for (JobEntry entry : this.entries.values()) {
@@ -147,7 +138,7 @@ final class JobBoard {
 				jobs.put(entry.name, JobEntry.FOREIGN);
 			}
 		}
-		return jobs;
+		return new Pending(jobs, new HashSet<>(keeper ? this.checkpoints.singletons() : Set.of()));
 	}
 
 	private boolean isKeeper() {
@@ -163,7 +154,7 @@ final class JobBoard {
 	}
 
 	private void send(JobEntry entry, long after) {
-		this.pending.values().forEach((jobs) -> jobs.merge(entry.name, after, Math::min));
+		this.pending.values().forEach((peer) -> peer.jobs().merge(entry.name, after, Math::min));
 	}
 
 	/** Records how this member relates to a job that it does not own. */
@@ -256,7 +247,7 @@ final class JobBoard {
 	/** Records a checkpoint of this member that the leader has confirmed. */
 	void saveCheckpoint(String singleton, long token, String text) {
 		this.checkpoints.write(singleton, token, text);
-		this.pendingCheckpoints.values().forEach((singletons) -> singletons.add(singleton));
+		this.pending.values().forEach((peer) -> peer.checkpoints().add(singleton));
 	}
 
 	Optional<JobCheckpoint> checkpoint(String singleton) {
@@ -267,8 +258,7 @@ final class JobBoard {
 	List<NodeId> receivers() {
 		return this.pending.entrySet()
 			.stream()
-			.filter((peer) -> !peer.getValue().isEmpty()
-					|| !this.pendingCheckpoints.getOrDefault(peer.getKey(), Set.of()).isEmpty())
+			.filter((peer) -> !peer.getValue().isEmpty())
 			.map(Map.Entry::getKey)
 			.toList();
 	}
@@ -278,7 +268,8 @@ final class JobBoard {
 		Map<String, Long> taken = new HashMap<>();
 		JobUpdates.Builder updates = JobUpdates.newBuilder();
 		int bytes = 0;
-		Iterator<Map.Entry<String, Long>> jobs = this.pending.getOrDefault(to, new HashMap<>()).entrySet().iterator();
+		Pending peer = this.pending.getOrDefault(to, new Pending(Map.of(), Set.of()));
+		Iterator<Map.Entry<String, Long>> jobs = peer.jobs().entrySet().iterator();
 		while (jobs.hasNext() && bytes < MAX_BATCH_BYTES) {
 			Map.Entry<String, Long> job = jobs.next();
 			JobEntry entry = this.entries.get(job.getKey());
@@ -290,7 +281,7 @@ final class JobBoard {
 			}
 			jobs.remove();
 		}
-		Iterator<String> singletons = this.pendingCheckpoints.getOrDefault(to, new HashSet<>()).iterator();
+		Iterator<String> singletons = peer.checkpoints().iterator();
 		// with room of their own, as frequent jobs can fill each batch
 		for (bytes = 0; singletons.hasNext() && bytes < MAX_BATCH_BYTES; singletons.remove()) {
 			JobCheckpoint checkpoint = this.checkpoints.get(singletons.next());
@@ -303,13 +294,10 @@ final class JobBoard {
 	}
 
 	void onFailed(Batch batch) {
-		Map<String, Long> jobs = this.pending.get(batch.to());
-		if (jobs != null) {
-			batch.versions().forEach((name, after) -> jobs.merge(name, after, Math::min));
-		}
-		Set<String> singletons = this.pendingCheckpoints.get(batch.to());
-		if (singletons != null) {
-			batch.updates().getCheckpointsList().forEach((checkpoint) -> singletons.add(checkpoint.getSingleton()));
+		Pending peer = this.pending.get(batch.to());
+		if (peer != null) {
+			batch.versions().forEach((name, after) -> peer.jobs().merge(name, after, Math::min));
+			batch.updates().getCheckpointsList().forEach((copy) -> peer.checkpoints().add(copy.getSingleton()));
 		}
 	}
 
@@ -453,6 +441,20 @@ final class JobBoard {
 			}
 		}
 		return found;
+	}
+
+	/**
+	 * What another member has yet to get.
+	 *
+	 * @param jobs the jobs, each with the last version that the member has
+	 * @param checkpoints the names of singletons
+	 */
+	private record Pending(Map<String, Long> jobs, Set<String> checkpoints) {
+
+		boolean isEmpty() {
+			return this.jobs.isEmpty() && this.checkpoints.isEmpty();
+		}
+
 	}
 
 	/** Updates on their way to a member, and the versions that it had before. */
