@@ -124,7 +124,7 @@ class FailureIT {
 
 	private static void assertExits(ClusterProcess node) {
 		long start = System.nanoTime();
-		Optional<Integer> code = node.awaitExit(Duration.ofSeconds(8));
+		Optional<Integer> code = node.awaitExit(Duration.ofSeconds(5));
 		Fleet.printMeasurement("removed, its process ends", Duration.ofNanos(System.nanoTime() - start),
 				Duration.ofSeconds(5));
 		assertThat(code).as("exit code").isPresent().get().isIn(0, 143);
