@@ -40,9 +40,9 @@ final class RoleStart implements ApplicationListener<OnGrantedEvent> {
 	void run(OnGrantedEvent event) throws InterruptedException {
 		Set<String> pending = new TreeSet<>(this.endpoints.names());
 		this.publisher.publishEvent(event);
-		// A second attempt reveals a failure at once, with its cause. It must not
-		// overtake
-		// an asynchronous event, which would then start endpoints after the hand-over.
+		// A second attempt reveals a failure at once, with its cause.
+		// It must not overtake an asynchronous event, which would then start endpoints
+		// after the hand-over.
 		if (Thread.currentThread().equals(this.deliveredOn)) {
 			pending.removeAll(this.endpoints.startEndpoints());
 		}
