@@ -40,6 +40,10 @@ public final class ClusterState {
 
 	private final Group group;
 
+	private final List<Voter> expiredVoters;
+
+	private final boolean keysWait;
+
 	private final @Nullable DowningDecision lastDecision;
 
 	private ClusterState(Builder from) {
@@ -57,6 +61,8 @@ public final class ClusterState {
 		this.roleLeaders = from.roleLeaders;
 		this.foreignClusters = from.foreignClusters;
 		this.group = (from.group != null) ? from.group : from.defaultGroup();
+		this.expiredVoters = from.expiredVoters;
+		this.keysWait = from.keysWait;
 		this.lastDecision = from.lastDecision;
 	}
 
@@ -171,6 +177,24 @@ public final class ClusterState {
 	}
 
 	/**
+	 * Returns the seed nodes that are not in this group and whose votes have expired. If
+	 * they still run, they are in another group.
+	 */
+	public List<Voter> expiredVoters() {
+		return this.expiredVoters;
+	}
+
+	/**
+	 * Returns whether singletons and locks wait although there is a leader. That is so if
+	 * the leader owes its majority to expired votes: it cannot exclude that the missing
+	 * seed nodes run the same work. They have to return, or an operator has to
+	 * {@linkplain Cluster#takeOver() take over}.
+	 */
+	public boolean keysWait() {
+		return this.keysWait;
+	}
+
+	/**
 	 * Returns the members that this node declared DOWN last, as the leader; null if it
 	 * never did.
 	 */
@@ -256,7 +280,7 @@ public final class ClusterState {
 	private List<@Nullable Object> values() {
 		return Arrays.asList(this.name, this.clusterId, this.view, this.agreed, this.blockedBy, this.self, this.members,
 				this.unreachable, this.suspected, this.leader, this.oldest, this.roleLeaders, this.foreignClusters,
-				this.group, this.lastDecision);
+				this.group, this.expiredVoters, this.keysWait, this.lastDecision);
 	}
 
 	/**
@@ -293,6 +317,10 @@ public final class ClusterState {
 
 		private @Nullable Group group;
 
+		private List<Voter> expiredVoters = List.of();
+
+		private boolean keysWait;
+
 		private @Nullable DowningDecision lastDecision;
 
 		private Builder(String name, NodeId self) {
@@ -315,6 +343,8 @@ public final class ClusterState {
 			this.roleLeaders = from.roleLeaders;
 			this.foreignClusters = from.foreignClusters;
 			this.group = from.group;
+			this.expiredVoters = from.expiredVoters;
+			this.keysWait = from.keysWait;
 			this.lastDecision = from.lastDecision;
 		}
 
@@ -376,6 +406,16 @@ public final class ClusterState {
 		/** By default, the group is the primary one if there is a cluster id. */
 		public Builder group(Group group) {
 			this.group = group;
+			return this;
+		}
+
+		public Builder expiredVoters(List<Voter> expiredVoters) {
+			this.expiredVoters = expiredVoters;
+			return this;
+		}
+
+		public Builder keysWait(boolean keysWait) {
+			this.keysWait = keysWait;
 			return this;
 		}
 

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumSettings {
 
+	private static final Duration DEFAULT_CRASH_EXPIRE_AFTER = Duration.ofSeconds(30);
+
 	/** The default settings. */
 	public static final QuorumSettings DEFAULT = builder().build();
 
@@ -20,11 +22,19 @@ public final class QuorumSettings {
 
 	private final @Nullable Duration expireAfter;
 
-	private final Duration crashExpireAfter;
+	private final @Nullable Duration crashExpireAfter;
+
+	private final boolean keysAfterExpiry;
+
+	private final Duration longLease;
 
 	private QuorumSettings(Builder from) {
-		SettingChecks.between("clusterboot.quorum.crash-expire-after", from.crashExpireAfter, Duration.ofSeconds(5),
-				Duration.ofDays(1));
+		if (from.crashExpireAfter != null) {
+			SettingChecks.between("clusterboot.quorum.crash-expire-after", from.crashExpireAfter, Duration.ofSeconds(5),
+					Duration.ofDays(1));
+		}
+		SettingChecks.between("clusterboot.quorum.long-lease", from.longLease, Duration.ofSeconds(10),
+				Duration.ofMinutes(10));
 		if (from.expireAfter != null) {
 			SettingChecks.between("clusterboot.quorum.expire-after", from.expireAfter, Duration.ofSeconds(30),
 					Duration.ofDays(7));
@@ -32,6 +42,8 @@ public final class QuorumSettings {
 		this.mode = from.mode;
 		this.expireAfter = from.expireAfter;
 		this.crashExpireAfter = from.crashExpireAfter;
+		this.keysAfterExpiry = from.keysAfterExpiry;
+		this.longLease = from.longLease;
 	}
 
 	/** Starts from the defaults. */
@@ -60,9 +72,36 @@ public final class QuorumSettings {
 		return this.expireAfter;
 	}
 
-	/** Returns how long a voter must refuse connections before its vote expires. */
+	/**
+	 * Returns how long a voter must refuse connections before its vote expires, if it
+	 * {@linkplain #expiresAfterCrash() does}.
+	 */
 	public Duration crashExpireAfter() {
-		return this.crashExpireAfter;
+		return (this.crashExpireAfter != null) ? this.crashExpireAfter : DEFAULT_CRASH_EXPIRE_AFTER;
+	}
+
+	/**
+	 * Returns whether the vote of a voter that refuses connections expires. It does not
+	 * if votes never expire and {@link #crashExpireAfter()} is not set.
+	 */
+	public boolean expiresAfterCrash() {
+		return this.expireAfter != null || this.crashExpireAfter != null;
+	}
+
+	/**
+	 * Returns whether a leader grants singletons and locks although it owes its majority
+	 * to expired votes. A long split then gives them two owners.
+	 */
+	public boolean keysAfterExpiry() {
+		return this.keysAfterExpiry;
+	}
+
+	/**
+	 * Returns for how long a cluster of several members without seed nodes keeps its
+	 * leader while the witness is away.
+	 */
+	public Duration longLease() {
+		return this.longLease;
 	}
 
 	@Override
@@ -78,11 +117,13 @@ public final class QuorumSettings {
 	@Override
 	public String toString() {
 		return "QuorumSettings[mode=" + this.mode + ", expireAfter=" + this.expireAfter + ", crashExpireAfter="
-				+ this.crashExpireAfter + "]";
+				+ crashExpireAfter() + ", keysAfterExpiry=" + this.keysAfterExpiry + ", longLease=" + this.longLease
+				+ "]";
 	}
 
 	private List<@Nullable Object> values() {
-		return Arrays.asList(this.mode, this.expireAfter, this.crashExpireAfter);
+		return Arrays.asList(this.mode, this.expireAfter, crashExpireAfter(), expiresAfterCrash(), this.keysAfterExpiry,
+				this.longLease);
 	}
 
 	/**
@@ -94,7 +135,11 @@ public final class QuorumSettings {
 
 		private @Nullable Duration expireAfter = Duration.ofMinutes(10);
 
-		private Duration crashExpireAfter = Duration.ofSeconds(30);
+		private @Nullable Duration crashExpireAfter;
+
+		private boolean keysAfterExpiry;
+
+		private Duration longLease = Duration.ofSeconds(60);
 
 		private Builder() {
 		}
@@ -103,6 +148,8 @@ public final class QuorumSettings {
 			this.mode = from.mode;
 			this.expireAfter = from.expireAfter;
 			this.crashExpireAfter = from.crashExpireAfter;
+			this.keysAfterExpiry = from.keysAfterExpiry;
+			this.longLease = from.longLease;
 		}
 
 		/** The default is {@link QuorumMode#SEEDS}. */
@@ -117,9 +164,24 @@ public final class QuorumSettings {
 			return this;
 		}
 
-		/** From 5 s to 1 d. The default is 30 s. */
+		/**
+		 * From 5 s to 1 d. The default is 30 s, or never if {@link #expireAfter} is
+		 * never.
+		 */
 		public Builder crashExpireAfter(Duration crashExpireAfter) {
 			this.crashExpireAfter = crashExpireAfter;
+			return this;
+		}
+
+		/** The default is false. */
+		public Builder keysAfterExpiry(boolean keysAfterExpiry) {
+			this.keysAfterExpiry = keysAfterExpiry;
+			return this;
+		}
+
+		/** From 10 s to 10 min. The default is 60 s. */
+		public Builder longLease(Duration longLease) {
+			this.longLease = longLease;
 			return this;
 		}
 
