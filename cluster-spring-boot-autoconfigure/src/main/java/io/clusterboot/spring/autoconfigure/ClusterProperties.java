@@ -9,10 +9,12 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.OnForeignCluster;
 import io.clusterboot.settings.OnRemoved;
+import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.settings.ReachabilityRule;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.StringUtils;
 
@@ -126,12 +128,38 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * have the same value.
 	 * @param expireAfter Time after which the vote of a seed node that does not respond
 	 * expires in a group without a majority, or 'never'. After this time, both sides of a
-	 * network partition may have a leader.
+	 * network partition may have a leader, but singletons and locks keep waiting.
 	 * @param crashExpireAfter Time after which the vote of a seed node whose port refuses
-	 * connections expires in a group without a majority.
+	 * connections expires in a group without a majority. If 'expire-after' is 'never',
+	 * the vote expires only if this property is set.
+	 * @param keysAfterExpiry Whether a leader grants singletons and locks although it
+	 * owes its majority to expired votes. A long network partition then gives them two
+	 * owners.
+	 * @param longLease Time for which a cluster of several members without seed nodes
+	 * keeps its leader while the witness is away. If the leader and all its deputies
+	 * crash, the next leader waits for this time.
 	 */
 	public record Quorum(@DefaultValue("seeds") QuorumMode mode, @DefaultValue("10m") VoteExpiry expireAfter,
-			@DefaultValue("30s") Duration crashExpireAfter) {
+			@DefaultValue("30s") Duration crashExpireAfter, @DefaultValue("false") boolean keysAfterExpiry,
+			@DefaultValue("60s") Duration longLease) {
+
+		/**
+		 * Creates the properties.
+		 */
+		@ConstructorBinding
+		public Quorum {
+		}
+
+		/**
+		 * Creates the properties with the default values of the other ones.
+		 * @param mode the voters
+		 * @param expireAfter the time after which the vote of a silent seed node expires
+		 * @param crashExpireAfter the same for a seed node that refuses connections
+		 */
+		public Quorum(QuorumMode mode, VoteExpiry expireAfter, Duration crashExpireAfter) {
+			this(mode, expireAfter, crashExpireAfter, QuorumSettings.DEFAULT.keysAfterExpiry(),
+					QuorumSettings.DEFAULT.longLease());
+		}
 
 	}
 
@@ -141,7 +169,7 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * @param stableAfter Time that members must be unreachable before the primary group
 	 * removes them. By default, it depends on the size of the cluster.
 	 * @param crashStableAfter Time that members must be unreachable before the primary
-	 * group removes them if all of them have crashed.
+	 * group removes them if all of them refuse connections, as after a crash.
 	 * @param downIndirectlyConnected Whether to remove as few members as necessary so
 	 * that all remaining members can reach each other.
 	 */

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure;
 
+import java.time.Duration;
 import java.util.function.Predicate;
 
 import io.clusterboot.InvalidAddressException;
@@ -22,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -99,7 +101,7 @@ class ClusterSettingsConfiguration {
 		builder.onRemoved(properties.onRemoved());
 		builder.onForeignCluster(properties.onForeignCluster());
 		builder.failureDetector(failureDetector(properties.failureDetector()));
-		builder.quorum(quorum(properties.quorum()));
+		builder.quorum(quorum(properties.quorum(), environment));
 		builder.downing(downing(properties.downing()));
 		PropertyMapper map = PropertyMapper.get();
 		map.from(bindHost(properties)).to(builder::bindHost);
@@ -167,12 +169,19 @@ class ClusterSettingsConfiguration {
 			.build();
 	}
 
-	private QuorumSettings quorum(ClusterProperties.Quorum properties) {
-		return QuorumSettings.builder()
+	private QuorumSettings quorum(ClusterProperties.Quorum properties, Environment environment) {
+		QuorumSettings.Builder builder = QuorumSettings.builder()
 			.mode(properties.mode())
 			.expireAfter(properties.expireAfter().after())
-			.crashExpireAfter(properties.crashExpireAfter())
-			.build();
+			.keysAfterExpiry(properties.keysAfterExpiry())
+			.longLease(properties.longLease());
+		// The default value does not apply if votes never expire, but the same value does
+		// if it is set.
+		if (!properties.crashExpireAfter().equals(QuorumSettings.DEFAULT.crashExpireAfter())
+				|| Binder.get(environment).bind("clusterboot.quorum.crash-expire-after", Duration.class).isBound()) {
+			builder.crashExpireAfter(properties.crashExpireAfter());
+		}
+		return builder.build();
 	}
 
 	private DowningSettings downing(ClusterProperties.Downing properties) {

@@ -71,6 +71,7 @@ class ClusterSettingsConfigurationTests {
 				"clusterboot.min-members=3", "clusterboot.min-members-by-role.worker=2",
 				"clusterboot.metadata.zone=eu-1", "clusterboot.quorum.mode=none",
 				"clusterboot.quorum.expire-after=never", "clusterboot.quorum.crash-expire-after=1m",
+				"clusterboot.quorum.keys-after-expiry=true", "clusterboot.quorum.long-lease=2m",
 				"clusterboot.downing.down-indirectly-connected=true", "clusterboot.downing.stable-after=12s",
 				"clusterboot.downing.crash-stable-after=1s", "clusterboot.failure-detector.heartbeat-interval=500ms",
 				"clusterboot.failure-detector.threshold=10.5", "clusterboot.failure-detector.acceptable-pause=4s",
@@ -93,6 +94,8 @@ class ClusterSettingsConfigurationTests {
 					.mode(QuorumMode.NONE)
 					.expireAfter(null)
 					.crashExpireAfter(Duration.ofMinutes(1))
+					.keysAfterExpiry(true)
+					.longLease(Duration.ofMinutes(2))
 					.build())
 				.downing(DowningSettings.builder()
 					.stableAfter(Duration.ofSeconds(12))
@@ -116,6 +119,15 @@ class ClusterSettingsConfigurationTests {
 				.onRemoved(OnRemoved.STOP_CLUSTER)
 				.onForeignCluster(OnForeignCluster.REPORT)
 				.build()));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "clusterboot.name=orders, false", "clusterboot.quorum.crash-expire-after=, false",
+			"clusterboot.quorum.crash-expire-after=30s, true", "clusterboot.quorum.crashExpireAfter=30s, true" })
+	void neverCoversRefusalsUnlessTheirTimeIsSet(String property, boolean expires) {
+		this.contextRunner.withPropertyValues("clusterboot.quorum.expire-after=never", property)
+			.run((context) -> assertThat(context.getBean(ClusterSettings.class).quorum().expiresAfterCrash())
+				.isEqualTo(expires));
 	}
 
 	@Test
@@ -152,7 +164,7 @@ class ClusterSettingsConfigurationTests {
 			"clusterboot.failure-detector.threshold, 99", "clusterboot.weakly-up-after, 1ms",
 			"clusterboot.shutdown-timeout, 2d", "clusterboot.join-timeout, 1ms", "clusterboot.formation-timeout, 1ms",
 			"clusterboot.quorum.expire-after, 5s", "clusterboot.quorum.crash-expire-after, 1s",
-			"clusterboot.downing.crash-stable-after, 2h" })
+			"clusterboot.quorum.long-lease, 9s", "clusterboot.downing.crash-stable-after, 2h" })
 	void failureNamesThePropertyThatIsOutOfRange(String property, String value) {
 		this.contextRunner.withPropertyValues(property + "=" + value)
 			.run((context) -> assertThat(context).getFailure()

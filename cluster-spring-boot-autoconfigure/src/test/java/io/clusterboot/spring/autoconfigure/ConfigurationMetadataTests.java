@@ -14,6 +14,7 @@ import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
@@ -75,7 +76,7 @@ class ConfigurationMetadataTests {
 				continue;
 			}
 			names.add(name);
-			DefaultValue annotation = type.getDeclaredConstructors()[0].getParameters()[i]
+			DefaultValue annotation = BeanUtils.getResolvableConstructor(type).getParameters()[i]
 				.getAnnotation(DefaultValue.class);
 			if (annotation != null && annotation.value().length == 1) {
 				defaults.put(name, annotation.value()[0]);
