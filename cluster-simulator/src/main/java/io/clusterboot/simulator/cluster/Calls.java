@@ -9,6 +9,7 @@ import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.grpc.WireFormat;
+import io.clusterboot.simulator.cluster.NetworkConditions.Acceptance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,13 +63,16 @@ final class Calls {
 	 * given up or terminated.
 	 */
 	private void connect(long id, SimulatedNode caller, SimulatedNode target, Request request, boolean twice) {
-		boolean accepts = target.isRunning();
+		Acceptance acceptance = this.conditions.acceptance(caller, target);
 		long process = target.process();
 		transmit(target, caller, () -> {
-			if (!accepts) {
+			if (acceptance == Acceptance.REFUSED) {
 				fail(id, Disconnect.REFUSED);
 			}
-			else if (this.pending.containsKey(id)) {
+			else if (acceptance == Acceptance.CLOSED) {
+				fail(id, Disconnect.RESET);
+			}
+			else if (acceptance == Acceptance.ACCEPTED && this.pending.containsKey(id)) {
 				send(id, caller, target, process, request);
 				if (twice) {
 					send(this.number++, caller, target, process, request);
@@ -80,7 +84,7 @@ final class Calls {
 	private void send(long id, SimulatedNode caller, SimulatedNode target, long process, Request request) {
 		Request received = transcode(request);
 		transmit(caller, target, () -> {
-			if (target.isRunning() && target.process() == process) {
+			if (target.isRunning() && target.process() == process && !this.conditions.isRefused(caller, target)) {
 				target.arrive(new Input.CallReceived(id, received));
 			}
 			else {
@@ -109,7 +113,10 @@ final class Calls {
 		}
 		Response response = transcode(reply.response());
 		transmit(node, call.caller, () -> {
-			if (this.pending.remove(reply.call()) != null && call.isWaiting()) {
+			if (this.conditions.isRefused(call.caller, node)) {
+				fail(reply.call(), Disconnect.RESET);
+			}
+			else if (this.pending.remove(reply.call()) != null && call.isWaiting()) {
 				call.caller.arrive(new Input.CallAnswered(call.number, response));
 			}
 		});

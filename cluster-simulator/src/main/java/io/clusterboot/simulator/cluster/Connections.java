@@ -101,15 +101,19 @@ final class Connections {
 		}
 	}
 
-	/** Accepts the connection. The kernel does so even if the process is paused. */
 	private void accept(Connection connection) {
 		if (connection.closed) {
 			return;
 		}
-		if (!connection.target.isRunning()) {
-			end(connection, Disconnect.REFUSED);
-			return;
+		switch (this.conditions.acceptance(connection.dialler, connection.target)) {
+			case ACCEPTED -> establish(connection);
+			case REFUSED -> end(connection, Disconnect.REFUSED);
+			case CLOSED, HELD -> notifyPeer(connection, connection.target, connection.dialler);
 		}
+	}
+
+	/** Establishes the connection. The kernel does so even if the process is paused. */
+	private void establish(Connection connection) {
 		connection.acceptedId = this.nextAccepted--;
 		of(connection.target).put(connection.acceptedId, connection);
 		connection.forward.pump();
@@ -185,11 +189,14 @@ final class Connections {
 		}
 	}
 
+	/**
+	 * Resets a connection to a terminated process as soon as the peer can learn of it.
+	 */
 	private void notifyPeer(Connection connection, SimulatedNode from, SimulatedNode to) {
 		if (connection.closed) {
 			return;
 		}
-		if (this.conditions.isBroken(from, to)) {
+		if (this.conditions.isBroken(from, to) || this.conditions.isHeldByProxy(to, from)) {
 			this.cluster.after(RETRY_INTERVAL_MS, () -> notifyPeer(connection, from, to));
 		}
 		else {

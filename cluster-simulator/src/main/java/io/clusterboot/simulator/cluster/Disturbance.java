@@ -15,6 +15,19 @@ public final class Disturbance {
 		/** All traffic is blocked. */
 		CUT,
 
+		/** Connections that the senders open to the receivers are reset and refused. */
+		REFUSING_CUT,
+
+		/**
+		 * A proxy accepts connections for a receiver that does not run, and closes them.
+		 */
+		CLOSING_PROXY,
+
+		/**
+		 * A proxy accepts connections for a receiver that does not run, and is silent.
+		 */
+		SILENT_PROXY,
+
 		/** A share of the segments is lost. */
 		LOSS,
 
@@ -59,6 +72,11 @@ public final class Disturbance {
 
 	Kind kind() {
 		return this.kind;
+	}
+
+	/** Returns whether this affects the traffic between running processes. */
+	boolean affectsTraffic() {
+		return this.kind != Kind.CLOSING_PROXY && this.kind != Kind.SILENT_PROXY;
 	}
 
 	double rate() {

@@ -32,8 +32,40 @@ final class NetworkConditions {
 	}
 
 	boolean isCut(SimulatedNode from, SimulatedNode to) {
+		return has(Disturbance.Kind.CUT, from, to) || isRefused(from, to);
+	}
+
+	/**
+	 * Returns whether a firewall rejects the connections that a node opens to another.
+	 */
+	boolean isRefused(SimulatedNode dialler, SimulatedNode target) {
+		return has(Disturbance.Kind.REFUSING_CUT, dialler, target);
+	}
+
+	/** Returns whether a proxy keeps connections to a terminated process open. */
+	boolean isHeldByProxy(SimulatedNode peer, SimulatedNode target) {
+		return !target.isRunning() && has(Disturbance.Kind.SILENT_PROXY, peer, target);
+	}
+
+	/**
+	 * Returns what a node gets that opens a connection to another one now.
+	 */
+	Acceptance acceptance(SimulatedNode dialler, SimulatedNode target) {
+		if (isRefused(dialler, target)) {
+			return Acceptance.REFUSED;
+		}
+		if (target.isRunning()) {
+			return Acceptance.ACCEPTED;
+		}
+		if (isHeldByProxy(dialler, target)) {
+			return Acceptance.HELD;
+		}
+		return has(Disturbance.Kind.CLOSING_PROXY, dialler, target) ? Acceptance.CLOSED : Acceptance.REFUSED;
+	}
+
+	private boolean has(Disturbance.Kind kind, SimulatedNode from, SimulatedNode to) {
 		for (Disturbance disturbance : this.disturbances) {
-			if (disturbance.kind() == Disturbance.Kind.CUT && disturbance.concerns(from.index(), to.index())) {
+			if (disturbance.kind() == kind && disturbance.concerns(from.index(), to.index())) {
 				return true;
 			}
 		}
@@ -41,11 +73,12 @@ final class NetworkConditions {
 	}
 
 	/**
-	 * Returns whether traffic between two nodes is cut in at least one direction, so that
-	 * nothing is acknowledged.
+	 * Returns whether traffic between two nodes is dropped in at least one direction, so
+	 * that nothing is acknowledged.
 	 */
 	boolean isBroken(SimulatedNode one, SimulatedNode other) {
-		return !this.disturbances.isEmpty() && (isCut(one, other) || isCut(other, one));
+		return !this.disturbances.isEmpty()
+				&& (has(Disturbance.Kind.CUT, one, other) || has(Disturbance.Kind.CUT, other, one));
 	}
 
 	/** Returns the delay of one segment, including retransmissions. */
@@ -82,6 +115,23 @@ final class NetworkConditions {
 			}
 		}
 		return 0;
+	}
+
+	/** The answer to an attempt to open a connection. */
+	enum Acceptance {
+
+		/** The process accepts it. */
+		ACCEPTED,
+
+		/** The host or a firewall refuses it. */
+		REFUSED,
+
+		/** A proxy accepts and closes it. */
+		CLOSED,
+
+		/** A proxy accepts it and stays silent. */
+		HELD
+
 	}
 
 }

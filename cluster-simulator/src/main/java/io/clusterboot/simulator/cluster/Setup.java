@@ -12,7 +12,7 @@ import io.clusterboot.settings.ClusterSettings;
  *
  * @param seed the source of all randomness
  * @param nodes the settings of each node, whose address must be that of
- * {@link SimulatedCluster#address}
+ * {@link SimulatedCluster#address} or {@link SimulatedCluster#loopbackAddress}
  * @param wire whether frames pass the real wire encoding, so that bytes are counted
  */
 public record Setup(long seed, List<ClusterSettings> nodes, boolean wire) {
@@ -24,9 +24,10 @@ public record Setup(long seed, List<ClusterSettings> nodes, boolean wire) {
 	public Setup {
 		nodes = List.copyOf(nodes);
 		for (int i = 0; i < nodes.size(); i++) {
-			if (!nodes.get(i).address().equals(SimulatedCluster.address(i))) {
-				throw new IllegalArgumentException("Node " + i + " must have the address " + SimulatedCluster.address(i)
-						+ " and not " + nodes.get(i).address());
+			NodeAddress address = nodes.get(i).address();
+			if (!address.equals(SimulatedCluster.address(i)) && !address.equals(SimulatedCluster.loopbackAddress(i))) {
+				throw new IllegalArgumentException(
+						"Node " + i + " must have the address " + SimulatedCluster.address(i) + " and not " + address);
 			}
 		}
 	}

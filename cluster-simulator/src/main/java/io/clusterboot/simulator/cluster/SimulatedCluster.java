@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedCluster {
 
+	private static final String LOOPBACK_HOST = "127.0.0.1";
+
+	private static final int FIRST_LOOPBACK_PORT = 10_000;
+
 	private final Setup setup;
 
 	private final VirtualTimeScheduler timeline = new VirtualTimeScheduler();
@@ -61,11 +65,23 @@ public final class SimulatedCluster {
 	}
 
 	/**
+	 * Returns the address of a node in a cluster that runs on one machine.
+	 * @param index the index of the node, starting at 0
+	 * @return {@code 127.0.0.1:10000} and so on
+	 */
+	public static NodeAddress loopbackAddress(int index) {
+		return new NodeAddress(LOOPBACK_HOST, FIRST_LOOPBACK_PORT + index);
+	}
+
+	/**
 	 * Returns the index of a node.
 	 * @param address the address
 	 * @return the index, starting at 0
 	 */
 	public static int indexOf(NodeAddress address) {
+		if (LOOPBACK_HOST.equals(address.host())) {
+			return address.port() - FIRST_LOOPBACK_PORT;
+		}
 		return Integer.parseInt(address.host(), 1, address.host().length(), 10);
 	}
 
@@ -165,7 +181,7 @@ public final class SimulatedCluster {
 	 * @return the node, or null if there is none
 	 */
 	@Nullable SimulatedNode at(NodeAddress address) {
-		int index = address.host().startsWith("n") ? indexOf(address) : -1;
+		int index = (address.host().startsWith("n") || LOOPBACK_HOST.equals(address.host())) ? indexOf(address) : -1;
 		return (index >= 0 && index < this.nodes.size()) ? this.nodes.get(index) : null;
 	}
 

@@ -66,6 +66,33 @@ public final class SimulatedNetwork {
 	}
 
 	/**
+	 * Rejects the connections that some nodes open to others, as a firewall does. Open
+	 * ones are reset, and new ones are refused although the process runs. Connections
+	 * that are opened in the other direction keep working.
+	 * @param from the nodes that open connections
+	 * @param to the nodes that seem to refuse them
+	 * @return the disturbance
+	 */
+	public Disturbance refuse(Collection<SimulatedNode> from, Collection<SimulatedNode> to) {
+		Disturbance cut = begin(new Disturbance(Disturbance.Kind.REFUSING_CUT, from, to, 1, 0, 0));
+		this.connections.reset(cut, 1);
+		return cut;
+	}
+
+	/**
+	 * Puts a proxy in front of nodes, which accepts connections while their process does
+	 * not run.
+	 * @param nodes the nodes
+	 * @param silent whether the proxy keeps connections open until the process runs
+	 * again, instead of closing them
+	 * @return the disturbance
+	 */
+	public Disturbance proxy(Collection<SimulatedNode> nodes, boolean silent) {
+		Disturbance.Kind kind = silent ? Disturbance.Kind.SILENT_PROXY : Disturbance.Kind.CLOSING_PROXY;
+		return begin(new Disturbance(kind, this.cluster.nodes(), nodes, 1, 0, 0));
+	}
+
+	/**
 	 * Loses segments.
 	 * @param from the senders
 	 * @param to the receivers
@@ -169,7 +196,8 @@ public final class SimulatedNetwork {
 	 * Returns whether the traffic from one node to another is cut.
 	 * @param from the sender
 	 * @param to the receiver
-	 * @return true while the traffic is cut
+	 * @return true while the traffic is dropped or the connections of the sender are
+	 * refused
 	 */
 	public boolean isCut(SimulatedNode from, SimulatedNode to) {
 		return this.conditions.isCut(from, to);
@@ -183,7 +211,8 @@ public final class SimulatedNetwork {
 	 */
 	public boolean isDisturbed(SimulatedNode one, SimulatedNode other) {
 		for (Disturbance disturbance : this.conditions.disturbances()) {
-			if (disturbance.concerns(one.index(), other.index()) || disturbance.concerns(other.index(), one.index())) {
+			if (disturbance.affectsTraffic() && (disturbance.concerns(one.index(), other.index())
+					|| disturbance.concerns(other.index(), one.index()))) {
 				return true;
 			}
 		}
@@ -192,10 +221,15 @@ public final class SimulatedNetwork {
 
 	/**
 	 * Returns whether the network is disturbed.
-	 * @return true while there is a disturbance
+	 * @return true while there is a disturbance other than a proxy
 	 */
 	public boolean isDisturbed() {
-		return !this.conditions.disturbances().isEmpty();
+		for (Disturbance disturbance : this.conditions.disturbances()) {
+			if (disturbance.affectsTraffic()) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	void perform(SimulatedNode node, Output.Network output) {

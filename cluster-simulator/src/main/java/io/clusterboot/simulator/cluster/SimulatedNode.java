@@ -368,6 +368,11 @@ public final class SimulatedNode {
 		arrive(new Input.DownMember(1, other.address()));
 	}
 
+	/** Makes the group of this node take over, as an operator does at this node. */
+	public void takeOver() {
+		arrive(new Input.TakeOver(1));
+	}
+
 	/** Delivers an input to the process. */
 	void arrive(Input input) {
 		if (this.running) {

@@ -44,6 +44,9 @@ final class RandomFaults {
 
 	private final List<Function<RandomFaults, Drawn>> classes;
 
+	/** The share of the cuts that refuse connections: none, half or all. */
+	private final double refusingShare;
+
 	private int clockJumps;
 
 	/**
@@ -63,6 +66,7 @@ final class RandomFaults {
 		this.reserve = reserve;
 		this.seeds = seeds;
 		this.classes = swarm(random, hasWitness);
+		this.refusingShare = random.nextInt(3) / 2.0;
 	}
 
 	private static List<Function<RandomFaults, Drawn>> swarm(Random random, boolean hasWitness) {
@@ -71,7 +75,7 @@ final class RandomFaults {
 				RandomFaults::stall, RandomFaults::clockJump, RandomFaults::replay, RandomFaults::cut,
 				RandomFaults::oneWayCut, RandomFaults::restartInCut, RandomFaults::replace, RandomFaults::reconfigure,
 				RandomFaults::badLinks, RandomFaults::loss, RandomFaults::delay, RandomFaults::resets,
-				RandomFaults::slowReceiver));
+				RandomFaults::slowReceiver, RandomFaults::restartBehindProxy));
 		if (hasWitness) {
 			all.add(RandomFaults::witnessAway);
 		}
@@ -129,8 +133,17 @@ final class RandomFaults {
 			case 1 -> Selector.of(this.candidates);
 			default -> side;
 		};
-		return new Drawn(new NetworkFault.Cut(traffic(side, Direction.BOTH)), 10 * SECOND + length(),
+		return new Drawn(cutOf(traffic(side, Direction.BOTH)), Math.max(10 * SECOND, outage()),
 				new NodeFault.Restart(restarted, this.random.nextLong(10 * SECOND), false, spread()));
+	}
+
+	/** Kills processes behind a proxy, and mostly starts them again. */
+	private Drawn restartBehindProxy() {
+		Selector nodes = few();
+		NodeFault end = (this.random.nextInt(3) == 0) ? new NodeFault.Crash(nodes, spread())
+				: new NodeFault.Restart(nodes, this.random.nextLong(10 * SECOND), false, spread());
+		Selector proxied = this.random.nextBoolean() ? nodes : Selector.of(this.candidates);
+		return new Drawn(new NodeFault.Proxy(proxied, this.random.nextBoolean()), Math.max(10 * SECOND, outage()), end);
 	}
 
 	/** Replaces nodes with others at new addresses. */
@@ -184,7 +197,8 @@ final class RandomFaults {
 	}
 
 	private Drawn witnessAway() {
-		return duration(new NodeFault.WitnessAway(some(this.candidates.size())));
+		Selector nodes = (this.random.nextInt(3) == 0) ? Selector.of(this.candidates) : some(this.candidates.size());
+		return new Drawn(new NodeFault.WitnessAway(nodes), outage(), null);
 	}
 
 	private Drawn clockJump() {
@@ -197,18 +211,22 @@ final class RandomFaults {
 	}
 
 	private Drawn cut() {
-		return duration(new NetworkFault.Cut(traffic(some(Math.max(1, this.candidates.size() - 1)), Direction.BOTH)));
+		return new Drawn(cutOf(traffic(some(Math.max(1, this.candidates.size() - 1)), Direction.BOTH)), outage(), null);
 	}
 
 	private Drawn oneWayCut() {
-		return duration(new NetworkFault.Cut(traffic(few(), direction())));
+		return new Drawn(cutOf(traffic(few(), direction())), outage(), null);
 	}
 
 	/** Cuts only some links of one node. */
 	private Drawn badLinks() {
 		Selector one = some(1);
-		return duration(
-				new NetworkFault.Cut(new Traffic(one, new Selector("random 25% of not " + one.text()), direction())));
+		Traffic links = new Traffic(one, new Selector("random 25% of not " + one.text()), direction());
+		return new Drawn(cutOf(links), outage(), null);
+	}
+
+	private Fault cutOf(Traffic traffic) {
+		return new NetworkFault.Cut(traffic, this.random.nextDouble() < this.refusingShare);
 	}
 
 	private Drawn loss() {
@@ -264,6 +282,14 @@ final class RandomFaults {
 			case 1, 2 -> SECOND + this.random.nextLong(15 * SECOND);
 			default -> 10 * SECOND + this.random.nextLong(50 * SECOND);
 		};
+	}
+
+	/**
+	 * Returns a duration that is sometimes long enough for votes and the long lease of
+	 * the witness to expire.
+	 */
+	private long outage() {
+		return (this.random.nextInt(5) == 0) ? 30 * SECOND + this.random.nextLong(60 * SECOND + 1) : length();
 	}
 
 	private Selector few() {

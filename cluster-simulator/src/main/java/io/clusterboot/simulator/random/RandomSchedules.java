@@ -20,7 +20,7 @@ import io.clusterboot.simulator.schedule.TimedFault;
 /**
  * Draws random schedules: the number of nodes, their settings and the faults. The same
  * seed results in the same schedule. A schedule contains all random choices, so that
- * {@link Shrinker} can reduce it.
+ * {@link Shrinker} can reduce it. The schedules of even seeds have no seed nodes.
  */
 public final class RandomSchedules {
 
@@ -64,6 +64,12 @@ public final class RandomSchedules {
 	/** The time after which the votes of absent voters have expired. */
 	private static final long VOTE_EXPIRY_MS = 30 * SECOND;
 
+	/** The long lease of the witness, for which a process waits that is not a deputy. */
+	private static final long LONG_LEASE_MS = 60 * SECOND;
+
+	/** The time for which the successor of a crashed leader waits for former owners. */
+	private static final long FORMER_OWNERS_MS = 8 * SECOND;
+
 	/** The share of faulty nodes up to which no healthy node may be downed. */
 	private static final int FAULTY_PERCENT = 20;
 
@@ -80,7 +86,7 @@ public final class RandomSchedules {
 	 */
 	public static Schedule safety(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 1);
-		BaseSchedule base = base(name, random, nodes, millis);
+		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed);
 		// in a third of the runs the faults start immediately
 		long from = (random.nextInt(3) == 0) ? 1 : FORMATION_MS;
 		return base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis));
@@ -97,12 +103,7 @@ public final class RandomSchedules {
 	 */
 	public static Schedule seedless(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 3);
-		BaseSchedule base = base(name, random, nodes, millis);
-		Map<String, String> settings = new LinkedHashMap<>(base.schedule.settings());
-		settings.put(QUORUM_MODE, "witness");
-		settings.put("clusterboot.contact-points.enabled", "true");
-		base = new BaseSchedule(base.schedule.withSeedNodes(Selector.NONE).withSettings(settings), List.of(),
-				base.reserve);
+		BaseSchedule base = base(name, random, nodes, millis).withoutSeedNodes();
 		return base.schedule.withFaults(base.draw(random, base.nodes()).between(1, millis));
 	}
 
@@ -118,7 +119,7 @@ public final class RandomSchedules {
 	 */
 	public static Schedule liveness(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 2);
-		BaseSchedule base = base(name, random, nodes, millis);
+		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed);
 		long end = Math.max(millis / 2, millis - RECOVERY_MS);
 		boolean fewFaulty = random.nextBoolean();
 		List<Integer> faulty = new ArrayList<>(base.nodes());
@@ -128,22 +129,29 @@ public final class RandomSchedules {
 		}
 		List<TimedFault> faults = new ArrayList<>(
 				base.draw(random, faulty).between(Math.min(FORMATION_MS, end / 2), end));
+		boolean seedless = base.seeds.isEmpty();
 		boolean majorityIsHealthy = 2 * base.seeds.stream().filter(faulty::contains).count() < base.seeds.size();
 		long last = end + MAX_RESTART_MS;
 		// a few faulty nodes may remain stopped, but a starting node needs a seed node
-		boolean allReturn = !fewFaulty || random.nextBoolean() || faulty.containsAll(base.seeds);
+		boolean allReturn = !fewFaulty || random.nextBoolean() || (!seedless && faulty.containsAll(base.seeds));
 		if (allReturn) {
 			faults.add(TimedFault.once(new NodeFault.Start(Selector.ALL, Spread.NONE), last, 0));
 		}
-		long expiry = (allReturn || majorityIsHealthy) ? 0 : VOTE_EXPIRY_MS;
+		boolean votersReturn = seedless || allReturn || majorityIsHealthy;
+		long expiry = votersReturn ? 0 : VOTE_EXPIRY_MS;
+		// it takes two faulty nodes to lose a leader and all its deputies
+		boolean awaitsLongLease = seedless && faulty.size() > 1 && faults.stream().anyMatch(RandomSchedules::kills);
+		long leaderless = awaitsLongLease ? LONG_LEASE_MS : expiry + MAX_LEADERLESS_MS;
+		long merge = awaitsLongLease ? LONG_LEASE_MS + FORMER_OWNERS_MS : expiry + MAX_MERGE_MS;
+		long ownerless = awaitsLongLease ? LONG_LEASE_MS + FORMER_OWNERS_MS : MAX_MERGE_MS + MAX_OWNERLESS_MS;
 		List<TimedExpectation> expectations = new ArrayList<>();
-		expectations
-			.add(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), last, expiry + MAX_MERGE_MS));
+		expectations.add(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), last, merge));
 		expectations.add(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), millis, 0));
-		expectations
-			.add(TimedExpectation.at(new StateExpectation.Primary(Selector.RUNNING), last, expiry + MAX_LEADERLESS_MS));
-		expectations.add(TimedExpectation.at(new StateExpectation.Owned(Selector.RUNNING), last,
-				expiry + MAX_MERGE_MS + MAX_OWNERLESS_MS));
+		expectations.add(TimedExpectation.at(new StateExpectation.Primary(Selector.RUNNING), last, leaderless));
+		// a leader that owes its majority to expired votes grants no keys
+		if (votersReturn) {
+			expectations.add(TimedExpectation.at(new StateExpectation.Owned(Selector.RUNNING), last, ownerless));
+		}
 		expectations.add(new TimedExpectation(new IntervalExpectation.MaxRejoins(1, Selector.ALL), last, 0,
 				TimedExpectation.END));
 		if (fewFaulty && majorityIsHealthy && protectHealthyMembers(base.schedule.settings())) {
@@ -151,6 +159,11 @@ public final class RandomSchedules {
 				.always(new IntervalExpectation.NeverDowned(new Selector("not " + Selector.of(faulty).text()))));
 		}
 		return base.schedule.withFaults(faults).withExpectations(expectations);
+	}
+
+	private static boolean kills(TimedFault timed) {
+		return timed.fault() instanceof NodeFault.Crash
+				|| (timed.fault() instanceof NodeFault.Restart restart && !restart.leaves());
 	}
 
 	/**
@@ -219,6 +232,17 @@ public final class RandomSchedules {
 	 * @param reserve the nodes that do not start at the beginning
 	 */
 	private record BaseSchedule(Schedule schedule, List<Integer> seeds, List<Integer> reserve) {
+
+		BaseSchedule forSeed(long seed) {
+			return (seed % 2 == 0) ? withoutSeedNodes() : this;
+		}
+
+		BaseSchedule withoutSeedNodes() {
+			Schedule seedless = this.schedule.withSeedNodes(Selector.NONE)
+				.withSettings(Map.of(QUORUM_MODE, "witness"))
+				.withSettings(Map.of("clusterboot.contact-points.enabled", "true"));
+			return new BaseSchedule(seedless, List.of(), this.reserve);
+		}
 
 		List<Integer> nodes() {
 			return IntStream.range(0, this.schedule.nodes()).boxed().toList();

@@ -116,7 +116,8 @@ public final class Shrinker {
 	private static Schedule withNodes(Schedule schedule, int nodes) {
 		Selector seedNodes = schedule.seedNodes().below(nodes);
 		Selector started = schedule.started().below(nodes);
-		if (nodes < 1 || seedNodes.equals(Selector.NONE) || started.equals(Selector.NONE)) {
+		boolean losesAllSeedNodes = seedNodes.equals(Selector.NONE) && !schedule.seedNodes().equals(Selector.NONE);
+		if (nodes < 1 || losesAllSeedNodes || started.equals(Selector.NONE)) {
 			return schedule;
 		}
 		List<TimedFault> faults = new ArrayList<>();

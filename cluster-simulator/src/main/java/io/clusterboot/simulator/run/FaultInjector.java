@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
+import io.clusterboot.simulator.cluster.Disturbance;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.schedule.NetworkFault;
@@ -110,6 +111,9 @@ final class FaultInjector {
 			nodes.forEach((node) -> affecting((subject) -> this.processes.down(subject, down.by()))
 				.accept(this.cluster.node(node)));
 		}
+		else if (fault instanceof NodeFault.TakeOver) {
+			nodes.forEach((node) -> this.cluster.node(node).takeOver());
+		}
 		else if (fault instanceof NodeFault.ClockJump jump) {
 			nodes.forEach((node) -> this.cluster.node(node).jumpClock(jump.byMillis()));
 		}
@@ -130,6 +134,11 @@ final class FaultInjector {
 		}
 		if (fault instanceof NodeFault.WitnessAway) {
 			nodes.forEach((node) -> this.cluster.node(node).loseWitness(until));
+			return;
+		}
+		if (fault instanceof NodeFault.Proxy proxy) {
+			Disturbance begun = this.cluster.network().proxy(this.selection.nodes(nodes), proxy.silent());
+			this.cluster.at(until, () -> this.cluster.network().end(begun));
 			return;
 		}
 		this.faultHistory.startFault(nodes);

@@ -81,8 +81,8 @@ final class NetworkFaultInjector {
 	private List<Disturbance> begin(NetworkFault fault, List<SimulatedNode> nodes, List<SimulatedNode> with) {
 		SimulatedNetwork network = this.cluster.network();
 		Direction direction = fault.traffic().direction();
-		if (fault instanceof NetworkFault.Cut) {
-			return directed(direction, nodes, with, network::cut);
+		if (fault instanceof NetworkFault.Cut cut) {
+			return directed(direction, nodes, with, cut.refuses() ? network::refuse : network::cut);
 		}
 		if (fault instanceof NetworkFault.Loss loss) {
 			return directed(direction, nodes, with, (from, to) -> network.loss(from, to, loss.rate()));

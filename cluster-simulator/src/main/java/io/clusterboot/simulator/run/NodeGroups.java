@@ -21,6 +21,8 @@ final class NodeGroups implements NodeInventory {
 
 	private final int size;
 
+	private final boolean loopback;
+
 	private final List<Integer> seeds;
 
 	private final Map<String, List<Integer>> groups = new HashMap<>();
@@ -28,6 +30,7 @@ final class NodeGroups implements NodeInventory {
 	NodeGroups(Schedule schedule, long seed) {
 		this.seed = seed;
 		this.size = schedule.nodes();
+		this.loopback = schedule.loopback();
 		this.seeds = select(schedule.seedNodes());
 		schedule.groups()
 			.forEach((name, selector) -> this.groups.put(name,
@@ -47,7 +50,11 @@ final class NodeGroups implements NodeInventory {
 	}
 
 	List<NodeAddress> addresses(Selector selector) {
-		return select(selector).stream().map(SimulatedCluster::address).toList();
+		return select(selector).stream().map(this::address).toList();
+	}
+
+	NodeAddress address(int node) {
+		return this.loopback ? SimulatedCluster.loopbackAddress(node) : SimulatedCluster.address(node);
 	}
 
 	@Override

@@ -130,10 +130,7 @@ public final class Simulation {
 		for (int i = 0; i < schedule.nodes(); i++) {
 			Integer number = i;
 			List<NodeAddress> own = seeds;
-			ClusterSettings settings = ClusterSettings.builder()
-				.name("simulation")
-				.address(SimulatedCluster.address(i))
-				.build();
+			ClusterSettings settings = ClusterSettings.builder().name("simulation").address(names.address(i)).build();
 			settings = SettingsBinder.apply(settings, schedule.settings());
 			for (NodeSettings of : schedule.nodeSettings()) {
 				if (names.select(of.nodes()).contains(number)) {

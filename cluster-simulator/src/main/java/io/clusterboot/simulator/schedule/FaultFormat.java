@@ -28,12 +28,16 @@ final class FaultFormat {
 		kinds.put("restart", FaultFormat::restart);
 		kinds.put("leave", (entry) -> new NodeFault.Leave(entry.selector("leave"), Spread.read(entry)));
 		kinds.put("down", (entry) -> new NodeFault.Down(entry.selector("down"), entry.selector("by")));
+		kinds.put("take-over", (entry) -> new NodeFault.TakeOver(entry.selector("take-over")));
+		kinds.put("proxy", (entry) -> new NodeFault.Proxy(entry.selector("proxy"),
+				entry.read("silent", FieldReader::bool, false)));
 		kinds.put("pause", (entry) -> new NodeFault.Pause(entry.selector("pause")));
 		kinds.put("slow", (entry) -> new NodeFault.Slow(entry.selector("slow"), entry.nonNegativeMillis("per-input")));
 		kinds.put("stall", FaultFormat::stall);
 		kinds.put("witness-away", (entry) -> new NodeFault.WitnessAway(entry.selector("witness-away")));
 		kinds.put("clock-jump", (entry) -> new NodeFault.ClockJump(entry.selector("clock-jump"), entry.millis("by")));
-		kinds.put("cut", (entry) -> new NetworkFault.Cut(Traffic.read(entry, "cut")));
+		kinds.put("cut", (entry) -> new NetworkFault.Cut(Traffic.read(entry, "cut"),
+				entry.read("refuses", FieldReader::bool, false)));
 		kinds.put("loss", (entry) -> new NetworkFault.Loss(Traffic.read(entry, "loss"),
 				entry.read("rate", Quantities::share, null)));
 		kinds.put("delay", FaultFormat::delay);

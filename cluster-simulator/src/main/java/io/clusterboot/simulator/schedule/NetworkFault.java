@@ -81,12 +81,14 @@ public sealed interface NetworkFault extends Fault {
 	 * All traffic is blocked.
 	 *
 	 * @param traffic the affected traffic
+	 * @param refuses whether connections are reset and refused, instead of their segments
+	 * being dropped. The direction is then that in which connections are opened
 	 */
-	record Cut(Traffic traffic) implements NetworkFault {
+	record Cut(Traffic traffic, boolean refuses) implements NetworkFault {
 
 		@Override
 		public Fault on(Selector other) {
-			return new Cut(this.traffic.on(other));
+			return new Cut(this.traffic.on(other), this.refuses);
 		}
 
 		@Override
@@ -96,7 +98,7 @@ public sealed interface NetworkFault extends Fault {
 
 		@Override
 		public Map<String, String> details() {
-			return this.traffic.details();
+			return this.refuses ? this.traffic.details("refuses", "true") : this.traffic.details();
 		}
 	}
 

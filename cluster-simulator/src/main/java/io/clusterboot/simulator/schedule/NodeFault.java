@@ -176,6 +176,54 @@ public sealed interface NodeFault extends Fault {
 	}
 
 	/**
+	 * An operator makes a group take over from the voters that it misses.
+	 *
+	 * @param nodes the nodes at which the operator acts
+	 */
+	record TakeOver(Selector nodes) implements NodeFault {
+
+		@Override
+		public Fault on(Selector other) {
+			return new TakeOver(other);
+		}
+
+		@Override
+		public String kind() {
+			return "take-over";
+		}
+	}
+
+	/**
+	 * A proxy accepts connections while the process does not run, so that none is
+	 * refused.
+	 *
+	 * @param nodes the nodes behind a proxy
+	 * @param silent whether the proxy keeps connections open instead of closing them
+	 */
+	record Proxy(Selector nodes, boolean silent) implements NodeFault {
+
+		@Override
+		public Fault on(Selector other) {
+			return new Proxy(other, this.silent);
+		}
+
+		@Override
+		public String kind() {
+			return "proxy";
+		}
+
+		@Override
+		public Map<String, String> details() {
+			return this.silent ? Map.of("silent", "true") : Map.of();
+		}
+
+		@Override
+		public boolean lasts() {
+			return true;
+		}
+	}
+
+	/**
 	 * Pauses the process (SIGSTOP) and resumes it later. Input waits in the meantime.
 	 *
 	 * @param nodes the nodes

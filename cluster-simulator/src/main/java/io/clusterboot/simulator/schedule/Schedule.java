@@ -22,6 +22,7 @@ import java.util.Map;
  * @param wire whether frames pass the real wire encoding, which is needed to measure
  * bytes
  * @param ownership whether all nodes claim the same singletons and locks
+ * @param loopback whether all nodes have loopback addresses
  * @param settings the {@code clusterboot.*} properties of all nodes
  * @param nodeSettings the settings of single nodes
  * @param groups groups of nodes by name, selected once at the beginning; a group may
@@ -31,8 +32,8 @@ import java.util.Map;
  */
 public record Schedule(String name, String description, int nodes, List<Integer> sizes, Selector seedNodes,
 		Selector started, Spread startSpread, long millis, long measureFrom, long measureUntil, boolean wire,
-		boolean ownership, Map<String, String> settings, List<NodeSettings> nodeSettings, Map<String, Selector> groups,
-		List<TimedFault> faults, List<TimedExpectation> expectations) {
+		boolean ownership, boolean loopback, Map<String, String> settings, List<NodeSettings> nodeSettings,
+		Map<String, Selector> groups, List<TimedFault> faults, List<TimedExpectation> expectations) {
 
 	/**
 	 * In larger clusters frames are encoded only while traffic is measured, because
@@ -76,7 +77,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	 */
 	public static Schedule withoutFaults(String name, int nodes, long millis) {
 		return new Schedule(name, "", nodes, List.of(), seeds(nodes), Selector.ALL, Spread.NONE, millis, 0, 0, true,
-				false, Map.of(), List.of(), Map.of(), List.of(), List.of());
+				false, false, Map.of(), List.of(), Map.of(), List.of(), List.of());
 	}
 
 	static Selector seeds(int nodes) {
@@ -93,8 +94,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withNodes(int count) {
 		Selector seeds = this.seedNodes.equals(seeds(this.nodes)) ? seeds(count) : this.seedNodes;
 		return new Schedule(this.name, this.description, count, this.sizes, seeds, this.started, this.startSpread,
-				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.settings,
-				this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.loopback,
+				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -107,8 +108,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withMillis(long duration) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, duration, Math.min(this.measureFrom, duration / 2),
-				Math.min(this.measureUntil, duration), this.wire, this.ownership, this.settings, this.nodeSettings,
-				this.groups, this.faults, this.expectations);
+				Math.min(this.measureUntil, duration), this.wire, this.ownership, this.loopback, this.settings,
+				this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -124,8 +125,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 			all.put(name, value);
 		});
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
-				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, all,
-				this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
+				this.loopback, all, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -135,8 +136,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	 */
 	public Schedule withSeedNodes(Selector seeds) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, seeds, this.started, this.startSpread,
-				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.settings,
-				this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.loopback,
+				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -147,7 +148,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withStarted(Selector first) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, first,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -159,7 +160,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withNodeSettings(List<NodeSettings> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.settings, other, this.groups, this.faults, this.expectations);
+				this.loopback, this.settings, other, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -170,7 +171,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withWire(boolean encoded) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, encoded, this.ownership,
-				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -179,8 +180,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	 */
 	public Schedule withOwnership() {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
-				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, true, this.settings,
-				this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, true, this.loopback,
+				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -191,7 +192,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withFaults(List<TimedFault> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.settings, this.nodeSettings, this.groups, other, this.expectations);
+				this.loopback, this.settings, this.nodeSettings, this.groups, other, this.expectations);
 	}
 
 	/**
@@ -202,7 +203,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withExpectations(List<TimedExpectation> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.settings, this.nodeSettings, this.groups, this.faults, other);
+				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, other);
 	}
 
 	/**

@@ -54,6 +54,9 @@ public final class ScheduleWriter {
 		if (schedule.ownership()) {
 			fields.put("ownership", true);
 		}
+		if (schedule.loopback()) {
+			fields.put("loopback", true);
+		}
 		if (!schedule.wire()) {
 			fields.put("wire", false);
 		}

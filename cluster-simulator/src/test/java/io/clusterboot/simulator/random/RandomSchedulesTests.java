@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 import io.clusterboot.simulator.schedule.IntervalExpectation;
+import io.clusterboot.simulator.schedule.NetworkFault;
 import io.clusterboot.simulator.schedule.NodeFault;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleReader;
@@ -46,7 +47,8 @@ class RandomSchedulesTests {
 			seen.addAll(kinds);
 		}
 		assertThat(seen).containsExactlyInAnyOrder("crash", "start", "restart", "leave", "down", "pause", "slow",
-				"stall", "clock-jump", "witness-away", "replay", "cut", "loss", "delay", "resets", "slow-receiver");
+				"stall", "clock-jump", "witness-away", "replay", "cut", "loss", "delay", "resets", "slow-receiver",
+				"proxy");
 		assertThat(LongStream.rangeClosed(1, 100).mapToObj((seed) -> kindsOfFaults(safety(seed)).size()).distinct())
 			.hasSizeGreaterThan(5);
 	}
@@ -76,6 +78,28 @@ class RandomSchedulesTests {
 			.toList();
 		assertThat(restarts).anyMatch((restart) -> restart.seedNodes() != null)
 			.anyMatch((restart) -> restart.settings().containsKey("clusterboot.failure-detector.observers"));
+	}
+
+	@Test
+	void halfOfTheSchedulesHaveNoSeedNodes() {
+		for (long seed = 1; seed <= 10; seed++) {
+			assertThat(safety(seed).seedNodes().equals(Selector.NONE)).isEqualTo(seed % 2 == 0);
+			assertThat(liveness(seed).seedNodes().equals(Selector.NONE)).isEqualTo(seed % 2 == 0);
+		}
+	}
+
+	@Test
+	void drawsCutsAndOutagesOfTheWitnessThatLastUpTo90Seconds() {
+		List<TimedFault> faults = LongStream.rangeClosed(1, 100)
+			.mapToObj((seed) -> RandomSchedules.safety("random", seed, 3, RandomSchedules.MILLIS))
+			.flatMap((schedule) -> schedule.faults().stream())
+			.filter((timed) -> timed.duration() > 80_000)
+			.toList();
+		assertThat(faults).allMatch((timed) -> timed.duration() <= 90_000)
+			.extracting(TimedFault::fault)
+			.contains(new NodeFault.WitnessAway(Selector.of(List.of(0, 1, 2))))
+			.anyMatch((fault) -> fault instanceof NetworkFault.Cut cut && cut.refuses())
+			.anyMatch((fault) -> fault instanceof NetworkFault.Cut cut && !cut.refuses());
 	}
 
 	@Test

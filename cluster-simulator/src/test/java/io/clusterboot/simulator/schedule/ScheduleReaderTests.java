@@ -29,6 +29,7 @@ class ScheduleReaderTests {
 			measure-from: 10s
 			measure-until: 20s
 			wire: false
+			loopback: true
 			settings:
 			  clusterboot:
 			    quorum: { mode: none }
@@ -86,6 +87,16 @@ class ScheduleReaderTests {
 			    at: 60s
 			    for: 10s
 			    every: 20s
+			  - cut: 1
+			    direction: in
+			    refuses: true
+			    at: 60s
+			  - proxy: 2
+			    silent: true
+			    at: 60s
+			    for: 10s
+			  - take-over: 0
+			    at: 60s
 			  - loss: sick
 			    with: seeds
 			    direction: out
@@ -150,7 +161,7 @@ class ScheduleReaderTests {
 	@Test
 	void readsAndWritesEveryFaultAndExpectation() {
 		Schedule schedule = ScheduleReader.read(EVERYTHING);
-		assertThat(schedule.faults()).hasSize(16);
+		assertThat(schedule.faults()).hasSize(19);
 		assertThat(schedule.expectations()).hasSize(23);
 		String written = ScheduleWriter.write(schedule);
 		assertThat(ScheduleReader.read(written)).as(written).isEqualTo(schedule);
@@ -160,6 +171,7 @@ class ScheduleReaderTests {
 	void readsAllFields() {
 		Schedule schedule = ScheduleReader.read(EVERYTHING);
 		assertThat(schedule.millis()).isEqualTo(300_000);
+		assertThat(schedule.loopback()).isTrue();
 		assertThat(schedule.measureFrom()).isEqualTo(10_000);
 		assertThat(schedule.measureUntil()).isEqualTo(20_000);
 		assertThat(schedule.startSpread()).isEqualTo(new Spread(50, true));
@@ -171,6 +183,10 @@ class ScheduleReaderTests {
 			.contains(
 					new TimedFault(new NodeFault.Crash(new Selector("sick"), new Spread(2000, false)), 10_000, 0,
 							60_000, 3),
+					TimedFault.once(
+							new NetworkFault.Cut(new Traffic(new Selector("1"), Selector.OTHERS, Direction.IN), true),
+							60_000, 0),
+					TimedFault.once(new NodeFault.Proxy(new Selector("2"), true), 60_000, 10_000),
 					TimedFault.once(new NodeFault.Restart(new Selector("[4-5, 7]"), 300, true, Spread.NONE), 20_000, 0),
 					TimedFault.once(new NodeFault.Restart(new Selector("8"), 0, true, Spread.NONE,
 							new Selector("[1-3]"), Map.of("clusterboot.failure-detector.observers", "5")), 25_000, 0),
