@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
@@ -10,6 +11,7 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -18,8 +20,8 @@ import org.springframework.core.env.MapPropertySource;
 /**
  * {@link EnvironmentPostProcessor} that makes each application context of a test a
  * cluster of its own. Otherwise, it would join the application that runs on the same
- * machine. The properties replace those of configuration files, but not those that the
- * test itself sets.
+ * machine, or take the lease of its witness. The properties replace those of
+ * configuration files, but not those that the test itself sets.
  */
 final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
@@ -28,6 +30,8 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	private static final Map<String, Object> PROPERTIES = Map.of("clusterboot.host", "127.0.0.1", "clusterboot.port", 0,
 			"clusterboot.bind-port", "${clusterboot.port}", "clusterboot.seed-nodes", "", "clusterboot.min-members", 1,
 			"clusterboot.contact-points.enabled", false);
+
+	private static final String QUORUM_MODE = "clusterboot.quorum.mode";
 
 	private final Log log;
 
@@ -38,9 +42,23 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (ApplicationLaunch.current() == ApplicationLaunch.TEST) {
-			environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE_NAME, PROPERTIES));
+			Map<String, Object> properties = new ConcurrentHashMap<>(PROPERTIES);
+			environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE_NAME, properties));
+			application.addInitializers((context) -> removeWitness(environment, properties));
 			this.log.info("This is a test, so the application forms a cluster of its own. "
-					+ "Only the test can set other values for " + PROPERTIES.keySet().stream().sorted().toList());
+					+ "Only the test can set other values for " + PROPERTIES.keySet().stream().sorted().toList()
+					+ ", and " + QUORUM_MODE + "=witness");
+		}
+	}
+
+	/**
+	 * Runs after configuration files are read, so that another mode stays. Without a
+	 * mode, a witness could still come from {@code @PropertySource}.
+	 */
+	private static void removeWitness(ConfigurableEnvironment environment, Map<String, Object> properties) {
+		String mode = Binder.get(environment).bind(QUORUM_MODE, String.class).orElse("witness");
+		if ("witness".equalsIgnoreCase(mode.strip())) {
+			properties.put(QUORUM_MODE, "seeds");
 		}
 	}
 

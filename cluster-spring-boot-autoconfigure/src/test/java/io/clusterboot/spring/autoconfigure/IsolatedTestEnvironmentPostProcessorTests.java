@@ -6,11 +6,14 @@ import java.nio.file.Path;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -40,6 +43,7 @@ class IsolatedTestEnvironmentPostProcessorTests {
 				  bind-port: 7946
 				  seed-nodes: [ "10.0.0.5:7946", "10.0.0.6:7946" ]
 				  min-members: 2
+				  quorum.mode: ${mode-of-file:witness}
 				  security.insecure: true
 				""");
 	}
@@ -60,6 +64,13 @@ class IsolatedTestEnvironmentPostProcessorTests {
 		assertThat(settings.address().port()).isEqualTo(7950);
 		assertThat(settings.bindPort()).isEqualTo(7950);
 		assertThat(settings.seedNodes()).containsExactly(new NodeAddress("127.0.0.1", 7950));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "--mode-of-file=witness, SEEDS", "--mode-of-file=WITNESS, SEEDS", "--mode-of-file=none, NONE",
+			"--clusterboot.quorum.mode=witness, WITNESS" })
+	void onlyTheTestCanSetAWitness(String argument, QuorumMode mode) {
+		assertThat(start(argument).quorum().mode()).isEqualTo(mode);
 	}
 
 	private ClusterSettings start(String... arguments) {
