@@ -93,10 +93,13 @@ public final class History {
 			.filter((entry) -> HistoryEntryType.REJECTED.matches(entry) && entry.time().isAfter(time));
 	}
 
-	/** Adds an entry of any member, unless it is known. */
-	public synchronized void add(HistoryEntry entry) {
+	/**
+	 * Adds an entry of any member.
+	 * @return false if it is known, or too old to be kept
+	 */
+	public synchronized boolean add(HistoryEntry entry) {
 		if (this.entries.stream().anyMatch((known) -> isSameChange(known, entry))) {
-			return;
+			return false;
 		}
 		int index = this.entries.size();
 		while (index > 0 && this.entries.get(index - 1).time().isAfter(entry.time())) {
@@ -109,6 +112,7 @@ public final class History {
 		if (this.entries.size() > CAPACITY) {
 			this.entries.remove(0);
 		}
+		return this.entries.contains(entry);
 	}
 
 	private static boolean isSameChange(HistoryEntry one, HistoryEntry other) {

@@ -85,7 +85,9 @@ final class HistoryRecorder implements Consumer<ClusterEvent> {
 					+ (missing.isEmpty() ? "" : ": the votes of " + missing + " are missing"));
 		}
 		else if (event instanceof PrimaryGainedEvent) {
-			record(HistoryEntryType.PRIMARY_GAINED, self, "is in the primary group");
+			List<NodeAddress> expired = event.state().expiredVoters().stream().map(Voter::address).toList();
+			record(HistoryEntryType.PRIMARY_GAINED, self, "is in the primary group"
+					+ (expired.isEmpty() ? "" : ": the votes of " + expired + " have expired"));
 		}
 	}
 
