@@ -11,6 +11,14 @@ groups:
           summary: "Cluster {{ $labels.name }} has no leader, so no singleton runs and no lock is granted"
           runbook: docs/reference/troubleshooting.md#clusterwithoutleader
 
+      - alert: ClusterKeysWait
+        expr: count by (namespace, name) (clusterboot_node and on (namespace, instance) clusterboot_keys_waiting == 1)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Jobs and locks wait in {{ $labels.name }}. Start the missing seed nodes or, if they have certainly ended, use take-over"
+          runbook: docs/reference/troubleshooting.md#clusterkeyswait
+
       - alert: ClusterSplit
         expr: count by (namespace, name) (count by (namespace, name, cluster_id, leader) (clusterboot_node{cluster_id!="none"})) > 1
         for: 2m

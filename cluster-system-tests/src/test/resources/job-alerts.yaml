@@ -60,3 +60,22 @@ tests:
           - { labels: '{alertname="ClusterJobFailed", job_name="a"}', value: 1 }
           - { labels: '{alertname="ClusterJobOverdue", job_name="b"}', value: 1 }
           - { labels: '{alertname="ClusterJobWithoutMember", job_name="c"}', value: 1 }
+
+  - name: keys that wait raise one alert for their cluster, until they are granted
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{name="shop", instance="a", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_node{name="shop", instance="b", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_keys_waiting{instance="a"}
+        values: 0 1x4 0x3
+      - series: clusterboot_keys_waiting{instance="b"}
+        values: 0 1x4 0x3
+    promql_expr_test:
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [ { labels: '{alertname="ClusterKeysWait", name="shop"}', value: 1 } ]
+      - expr: ALERTS
+        eval_time: 8m
+        exp_samples: []

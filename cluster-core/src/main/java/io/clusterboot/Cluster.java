@@ -45,9 +45,16 @@ public interface Cluster {
 	}
 
 	/**
-	 * Makes the group of this node the primary one by expiring all missing votes. Use
-	 * this only if the missing seed nodes have stopped permanently. If they are still
-	 * running, there may be two primary groups.
+	 * Declares that the nodes that this group waits for have ended, so that it gets a
+	 * leader that grants singletons and locks. This applies
+	 * <ul>
+	 * <li>in a group without a majority: all missing votes expire,</li>
+	 * <li>in a primary group whose {@linkplain ClusterState#keysWait() keys wait},</li>
+	 * <li>without seed nodes, if the witness is away, or if the leader and all its
+	 * deputies have crashed.</li>
+	 * </ul>
+	 * Use it only if the missing nodes have certainly ended. A refused connection does
+	 * not prove that. If they still run, jobs and locks have two owners.
 	 * @return completes when the command was recorded at this node, exceptionally with an
 	 * {@link NotMemberException} if the node is in no group
 	 */

@@ -17,7 +17,10 @@ public enum Evidence {
 	 */
 	UNREACHABLE,
 
-	/** The host of the subject refuses connections, so the process has ended. */
+	/**
+	 * The host of the subject refuses connections. Usually the process has ended, but a
+	 * firewall can refuse connections to one that runs.
+	 */
 	CRASHED
 
 }

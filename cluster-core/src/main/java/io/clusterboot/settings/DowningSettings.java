@@ -51,7 +51,7 @@ public final class DowningSettings {
 		return this.stableAfter;
 	}
 
-	/** Returns how long members must be unreachable if all of them have crashed. */
+	/** Returns how long members must be unreachable if all of them refuse connections. */
 	public Duration crashStableAfter() {
 		return this.crashStableAfter;
 	}

@@ -32,7 +32,10 @@ public final class LockNotAcquiredException extends ClusterException {
 		 */
 		HELD,
 
-		/** No leader granted the lock in time. It may be free. */
+		/**
+		 * No leader granted the lock in time, because there is none, or because its
+		 * {@linkplain io.clusterboot.ClusterState#keysWait() keys wait}. It may be free.
+		 */
 		NO_LEADER,
 
 		/** This node is not a full member of a cluster: not yet, or no longer. */

@@ -132,6 +132,9 @@ class AlertsIT {
 		awaitJobAlert("ClusterJobFailed", TroubledJobs.FAILING);
 		awaitJobAlert("ClusterJobWithoutMember", "import");
 		awaitJobAlert("ClusterJobOverdue", "stuck");
+		// A crash on loopback makes no keys wait. The test with promtool provokes this
+		// one.
+		onProvoked("ClusterKeysWait");
 		assertThat(Pattern.compile("alert: (\\w+)")
 			.matcher(Files.readString(MONITORING.resolve("alerts.yaml")))
 			.results()

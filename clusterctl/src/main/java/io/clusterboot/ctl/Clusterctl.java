@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -116,9 +117,13 @@ public final class Clusterctl {
 		status.add("problems", array(problems.stream().map(JsonPrimitive::new).toList()));
 		List<String> jobProblems = jobProblems(answering.get(0));
 		status.add("jobProblems", array(jobProblems.stream().map(JsonPrimitive::new).toList()));
-		print(status, paragraphs(
-				Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up", "agreed"),
-				Stream.concat(problems.stream(), jobProblems.stream()).toList()));
+		Set<String> voterProblems = Report.voterProblems(clusters);
+		status.add("voterProblems", array(voterProblems.stream().map(JsonPrimitive::new).toList()));
+		print(status,
+				paragraphs(
+						Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up",
+								"agreed"),
+						Stream.of(problems, voterProblems, jobProblems).flatMap(Collection::stream).toList()));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
 	}
 
@@ -333,6 +338,14 @@ public final class Clusterctl {
 	void down(@Parameters(paramLabel = "ADDRESS") Address address) {
 		send("down", address);
 		printResult(address.text + " is DOWN");
+	}
+
+	@Command(name = "take-over",
+			description = "Lets the group of the node act without the missing nodes. Use it only if they have "
+					+ "certainly ended: if they still run, jobs and locks have two owners.")
+	void takeOver() {
+		firstNode().call("", command("take-over"));
+		printResult("The group of " + firstNode().name() + " was asked to take over. 'status' shows the result");
 	}
 
 	@Command(name = "wait", description = "Waits until enough members are UP and reachable, agree and have a leader.")

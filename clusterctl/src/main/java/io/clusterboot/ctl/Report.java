@@ -100,6 +100,9 @@ final class Report {
 			else if (text(cluster, "leader").equals("-")) {
 				problems.add("The group of " + self + " has no leader" + reasons);
 			}
+			if (!text(cluster, "keysWaitReason").equals("-")) {
+				problems.add("In the group of " + text(cluster, "leader") + ": " + text(cluster, "keysWaitReason"));
+			}
 			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "
 					+ text(report, "evidence") + ", reported by " + text(report, "observedBy")));
 			list(cluster, "foreignClusters").forEach((other) -> problems.add("There is another cluster of this name at "
@@ -112,6 +115,38 @@ final class Report {
 			problems.add("These nodes have " + distinct(clusters, "leader") + " leaders");
 		}
 		return problems;
+	}
+
+	/**
+	 * Returns the seed nodes whose votes are missing or have expired. They do not affect
+	 * the exit code, as a seed node may be stopped on purpose.
+	 */
+	static Set<String> voterProblems(List<JsonObject> clusters) {
+		Set<String> problems = new LinkedHashSet<>();
+		for (JsonObject cluster : clusters) {
+			String leader = text(cluster, "leader");
+			String group = leader.equals("-") ? text(cluster.getAsJsonObject("self"), "address") : leader;
+			absentVoters(cluster, "voters").forEach((voter) -> problems.add(describe(voter, "is missing", group)));
+			absentVoters(cluster, "expiredVoters")
+				.forEach((voter) -> problems.add(describe(voter, "has expired", group)));
+		}
+		return problems;
+	}
+
+	/** A node of the first release lists no expired voters. */
+	private static Stream<JsonObject> absentVoters(JsonObject cluster, String field) {
+		return !cluster.has(field) ? Stream.empty()
+				: list(cluster, field).stream().filter((voter) -> !text(voter, "state").equals("votes-here"));
+	}
+
+	private static String describe(JsonObject voter, String predicate, String group) {
+		return "The vote of " + text(voter, "address") + " " + predicate + " in the group of " + group + ": "
+				+ switch (text(voter, "state")) {
+					case "refuses" -> "it refuses connections";
+					case "silent" -> "it does not answer";
+					case "votes-elsewhere" -> "it is in another group";
+					default -> text(voter, "state");
+				};
 	}
 
 	private static long distinct(List<JsonObject> clusters, String field) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
@@ -43,11 +44,14 @@ class ClusterctlTests {
 
 	private volatile String authorization;
 
+	private final List<String> bodies = new CopyOnWriteArrayList<>();
+
 	@BeforeEach
 	void start() throws IOException {
 		this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
 		this.server.createContext("/actuator/cluster", (exchange) -> {
 			this.authorization = exchange.getRequestHeaders().getFirst("Authorization");
+			this.bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
 			exchange.sendResponseHeaders(this.status, 0);
 			exchange.getResponseBody()
 				.write(((this.answers.size() > 1) ? this.answers.poll() : this.answers.peek())
@@ -106,6 +110,33 @@ class ClusterctlTests {
 		this.answers.add(CLUSTER.replace("a:1", "b:1"));
 		assertThat(run("status -n " + url())).isEqualTo(1);
 		assertThat(this.out.toString()).contains("These nodes have 2 leaders");
+	}
+
+	@Test
+	void statusListsMissingAndExpiredVotersWithoutFailing() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", """
+				"voters": [ { "address": "a:1", "state": "votes-here" }, { "address": "b:1", "state": "silent" } ],
+				"expiredVoters": [ { "address": "c:1", "state": "refuses" } ], "agreed"\s"""));
+		assertThat(run("status")).isZero();
+		assertThat(this.out.toString().lines().skip(3)).containsExactly(
+				"The vote of b:1 is missing in the group of a:1: it does not answer",
+				"The vote of c:1 has expired in the group of a:1: it refuses connections");
+	}
+
+	@Test
+	void statusFailsWhileKeysWait() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysWaitReason\": \"Jobs wait\", \"agreed\""));
+		assertThat(run("status")).isEqualTo(1);
+		assertThat(this.out.toString()).contains("In the group of a:1: Jobs wait");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "200, 0, was asked to take over", "405, 1, access=unrestricted", "401, 3, --user" })
+	void takeOverGoesOnlyToTheFirstNode(int status, int exitCode, String text) {
+		this.status = status;
+		assertThat(run("take-over -n " + url())).isEqualTo(exitCode);
+		assertThat(this.bodies).containsExactly("{\"operation\":\"take-over\"}");
+		assertThat(this.out.toString() + this.err).contains(text);
 	}
 
 	@Test

@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Logs two conditions of the group of this node: the group is not primary, or members
- * have different settings. A condition is logged after a few seconds, and repeatedly
- * while it lasts. Used by the event thread.
+ * Logs three conditions of the group of this node: the group is not primary, its keys
+ * wait, or members have different settings. A condition is logged after a few seconds,
+ * and repeatedly while it lasts. Used by the event thread.
  */
 final class PrimaryGroupLog {
 
@@ -80,6 +80,16 @@ final class PrimaryGroupLog {
 
 	private @Nullable Condition difference;
 
+	private @Nullable Condition keyWait;
+
+	private String keyWaitText = "";
+
+	/**
+	 * The start of a wait that was logged. It outlasts the loss of the leader and a
+	 * merge, because neither lets jobs run.
+	 */
+	private @Nullable Instant keysWaitSince;
+
 	/**
 	 * Creates a log.
 	 * @param logger the logger
@@ -106,6 +116,30 @@ final class PrimaryGroupLog {
 			this.members = state.members();
 			observePrimary(before);
 			observeSettings(before);
+		}
+		observeKeys(state);
+	}
+
+	private void observeKeys(ClusterState state) {
+		if (state.keysWait()) {
+			this.keyWaitText = KeyWait.describe(state);
+			if (this.keyWait == null) {
+				this.keyWait = begin(this::reportKeyWait);
+			}
+			return;
+		}
+		this.keyWait = null;
+		if (this.keysWaitSince != null && state.leader() != null) {
+			this.logger.info("Jobs and locks no longer wait, after {}", timeSince(this.keysWaitSince));
+			this.keysWaitSince = null;
+		}
+	}
+
+	private void reportKeyWait(Condition wait) {
+		Level level = (wait.written == null) ? Level.WARN : Level.ERROR;
+		if (wait.isDue(this.keyWaitText, this.clock.instant())) {
+			this.keysWaitSince = Objects.requireNonNullElse(this.keysWaitSince, wait.since);
+			this.logger.atLevel(level).log(this.keyWaitText);
 		}
 	}
 
@@ -177,9 +211,10 @@ final class PrimaryGroupLog {
 			.max(Comparator.naturalOrder())
 			.orElseGet(this.clock::instant);
 		this.logger.atLevel(refused ? Level.WARN : Level.ERROR)
-			.log("This group takes over: {} {} {} for {}. If {} still running, two groups act now: stop {}, or restore "
-					+ "the connection", nodes, one ? "has" : "have", refused ? "refused connections" : "been silent",
-					timeSince(since), one ? "it is" : "they are", one ? "it" : "them");
+			.log("This group takes over: {} {} {} for {}. If {} still running, two groups have a leader now: "
+					+ "stop {}, or restore the connection", nodes, one ? "has" : "have",
+					refused ? "refused connections" : "been silent", timeSince(since), one ? "it is" : "they are",
+					one ? "it" : "them");
 	}
 
 	/**
@@ -253,7 +288,7 @@ final class PrimaryGroupLog {
 	}
 
 	private void check(Condition condition, Consumer<Condition> report) {
-		if (condition == this.outage || condition == this.difference) {
+		if (condition == this.outage || condition == this.keyWait || condition == this.difference) {
 			report.accept(condition);
 			this.timer.accept(CHECK_INTERVAL, () -> check(condition, report));
 		}
@@ -272,7 +307,8 @@ final class PrimaryGroupLog {
 	private String situation(@Nullable Instant takeOver) {
 		List<Voter> missing = this.group.missingVoters();
 		if (this.group.voters().isEmpty() && mode(this.group) == QuorumMode.WITNESS) {
-			return "This group takes over when the witness answers and the lease of the former leader has expired";
+			return "This group takes over when the witness answers and the lease of the former leader has expired. "
+					+ "If all nodes outside this group have certainly ended, use take-over";
 		}
 		if (missing.isEmpty()) {
 			return "The members have not agreed on a leader yet: see blockedBy at /actuator/cluster";
@@ -286,14 +322,15 @@ final class PrimaryGroupLog {
 		if (takeOver != null) {
 			ZonedDateTime time = takeOver.atZone(this.clock.getZone());
 			boolean today = time.toLocalDate().equals(LocalDate.now(this.clock));
-			next = "This group takes over at " + time.format(today ? TIME : DATE_AND_TIME);
+			next = "This group takes over at " + time.format(today ? TIME : DATE_AND_TIME)
+					+ ", but jobs and locks keep waiting unless clusterboot.quorum.keys-after-expiry is true. "
+					+ KeyWait.REMEDY;
 		}
 		else if (mode(this.group) == QuorumMode.WITNESS) {
 			next = "This group takes over with the vote of the witness, or when all seed nodes are back";
 		}
 		else {
-			next = "This group does not take over automatically: start the missing seed nodes or, if they have stopped "
-					+ "permanently, POST {\"operation\":\"take-over\"} to /actuator/cluster";
+			next = "This group does not take over automatically. " + KeyWait.REMEDY;
 		}
 		return String.join(", ", reasons) + ". " + next;
 	}

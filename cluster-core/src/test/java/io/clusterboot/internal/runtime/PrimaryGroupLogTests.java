@@ -59,7 +59,9 @@ class PrimaryGroupLogTests {
 		assertThat(read())
 			.containsExactly("WARN No longer in the primary group: 1 of 3 seed nodes is in this group. This node "
 					+ "continues to serve, without a leader. 10.0.0.1:7946 refuses connections, 10.0.0.2:7946 does "
-					+ "not answer. " + "This group takes over at 10:52:00");
+					+ "not answer. " + "This group takes over at 10:52:00, but jobs and locks keep waiting unless "
+					+ "clusterboot.quorum.keys-after-expiry is true. Start the missing seed nodes or, if they have "
+					+ "certainly ended, use take-over");
 		passes(8);
 		show(true, here(A), silent(B, 600), here(C));
 		assertThat(read())
@@ -129,8 +131,8 @@ class PrimaryGroupLogTests {
 		assertThat(read()).singleElement()
 			.asString()
 			.startsWith("WARN ")
-			.endsWith("This group does not take over automatically: start the missing seed nodes or, if they have "
-					+ "stopped permanently, POST {\"operation\":\"take-over\"} to /actuator/cluster");
+			.endsWith("This group does not take over automatically. Start the missing seed nodes or, if they have "
+					+ "certainly ended, use take-over");
 		passes(630);
 		assertThat(read()).singleElement().asString().startsWith("ERROR Still not in the primary group");
 	}
@@ -145,7 +147,8 @@ class PrimaryGroupLogTests {
 		show(true, here(C));
 		assertThat(read())
 			.containsExactly("ERROR This group takes over: 10.0.0.1:7946 and 10.0.0.2:7946 have been silent "
-					+ "for 10 min. If they are still running, two groups act now: stop them, or restore the connection");
+					+ "for 10 min. If they are still running, two groups have a leader now: stop them, or "
+					+ "restore the connection");
 	}
 
 	@Test
@@ -201,6 +204,45 @@ class PrimaryGroupLogTests {
 		read();
 		show(true, here(self));
 		assertThat(read()).singleElement().asString().startsWith("ERROR This group takes over: 127.0.0.1:7947");
+	}
+
+	@Test
+	void keysThatWaitAreLoggedAtTheBeginningEveryTenMinutesAndAtTheEnd() {
+		String line = "Jobs and locks wait: the leader owes its majority to expired votes, and 10.0.0.1:7946, "
+				+ "10.0.0.2:7946 may run the same work in another group. Start the missing seed nodes or, if they "
+				+ "have certainly ended, use take-over";
+		this.log.observe(afterExpiry(true));
+		passes(4);
+		assertThat(read()).containsExactly("WARN " + line);
+		passes(599);
+		assertThat(read()).isEmpty();
+		passes(1);
+		assertThat(read()).containsExactly("ERROR " + line);
+		this.log.observe(afterExpiry(false));
+		passes(3600);
+		assertThat(read()).containsExactly("INFO Jobs and locks no longer wait, after 10 min");
+	}
+
+	@Test
+	void aShortWaitOfKeysIsNotLogged() {
+		this.log.observe(afterExpiry(true));
+		passes(1);
+		this.log.observe(afterExpiry(false));
+		passes(3600);
+		assertThat(read()).isEmpty();
+	}
+
+	@Test
+	void keysWaitUntilTheNodeHasALeaderAgainAfterAMerge() {
+		this.log.observe(afterExpiry(true));
+		passes(4);
+		read();
+		this.log.observe(ClusterState.outside("shop", new NodeId(C, 1), 9, List.of()));
+		passes(30);
+		assertThat(read()).isEmpty();
+		assertThat(this.tasks).isEmpty();
+		show(true, here(A), here(B), here(C));
+		assertThat(read()).containsExactly("INFO Jobs and locks no longer wait, after 34 s");
 	}
 
 	@Test
@@ -270,6 +312,15 @@ class PrimaryGroupLogTests {
 		show(new Group(true, List.of(), settings(10, QuorumMode.SEEDS, B, C), Map.of()));
 		assertThat(read())
 			.containsExactly("INFO All members use new settings: clusterboot.seed-nodes=10.0.0.2:7946,10.0.0.3:7946");
+	}
+
+	private static ClusterState afterExpiry(boolean keysWait) {
+		return ClusterState.builder("shop", member(C).id())
+			.clusterId(new ClusterId(1, 2))
+			.leader(member(C).id())
+			.expiredVoters(List.of(silent(B, 0), refuses(A, 0)))
+			.keysWait(keysWait)
+			.build();
 	}
 
 	private void show(boolean primary, Voter... voters) {

@@ -3,6 +3,7 @@ package io.clusterboot.internal.ownership;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import org.slf4j.event.Level;
@@ -18,6 +19,9 @@ enum LockRefusal {
 
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
+
+	KEYS_WAIT(Reason.NO_LEADER, Level.WARN,
+			"jobs and locks wait: the leader owes its majority to expired votes. " + KeyWait.REMEDY),
 
 	UNPROVEN(Reason.NO_LEADER, Level.WARN,
 			"this member has waited for its first leader, which does not know whether the lock had another "
@@ -46,6 +50,9 @@ enum LockRefusal {
 
 	/** Returns why no leader has granted a lock to a node in this state. */
 	static LockRefusal unanswered(ClusterState state) {
+		if (state.keysWait()) {
+			return KEYS_WAIT;
+		}
 		MemberStatus status = state.selfMember().map(Member::status).orElse(null);
 		// only a leader admits members, so its absence is the cause
 		boolean joins = state.leader() != null && (status == MemberStatus.JOINING || status == MemberStatus.WEAKLY_UP);

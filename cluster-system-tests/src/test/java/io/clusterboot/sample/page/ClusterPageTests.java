@@ -3,6 +3,7 @@ package io.clusterboot.sample.page;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -12,8 +13,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Group;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.Voter;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobStatus;
 import io.clusterboot.ownership.OwnedKey;
@@ -125,6 +129,27 @@ class ClusterPageTests {
 		assertThat(page.locator("#group")).hasText("not the primary group");
 		assertThat(page.locator("#leader")).hasText("no leader");
 		assertThat(page.locator("#events li").first()).containsText("no longer in the primary group");
+	}
+
+	@Test
+	void showsASplitAlthoughAllMembersAreUpAndAgree() {
+		ClusterState state = this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#seeds")).isHidden();
+		Voter absent = new Voter(NodeAddress.parse("127.0.0.1:7008"), Voter.State.REFUSES, Instant.EPOCH, null);
+		this.cluster.show(state.toBuilder().group(new Group(true, List.of(absent), null, Map.of())).build());
+		assertThat(page.locator("#seeds")).hasText("1 seed node missing");
+		assertThat(page.locator("#absent")).hasText("The seed node 127.0.0.1:7008 refuses connections");
+		assertThat(page.locator("#keys")).isHidden();
+		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).keysWait(true).build());
+		assertThat(page.locator("#keys")).containsText(Pattern.compile("Jobs and locks wait.*7008.*take-over"));
+		assertThat(page.locator("#group")).hasAttribute("data-state", "failed");
+		assertThat(page.locator("#votes")).containsText("refuses, expired");
+		assertThat(page).hasTitle("shop: 3 of 3 up, 1 seed node missing, jobs and locks wait");
+		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-split.png")).setFullPage(true));
+		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).build());
+		assertThat(page.locator("#keys")).isHidden();
+		assertThat(page.locator("#absent")).containsText("its vote has expired");
 	}
 
 	@Test

@@ -111,6 +111,10 @@ final class FakeCluster implements Cluster {
 		return this.state;
 	}
 
+	void show(ClusterState state) {
+		this.state = state;
+	}
+
 	private Member member(int port) {
 		Member member = this.members.get(port);
 		if (member == null) {

@@ -1,8 +1,8 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +23,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * null if there is no leader that knows them
  * @param lastDecision the last removal of members by this node as the leader; null if
  * there was none
+ * @param expiredVoters the seed nodes that are not in this group and whose votes have
+ * expired
+ * @param keysWait whether singletons and locks wait although there is a leader
+ * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -64,9 +69,25 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
 		List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
-		@Nullable DecisionDescriptor lastDecision) implements OperationResponseBody {
+		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
+		@Nullable String keysWaitReason) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
+
+	/**
+	 * Creates a description of a cluster without expired votes.
+	 */
+	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
+			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
+			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
+			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
+			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
+			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
+			@Nullable DecisionDescriptor lastDecision) {
+		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
+				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
+				List.of(), false, null);
+	}
 
 	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, BinaryOperator<String> sanitizer) {
 		Map<String, String> roleLeaders = new TreeMap<>();
@@ -81,7 +102,9 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				state.group().voters().stream().map(VoterDescriptor::of).toList(),
 				(state.group().witness() != null) ? lowerCase(state.group().witness()) : null,
 				SettingsDescriptor.of(state.group()), singletons(owners), locks(owners),
-				DecisionDescriptor.of(state.lastDecision()));
+				DecisionDescriptor.of(state.lastDecision()),
+				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
+				state.keysWait() ? KeyWait.describe(state) : null);
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {

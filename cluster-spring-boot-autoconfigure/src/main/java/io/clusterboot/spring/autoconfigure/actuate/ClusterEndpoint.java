@@ -168,9 +168,9 @@ public class ClusterEndpoint {
 	/**
 	 * Change the cluster:
 	 * <ul>
-	 * <li>{@code take-over} makes the group of this node the primary one by expiring the
-	 * votes of all missing seed nodes. If these nodes are still running, there are two
-	 * primary groups.</li>
+	 * <li>{@code take-over} lets the group of this node {@linkplain Cluster#takeOver()
+	 * act without the missing nodes}. If these still run, jobs and locks have two
+	 * owners.</li>
 	 * <li>{@code move} moves a singleton to another member.</li>
 	 * <li>{@code run} starts a job now, {@code pause} skips its scheduled runs, and
 	 * {@code resume} ends the pause.</li>

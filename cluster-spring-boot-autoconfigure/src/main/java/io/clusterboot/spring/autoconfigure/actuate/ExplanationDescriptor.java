@@ -15,6 +15,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.internal.runtime.HistoryEntryType;
+import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -39,8 +40,14 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 		Optional<Member> member = state.member(address);
 		String answer = member.map((present) -> describe(present, state))
 			.orElseGet(() -> absence(address, state, history));
-		return new ExplanationDescriptor(address.toString(), member.isPresent(), answer,
+		return new ExplanationDescriptor(address.toString(), member.isPresent(), answer + votes(address, state),
 				HistoryDescriptor.of(history).entries());
+	}
+
+	private static String votes(NodeAddress address, ClusterState state) {
+		boolean expired = state.expiredVoters().stream().anyMatch((voter) -> voter.address().equals(address));
+		return (expired ? ". It is a seed node whose vote has expired" : "")
+				+ (state.keysWait() ? ". " + KeyWait.describe(state) : "");
 	}
 
 	private static String describe(Member member, ClusterState state) {

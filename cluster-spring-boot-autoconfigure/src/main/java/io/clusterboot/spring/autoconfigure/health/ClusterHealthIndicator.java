@@ -7,6 +7,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.runtime.KeyWait;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -46,6 +47,10 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		if (!member || !state.isPrimary()) {
 			builder.withDetail("reason", member ? reasonNotPrimary(state.group()) : reasonOutOfService(status, state));
 		}
+		else if (state.keysWait()) {
+			builder.withDetail("reason", KeyWait.describe(state));
+		}
+		builder.withDetail("keysWait", state.keysWait());
 		builder.withDetail("self", state.self().address().toString());
 		status.ifPresent((present) -> builder.withDetail("memberStatus", present.name()));
 		builder.withDetail("members", state.members().size());

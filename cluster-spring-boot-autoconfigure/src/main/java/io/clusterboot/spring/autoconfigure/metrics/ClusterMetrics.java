@@ -42,6 +42,9 @@ public class ClusterMetrics implements MeterBinder {
 		Gauge.builder("clusterboot.primary", this.cluster, (cluster) -> cluster.isPrimary() ? 1 : 0)
 			.description("1 if this node belongs to the primary group, else 0")
 			.register(registry);
+		Gauge.builder("clusterboot.keys.waiting", this.cluster, (cluster) -> cluster.state().keysWait() ? 1 : 0)
+			.description("1 if singletons and locks wait for missing seed nodes although there is a leader, else 0")
+			.register(registry);
 		Gauge.builder("clusterboot.leader", this.cluster, (cluster) -> cluster.isLeader() ? 1 : 0)
 			.description("1 if this node is the leader, else 0")
 			.register(registry);

@@ -1,4 +1,4 @@
-import { EventList, drawDetails, drawMembers, drawOwners, drawVotes } from "./panels.js";
+import { EventList, absentVoters, drawDetails, drawMembers, drawOwners, drawVotes } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
@@ -94,27 +94,37 @@ function draw() {
 	drawVotes(byId("votes"), cluster);
 	byId("actions").hidden = !COMMANDS_ALLOWED || !selected;
 	byId("actions").onclick = ({ target }) => target.value && changeMember(target.value, shown.address);
-	drawOwners(byId("owners").tBodies[0], byId("no-owners"), cluster.singletons, cluster.locks);
+	drawOwners(byId("owners").tBodies[0], byId("no-owners"), cluster);
 	drawMembers(byId("members").tBodies[0], members, shown?.id);
 }
 
 function drawHeader(members) {
 	const up = members.filter((member) => member.status === "UP" && member.reachable).length;
 	const agreement = members.length === 0 ? "not in a cluster" : cluster.agreed ? "agreed" : "not agreed";
-	document.title = `${cluster.name}: ${up} of ${members.length} up${(jobList.troubled > 0) ? ", jobs need attention" : ""}`;
+	const absent = absentVoters(cluster);
+	const seeds = (absent.length === 0) ? "" : `${absent.length} seed ${(absent.length === 1) ? "node" : "nodes"} missing`;
+	const attention = [seeds, cluster.keysWait ? "jobs and locks wait" : (jobList.troubled > 0) && "jobs need attention"].filter(Boolean);
+	document.title = `${cluster.name}: ${up} of ${members.length} up${attention.map((text) => `, ${text}`).join("")}`;
 	setText("name", cluster.name);
 	setText("identity", `${cluster.self.address} · cluster ${cluster.clusterId ?? "not yet formed"}`);
 	setText("agreement", agreement);
 	byId("agreement").dataset.state = cluster.agreed ? "agreed" : "open";
-	setText("group", members.length === 0 ? "" : cluster.primary ? "primary group" : "not the primary group");
-	byId("group").dataset.state = cluster.primary ? "agreed" : "open";
+	setText("group", members.length === 0 ? "" : cluster.keysWait ? "jobs and locks wait" : cluster.primary ? "primary group" : "not the primary group");
+	byId("group").dataset.state = cluster.keysWait ? "failed" : cluster.primary ? "agreed" : "open";
+	setText("seeds", seeds);
+	byId("seeds").dataset.state = "open";
 	setText("count", `${up} of ${members.length} up`);
 	setText("leader", cluster.leader ? `♛ ${cluster.leader}` : "no leader");
 	byId("leader").setAttribute("aria-label", cluster.leader ? `leader ${cluster.leader}` : "no leader");
 	setText("centre-number", String(up));
 	setText("centre-caption", members.length === up ? (up === 1 ? "member up" : "members up") : `of ${members.length} members up`);
-	setText("centre-agreement", cluster.agreed ? "✓ agreed" : agreement);
+	setText("centre-agreement", cluster.agreed ? (seeds || "✓ agreed") : agreement);
 	document.querySelector(".stage").dataset.agreed = String(cluster.agreed);
+	document.querySelector(".stage").toggleAttribute("data-incomplete", absent.length > 0 || cluster.keysWait);
+	byId("keys").hidden = !cluster.keysWait;
+	setText("keys", cluster.keysWaitReason ?? "");
+	byId("absent").hidden = absent.length === 0;
+	setText("absent", absent.join(" · "));
 	byId("blocked").hidden = cluster.agreed || cluster.blockedBy.length === 0;
 	setText("blocked", cluster.blockedBy.join(" · "));
 	byId("foreign").hidden = cluster.foreignClusters.length === 0;

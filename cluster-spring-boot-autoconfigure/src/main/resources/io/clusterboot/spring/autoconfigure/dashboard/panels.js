@@ -9,6 +9,7 @@ const COLOUR_OF_ENTRY = {
 	"removed": "REMOVED", "unreachable": "DOWN", "reachable": "UP", "foreign-cluster": "DOWN", "rejected": "DOWN",
 	"ended": "LEAVING", "primary-gained": "UP", "primary-lost": "DOWN",
 };
+const ABSENCE = { "refuses": "refuses connections", "silent": "does not answer", "votes-elsewhere": "is in another group" };
 export const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
 	second: "2-digit", hourCycle: "h23" });
 
@@ -28,13 +29,21 @@ export function drawItems(parent, items, create, keyOf = JSON.stringify) {
 	}
 }
 
+/** Describes each seed node that is not in this group. The members no longer include it once it is removed. */
+export function absentVoters({ voters, expiredVoters = [] }) {
+	const describe = ({ address, state }) => `The seed node ${address} ${ABSENCE[state] ?? state}`;
+	return [...voters.filter(({ state }) => state !== "votes-here").map(describe),
+		...expiredVoters.map((voter) => `${describe(voter)}, and its vote has expired`)];
+}
+
 /** Shows the votes that make a group primary, and the members whose settings differ. */
-export function drawVotes(list, { voters, witness, settings }) {
+export function drawVotes(list, { voters, expiredVoters = [], witness, settings }) {
 	const describe = ({ quorumMode, observers, seedNodes }) =>
 		`quorum mode ${quorumMode}, ${observers} observers, seed nodes: ${seedNodes.join(", ") || "none"}`;
 	const rows = [
 		...voters.map(({ address, state, expiresAt }) =>
 			[address, state.replace("-", " ") + (expiresAt ? `, expires ${TIME_FORMAT.format(new Date(expiresAt))}` : "")]),
+		...expiredVoters.map(({ address, state }) => [address, `${state.replace("-", " ")}, expired`]),
 		["Witness", witness?.replace("-", " ")],
 		["In force", settings.inForce && describe(settings.inForce)],
 		...Object.entries(settings.wanted).map(([address, wanted]) => [address, `differs: ${describe(wanted)}`])];
@@ -73,7 +82,7 @@ export function drawMembers(body, members, selected) {
 }
 
 /** Shows which member runs each singleton and holds each lock. */
-export function drawOwners(body, hint, singletons, locks) {
+export function drawOwners(body, hint, { singletons, locks, keysWait }) {
 	const rows = [...(singletons ?? []).map((owned) => [owned, "singleton"]), ...(locks ?? []).map((owned) => [owned, "lock"])];
 	drawItems(body, rows, ([owned, kind]) => {
 		const move = Object.assign(element("button", "", "Move"), { ariaLabel: `Move ${owned.name}`, onclick: () => moveSingleton(owned.name) });
@@ -81,7 +90,8 @@ export function drawOwners(body, hint, singletons, locks) {
 			element("td", "", TIME_FORMAT.format(new Date(owned.since))), element("td", "number", code(String(owned.token))),
 			COMMANDS_ALLOWED ? element("td", "", (kind === "singleton") ? move : "") : "");
 	}, ([owned]) => owned.token);
-	hint.textContent = singletons ? "No member runs a singleton or holds a lock." : "Unknown while there is no leader.";
+	hint.textContent = keysWait ? "Singletons and locks wait for the missing seed nodes."
+		: singletons ? "No member runs a singleton or holds a lock." : "Unknown while there is no leader.";
 	hint.hidden = rows.length > 0;
 }
 

@@ -77,7 +77,7 @@ class ClusterEndpointWebTests {
 							  "unreachable": [ { "member": "127.0.0.1:7947", "observedBy": ["127.0.0.1:7946"], "evidence": "CRASHED" } ],
 							  "suspected": [ { "member": "127.0.0.1:7947", "observedBy": ["127.0.0.1:7946"], "evidence": "LINK" } ],
 							  "foreignClusters": [ { "clusterId": "00000000000041530000000000000002", "contact": "127.0.0.1:7950", "size": 3 } ],
-							  "primary": true, "voters": [], "settings": { "wanted": {} } }"""));
+							  "primary": true, "voters": [], "expiredVoters": [], "keysWait": false, "settings": { "wanted": {} } }"""));
 	}
 
 	@Test
@@ -120,12 +120,33 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	void showsExpiredVotersAndWhyKeysWait() {
+		Voter expired = new Voter(OTHER.address(), Voter.State.REFUSES, Instant.EPOCH, null);
+		this.cluster
+			.show(FakeCluster.state(18, SELF).toBuilder().expiredVoters(List.of(expired)).keysWait(true).build());
+		http((mvc) -> {
+			assertThat(mvc.get().uri("/actuator/cluster")).bodyJson()
+				.isLenientlyEqualTo("""
+						{ "primary": true, "keysWait": true,
+						  "expiredVoters": [ { "address": "127.0.0.1:7947", "state": "refuses" } ] }""")
+				.extractingPath("$.keysWaitReason")
+				.asString()
+				.contains("Jobs and locks wait", "127.0.0.1:7947", "take-over");
+			assertThat(mvc.get().uri("/actuator/cluster/127.0.0.1:7947/why")).bodyJson()
+				.extractingPath("$.answer")
+				.asString()
+				.contains("whose vote has expired. Jobs and locks wait", "take-over");
+		});
+	}
+
+	@Test
 	void showsWhyANodeHasNotJoined() {
 		http((mvc) -> assertThat(mvc.get().uri("/actuator/cluster")).hasStatusOk().bodyJson().isStrictlyEqualTo("""
 				{ "name": "test", "view": 0, "agreed": false, "blockedBy": ["no seed answered"],
 				  "self": { "address": "127.0.0.1:7946", "incarnation": "8946", "roles": [] },
 				  "roleLeaders": {}, "members": [], "unreachable": [], "suspected": [],
-				  "foreignClusters": [], "primary": false, "voters": [], "settings": { "wanted": {} } }"""));
+				  "foreignClusters": [], "primary": false, "voters": [], "expiredVoters": [], "keysWait": false,
+				  "settings": { "wanted": {} } }"""));
 	}
 
 	@Test

@@ -80,6 +80,16 @@ class ClusterHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
+	void memberWhoseKeysWaitIsUpWithTheRemedy() {
+		ClusterState state = FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP));
+		assertThat(health(state).getDetails()).containsEntry("keysWait", false);
+		Health health = health(state.toBuilder().keysWait(true).build());
+		assertThat(health.getStatus()).isEqualTo(Status.UP);
+		assertThat(health.getDetails()).containsEntry("keysWait", true);
+		assertThat(health.getDetails().get("reason")).asString().contains("Jobs and locks wait", "take-over");
+	}
+
+	@Test
 	void unreachableMemberDoesNotChangeTheStatus() {
 		Member self = FakeCluster.member(7946, MemberStatus.UP);
 		Member other = FakeCluster.member(7947, MemberStatus.UP);

@@ -60,6 +60,9 @@ class ClusterMetricsAutoConfigurationTests {
 		this.cluster.show(state);
 		assertThat(registry.get("clusterboot.primary").gauge().value()).isOne();
 		assertThat(registry.get("clusterboot.leader").gauge().value()).isOne();
+		assertThat(registry.get("clusterboot.keys.waiting").gauge().value()).isZero();
+		this.cluster.show(state.toBuilder().keysWait(true).build());
+		assertThat(registry.get("clusterboot.keys.waiting").gauge().value()).isOne();
 		this.cluster.show(FakeCluster.withGroup(state, new Group(false, List.of(), null, Map.of())));
 		assertThat(registry.get("clusterboot.primary").gauge().value()).isZero();
 	}
