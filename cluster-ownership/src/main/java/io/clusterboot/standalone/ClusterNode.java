@@ -20,9 +20,11 @@ import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.QuorumWarnings;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -65,6 +67,8 @@ public final class ClusterNode implements AutoCloseable {
 			transport.close();
 			throw ex;
 		}
+		QuorumWarnings.log(Loggers.MEMBERSHIP, from.settings, true,
+				"If it has certainly ended, Cluster.takeOver() ends the wait");
 		this.executor = Executors.newCachedThreadPool((task) -> {
 			Thread thread = new Thread(task, "cluster-message");
 			thread.setDaemon(true);

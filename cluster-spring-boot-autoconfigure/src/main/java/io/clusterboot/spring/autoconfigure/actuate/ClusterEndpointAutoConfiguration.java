@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.ownership.QuorumCheck.EndpointCommands;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.Ownership;
@@ -51,6 +52,16 @@ public final class ClusterEndpointAutoConfiguration {
 		return new ClusterEndpointWebExtension(clusterEndpoint);
 	}
 
+	@Bean
+	@ConditionalOnBean(EndpointAccessResolver.class)
+	EndpointCommands clusterEndpointCommands(EndpointAccessResolver access) {
+		return new EndpointCommands(isUnrestricted(access));
+	}
+
+	private static boolean isUnrestricted(EndpointAccessResolver access) {
+		return access.accessFor(EndpointId.of("cluster"), Access.READ_ONLY) == Access.UNRESTRICTED;
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(JsonMapper.class)
 	@ConditionalOnBean({ EndpointAccessResolver.class, GrpcTransport.class, ClusterProperties.class })
@@ -61,9 +72,8 @@ public final class ClusterEndpointAutoConfiguration {
 		@Lazy(false)
 		ManagementService clusterManagementService(ObjectProvider<ClusterEndpoint> endpoint,
 				EndpointAccessResolver access, GrpcTransport transport, ClusterProperties properties) {
-			boolean unrestricted = access.accessFor(EndpointId.of("cluster"), Access.READ_ONLY) == Access.UNRESTRICTED;
 			ManagementService service = new ManagementService(endpoint,
-					unrestricted && properties.security().allowCommands());
+					isUnrestricted(access) && properties.security().allowCommands());
 			transport.serveManagement(service::handle);
 			return service;
 		}

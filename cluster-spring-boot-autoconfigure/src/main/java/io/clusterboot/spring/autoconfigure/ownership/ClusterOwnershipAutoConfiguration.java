@@ -10,6 +10,7 @@ import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
+import io.clusterboot.internal.spring.ownership.QuorumCheck;
 import io.clusterboot.internal.spring.ownership.SingletonLifecycle;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.messaging.Messenger;
@@ -17,6 +18,7 @@ import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -68,6 +70,13 @@ public final class ClusterOwnershipAutoConfiguration {
 	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterRuntime cluster,
 			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
 		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end);
+	}
+
+	@Bean
+	@Lazy(false)
+	QuorumCheck clusterQuorumCheck(ClusterSettings settings, Singletons singletons,
+			ConfigurableListableBeanFactory beans) {
+		return new QuorumCheck(settings, singletons, beans);
 	}
 
 	@Bean

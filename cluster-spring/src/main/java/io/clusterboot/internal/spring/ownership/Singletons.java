@@ -206,6 +206,10 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 		}
 	}
 
+	synchronized boolean isEmpty() {
+		return this.byName.isEmpty();
+	}
+
 	synchronized Set<String> disabled() {
 		return Set.copyOf(this.disabled);
 	}

@@ -1,0 +1,62 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.QuorumWarnings;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.ownership.Ownership;
+import io.clusterboot.settings.ClusterSettings;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Logs the {@link QuorumWarnings} of an application once its beans exist, which show
+ * whether it has jobs or locks.
+ */
+public final class QuorumCheck implements SmartInitializingSingleton {
+
+	/** The beans that depend on locks or singletons in each application. */
+	private static final Set<String> INFRASTRUCTURE = Set.of("clusterSingletonLifecycle", "clusterOwnershipMetrics");
+
+	private final ClusterSettings settings;
+
+	private final Singletons singletons;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	public QuorumCheck(ClusterSettings settings, Singletons singletons, ConfigurableListableBeanFactory beans) {
+		this.settings = settings;
+		this.singletons = singletons;
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		boolean enabled = this.beans.getBeanProvider(EndpointCommands.class)
+			.stream()
+			.anyMatch(EndpointCommands::allowed);
+		QuorumWarnings.log(Loggers.MEMBERSHIP, this.settings, usesKeys(),
+				enabled ? "take-over is enabled, for a seed node that has certainly ended"
+						: "take-over is not enabled: it needs the exposed endpoint 'cluster' and "
+								+ "management.endpoint.cluster.access=unrestricted");
+	}
+
+	private boolean usesKeys() {
+		return !this.singletons.isEmpty() || Stream.of(ClusterLocks.class, Ownership.class)
+			.flatMap((type) -> Stream.of(this.beans.getBeanNamesForType(type, false, false)))
+			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
+			.anyMatch((dependent) -> !INFRASTRUCTURE.contains(dependent));
+	}
+
+	/**
+	 * A bean that exists if the endpoint is exposed, as the actuator is optional.
+	 *
+	 * @param allowed whether the endpoint accepts commands
+	 */
+	public record EndpointCommands(boolean allowed) {
+	}
+
+}
