@@ -28,6 +28,12 @@ class ShrinkerTests {
 			30_000, 0);
 
 	@Test
+	void removesNodesFromAScheduleWithoutSeedNodes() {
+		Schedule seedless = Schedule.withoutFaults("seedless", 8, 60_000).withSeedNodes(Selector.NONE);
+		assertThat(new Shrinker((schedule) -> schedule.nodes() >= 2, 100).shrink(seedless, 1000).nodes()).isEqualTo(2);
+	}
+
+	@Test
 	void findsTheFaultThatCausesTheFailure() {
 		Schedule smallest = new Shrinker((schedule) -> pauses(schedule, 5000), 400).shrink(schedule(CAUSE), 95_000);
 		assertThat(smallest.faults()).singleElement().satisfies((timed) -> {

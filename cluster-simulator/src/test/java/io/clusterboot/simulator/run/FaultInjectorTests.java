@@ -1,5 +1,6 @@
 package io.clusterboot.simulator.run;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.clusterboot.simulator.schedule.ScheduleReader;
@@ -32,10 +33,10 @@ class FaultInjectorTests {
 				  - { cut: 2, refuses: true, direction: %s, at: 5s }
 				  - { start: 2, at: 10s }
 				expectations:
-				  - { members: %s, at: 10s, within: 1s }
+				  - { members: all, at: 10s, within: 1s }
 				""";
-		assertPasses(lateJoin.formatted("in", "all"));
-		assertThat(violations(lateJoin.formatted("out", "all"))).hasSize(1);
+		assertPasses(lateJoin.formatted("in"));
+		assertThat(violations(lateJoin.formatted("out"))).hasSize(1);
 	}
 
 	@Test
@@ -52,6 +53,25 @@ class FaultInjectorTests {
 		for (boolean silent : List.of(false, true)) {
 			assertThat(violations(crash.formatted(2, silent))).singleElement().asString().contains("crashed");
 		}
+	}
+
+	@Test
+	void onlyASilentProxyKeepsTheLinksToACrashedProcessOpen() {
+		assertThat(traceOfCrashBehindProxy(false)).anyMatch((line) -> line.matches(".*-> n2 +Hello.*"));
+		assertThat(traceOfCrashBehindProxy(true)).noneMatch((line) -> line.matches(".*-> n2 +Hello.*"));
+	}
+
+	private static List<String> traceOfCrashBehindProxy(boolean silent) {
+		List<String> lines = new ArrayList<>();
+		Simulation.runWithTrace(ScheduleReader.read("""
+				name: proxy
+				nodes: 3
+				duration: 11s
+				faults:
+				  - { proxy: 2, silent: %s, at: 10s }
+				  - { crash: 2, at: 10s }
+				""".formatted(silent)), 1, lines::add);
+		return lines.stream().takeWhile((line) -> !line.contains("end of")).toList();
 	}
 
 	@Test
