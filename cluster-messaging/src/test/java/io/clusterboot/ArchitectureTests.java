@@ -24,8 +24,9 @@ class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("messaging", List.of(), "internal.messaging",
-			List.of("internal.transport", "messaging"), "routing", List.of("messaging"), "internal.load", List.of(),
-			"internal.history", List.of("internal.runtime", "messaging"), "grpc", List.of("internal.transport"));
+			List.of("internal.transport", "messaging"), "internal.serving", List.of(), "routing",
+			List.of("internal.serving", "messaging"), "internal.load", List.of(), "internal.history",
+			List.of("internal.runtime", "messaging"), "grpc", List.of("internal.serving", "internal.transport"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Lets gRPC clients call the members of a cluster by role. A channel to
  * {@code cluster:///pricing} calls the reachable UP members with the role
  * {@code pricing}. A channel to {@code cluster:///} calls all reachable UP members,
- * including this node. A member that leaves or becomes unreachable receives no new calls,
- * but calls in progress continue. {@link ClusterRoundRobinProvider} distributes the
- * calls.
+ * including this node. If there are none, it calls those that are WEAKLY_UP. A member
+ * that leaves or becomes unreachable receives no new calls, but calls in progress
+ * continue. {@link ClusterRoundRobinProvider} distributes the calls.
  * <p>
  * A member receives calls if its metadata contains the port of its gRPC server under the
  * key {@link #PORT}. Set the port with {@code clusterboot.metadata.grpc-port} or

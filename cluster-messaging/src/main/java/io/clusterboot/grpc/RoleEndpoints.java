@@ -1,20 +1,20 @@
 package io.clusterboot.grpc;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
-import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.serving.ServingMembers;
 
 /**
- * The gRPC servers of the reachable UP members with a role, as far as their metadata
- * contains a port.
+ * The gRPC servers of the reachable {@link ServingMembers} with a role, as far as their
+ * metadata contains a port.
  *
  * @param role the role, empty for all
- * @param candidates how many such members there are
- * @param addresses the addresses of those with a port
+ * @param candidates how many reachable members with the role are UP or WEAKLY_UP
+ * @param addresses the addresses of the servers to call
  * @param outside why this node is not in a cluster, as text; empty if it is
  */
 record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, String outside) {
@@ -26,18 +26,12 @@ record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, S
 			String reasons = state.blockedBy().isEmpty() ? "" : " (" + String.join("; ", state.blockedBy()) + ")";
 			return new RoleEndpoints(role, 0, List.of(), "this node is not a member of a cluster" + reasons);
 		}
-		int candidates = 0;
-		List<NodeAddress> addresses = new ArrayList<>();
-		for (Member member : state.members()) {
-			if (member.status() == MemberStatus.UP && member.reachable() && (role.isEmpty() || member.hasRole(role))) {
-				candidates++;
-				int port = port(member);
-				if (port > 0) {
-					addresses.add(member.address().withPort(port));
-				}
-			}
-		}
-		return new RoleEndpoints(role, candidates, List.copyOf(addresses), "");
+		Predicate<Member> wanted = (member) -> member.reachable() && (role.isEmpty() || member.hasRole(role));
+		List<NodeAddress> addresses = ServingMembers.of(state, wanted.and((member) -> port(member) > 0))
+			.stream()
+			.map((member) -> member.address().withPort(port(member)))
+			.toList();
+		return new RoleEndpoints(role, ServingMembers.includingWeaklyUp(state, wanted).size(), addresses, "");
 	}
 
 	/** Returns why no server can be called, as text; empty if one can. */
@@ -48,10 +42,10 @@ record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, S
 			return target + this.outside;
 		}
 		if (this.candidates == 0) {
-			return target + "there is no reachable UP " + wanted;
+			return target + "there is no reachable UP or WEAKLY_UP " + wanted;
 		}
 		if (this.addresses.isEmpty()) {
-			return target + "no reachable UP " + wanted + " (found: " + this.candidates
+			return target + "no reachable UP or WEAKLY_UP " + wanted + " (found: " + this.candidates
 					+ ") has the port of its gRPC server in its metadata. Set it as '"
 					+ ClusterNameResolverProvider.PORT + "' with the property clusterboot.metadata."
 					+ ClusterNameResolverProvider.PORT + " or Cluster.putMetadata";

@@ -5,10 +5,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.serving.ServingMembers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,23 +59,31 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 
 	/** The members that run workers, whether this node reaches them or not. */
 	static List<NodeId> hosts(ClusterState state, RouterSettings settings) {
-		return state.members().stream().filter(settings::isFor).map(Member::id).toList();
+		return serving(state, settings, (member) -> true).stream().map(Member::id).toList();
+	}
+
+	private static List<Member> serving(ClusterState state, RouterSettings settings, Predicate<Member> allowed) {
+		String role = settings.role();
+		Predicate<Member> suitable = allowed.and((member) -> role == null || member.hasRole(role));
+		return settings.weaklyUp() ? ServingMembers.includingWeaklyUp(state, suitable)
+				: ServingMembers.of(state, suitable);
 	}
 
 	private static Collection<Routee> candidates(ClusterState state, RouterSettings settings, Assignment places) {
-		Map<NodeId, Member> members = new HashMap<>();
-		List<Routee> candidates = new ArrayList<>();
-		PoolSettings pool = settings.pool();
-		for (Member member : state.members()) {
+		Predicate<Member> allowed = (member) -> {
 			Locality excluded = member.id().equals(state.self()) ? Locality.REMOTE : Locality.LOCAL;
-			if (settings.isFor(member) && settings.locality() != excluded) {
-				members.put(member.id(), member);
-				if (pool == null) {
-					candidates.add(Routee.of(member, settings.handler()));
-				}
-			}
+			return settings.locality() != excluded;
+		};
+		PoolSettings pool = settings.pool();
+		if (pool == null) {
+			return serving(state, settings, allowed).stream()
+				.map((member) -> Routee.of(member, settings.handler()))
+				.toList();
 		}
-		for (int worker = 0; pool != null && worker < pool.maxTotal(); worker++) {
+		Map<NodeId, Member> members = new HashMap<>();
+		state.members().stream().filter(allowed).forEach((member) -> members.put(member.id(), member));
+		List<Routee> candidates = new ArrayList<>();
+		for (int worker = 0; worker < pool.maxTotal(); worker++) {
 			Member host = members.get(places.host(worker));
 			if (host != null) {
 				candidates.add(Routee.of(host, settings.handler(), worker));

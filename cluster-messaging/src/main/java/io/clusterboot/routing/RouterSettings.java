@@ -5,8 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.Member;
-import io.clusterboot.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +119,8 @@ public final class RouterSettings {
 	}
 
 	/**
-	 * Returns whether members that are WEAKLY_UP may be routees.
+	 * Returns whether members that are WEAKLY_UP are routees even while a member that is
+	 * UP is reachable.
 	 */
 	public boolean weaklyUp() {
 		return this.weaklyUp;
@@ -163,12 +162,6 @@ public final class RouterSettings {
 	 */
 	public @Nullable PoolSettings pool() {
 		return this.pool;
-	}
-
-	/** Returns whether a member may be a routee, reachable or not. */
-	boolean isFor(Member member) {
-		boolean up = member.status() == MemberStatus.UP || (this.weaklyUp && member.status() == MemberStatus.WEAKLY_UP);
-		return up && (this.role == null || member.hasRole(this.role));
 	}
 
 	@Override
@@ -259,7 +252,8 @@ public final class RouterSettings {
 		}
 
 		/**
-		 * Sets whether members that are WEAKLY_UP may be routees.
+		 * Sets whether members that are WEAKLY_UP are routees even while a member that is
+		 * UP is reachable.
 		 * @param weaklyUp true to include them
 		 * @return this builder
 		 */

@@ -189,7 +189,7 @@ final class WaitingRoom {
 	}
 
 	private String wanted() {
-		return "reachable " + (this.settings.weaklyUp() ? "UP or WEAKLY_UP" : "UP") + " member" + where()
+		return "reachable UP or WEAKLY_UP member" + where()
 				+ ((this.settings.role() != null) ? " with role '" + this.settings.role() + "'" : "");
 	}
 

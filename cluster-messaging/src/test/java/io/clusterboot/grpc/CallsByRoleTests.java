@@ -131,7 +131,7 @@ class CallsByRoleTests {
 		WhoAmI.Stub stub = stub("cluster:///pricing");
 		awaitServedBy(stub, "last");
 		last.leave();
-		awaitFailure(stub, "cluster:///pricing: there is no reachable UP member with the role 'pricing'");
+		awaitFailure(stub, "cluster:///pricing: there is no reachable UP or WEAKLY_UP member with the role 'pricing'");
 		int calls = server.calls();
 		assertFails(stub);
 		assertThat(server.calls()).isEqualTo(calls);
@@ -162,7 +162,7 @@ class CallsByRoleTests {
 		silent.join();
 		awaitUp(silent);
 		awaitFailure(stub("cluster:///pricing"),
-				"no reachable UP member with the role 'pricing' (found: 1) has the port of its gRPC server in its"
+				"no reachable UP or WEAKLY_UP member with the role 'pricing' (found: 1) has the port of its gRPC server in its"
 						+ " metadata. Set it as 'grpc-port' with the property"
 						+ " clusterboot.metadata.grpc-port or Cluster.putMetadata");
 	}

@@ -134,6 +134,30 @@ class RoutingStrategyTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void weaklyUpMembersGetMessagesWhileNoReachableMemberWithTheRoleIsUp(RoutingStrategy strategy) {
+		RouterFixture on = new RouterFixture(strategy);
+		on.members.upWith(3, "other").up(1, 2).status(1, MemberStatus.WEAKLY_UP).reachable(2, false);
+		on.tell(20);
+		assertThat(on.sender.receivers()).hasSize(20).containsOnly(1);
+		on.sender.forget();
+		on.members.reachable(2, true);
+		on.tell(20);
+		assertThat(on.sender.receivers()).hasSize(20).containsOnly(2);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "LOCAL", "REMOTE" })
+	void anUpMemberThatTheLocalityExcludesDoesNotDisplaceAWeaklyUpOne(Locality locality) {
+		RouterFixture on = new RouterFixture(
+				RouterFixture.settings(RoutingStrategy.ROUND_ROBIN).toBuilder().locality(locality).build());
+		int wanted = (locality == Locality.LOCAL) ? 0 : 1;
+		on.members.up(0, 1).status(wanted, MemberStatus.WEAKLY_UP);
+		on.tell(2);
+		assertThat(on.sender.receivers()).containsExactly(wanted, wanted);
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void aLeavingMemberGetsNoMessages(RoutingStrategy strategy) {
 		RouterFixture on = new RouterFixture(strategy);
 		on.members.up(1, 2, 3);

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -77,6 +78,18 @@ class WorkerPoolTests {
 		assertThat(pool.workers()).containsExactlyElementsOf(this.running);
 		this.members.up(1).up(2);
 		assertThat(pool.workers()).hasSize(2);
+	}
+
+	@Test
+	void aWeaklyUpMemberRunsWorkersAndGetsTheirMessagesWhileNoMemberIsUp() {
+		this.members.up(0).status(0, MemberStatus.WEAKLY_UP);
+		WorkerPool pool = pool();
+		Router router = new Router(this.members, new FakeSender(), SETTINGS, this.time.environment(1));
+		assertThat(this.running).hasSize(4);
+		assertThat(router.routees()).extracting(Member::id).containsExactly(FakeMembers.id(0));
+		this.members.up(1);
+		assertThat(pool.workers()).isEmpty();
+		assertThat(router.routees()).extracting(Member::id).containsExactly(FakeMembers.id(1));
 	}
 
 	@Test

@@ -37,7 +37,8 @@ public record ClusterRouterProperties(@DefaultValue Map<String, Router> routers)
 	 * @param role Role of the members to send to. By default, messages go to all members.
 	 * @param locality Whether to send to any member, only to this node (local) or only to
 	 * other nodes (remote).
-	 * @param weaklyUp Whether to also send to members that are WEAKLY_UP.
+	 * @param weaklyUp Whether to also send to members that are WEAKLY_UP while a member
+	 * that is UP is reachable.
 	 * @param awaitMembers Time to wait for the first member before a message fails.
 	 * @param slowStart Time during which a member that was unreachable receives a reduced
 	 * share of the messages.

@@ -107,12 +107,11 @@ class ClusterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
-	void onlyReachableUpMembersWithAPortAreInstances() {
+	void onlyReachableServingMembersWithAPortAreInstances() {
 		Member unreachable = PRICING.toBuilder().status(MemberStatus.UP).reachable(false).upNumber(2).build();
 		for (Member other : List.of(unreachable, with(MemberStatus.LEAVING, "8443"), with(MemberStatus.JOINING, "8443"),
-				with(MemberStatus.WEAKLY_UP, "8443"), with(MemberStatus.UP, ""), with(MemberStatus.UP, "none"),
-				with(MemberStatus.UP, "-1"), with(MemberStatus.UP, "65536"),
-				FakeCluster.member(7947, MemberStatus.UP, "pricing"))) {
+				with(MemberStatus.UP, ""), with(MemberStatus.UP, "none"), with(MemberStatus.UP, "-1"),
+				with(MemberStatus.UP, "65536"), FakeCluster.member(7947, MemberStatus.UP, "pricing"))) {
 			this.cluster.show(FakeCluster.state(2, SELF, other));
 			this.contextRunner.run((context) -> {
 				DiscoveryClient client = context.getBean(DiscoveryClient.class);
@@ -120,6 +119,18 @@ class ClusterDiscoveryAutoConfigurationTests {
 				assertThat(client.getServices()).as(other.toString()).containsExactly("test", "web");
 			});
 		}
+	}
+
+	@Test
+	void aWeaklyUpMemberIsAnInstanceOfTheServicesThatHaveNoUpMember() {
+		this.cluster.show(FakeCluster.state(2, SELF, PRICING.toBuilder().status(MemberStatus.WEAKLY_UP).build()));
+		this.contextRunner.run((context) -> {
+			DiscoveryClient client = context.getBean(DiscoveryClient.class);
+			assertThat(client.getServices()).containsExactly("pricing", "test", "web");
+			assertThat(ports(client, "pricing")).containsExactly(8443);
+			assertThat(ports(client, "web")).containsExactly(8080);
+			assertThat(ports(client, "test")).containsExactly(8080);
+		});
 	}
 
 	@Test

@@ -71,7 +71,7 @@ class ClusterGrpcClientAutoConfigurationTests {
 				});
 			assertThatExceptionOfType(StatusRuntimeException.class)
 				.isThrownBy(() -> WhoService.callWithoutWaiting(prices))
-				.withMessageContaining("there is no reachable UP member with the role 'pricing'");
+				.withMessageContaining("there is no reachable UP or WEAKLY_UP member with the role 'pricing'");
 		});
 	}
 

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
-import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.serving.ServingMembers;
 import io.clusterboot.internal.spring.ports.PortPublisher;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -20,7 +20,7 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * Provides the members of the cluster as {@link ServiceInstance}s. Each role is a
  * service, and the name of the cluster is a service that has all members. The instances
- * are the reachable UP members that publish the port of their web server.
+ * are the reachable {@link ServingMembers} that publish the port of their web server.
  */
 public final class ClusterServiceInstances {
 
@@ -37,13 +37,14 @@ public final class ClusterServiceInstances {
 
 	/** Returns the sorted names of all services that have instances. */
 	List<String> services() {
-		ClusterState state = this.cluster.state();
+		return services(this.cluster.state());
+	}
+
+	private static List<String> services(ClusterState state) {
 		SortedSet<String> names = new TreeSet<>();
-		for (Member member : state.members()) {
-			if (isServing(member)) {
-				names.add(state.name());
-				names.addAll(member.roles());
-			}
+		for (Member member : ServingMembers.includingWeaklyUp(state, ClusterServiceInstances::isCallable)) {
+			names.add(state.name());
+			names.addAll(member.roles());
 		}
 		return List.copyOf(names);
 	}
@@ -51,26 +52,26 @@ public final class ClusterServiceInstances {
 	List<ServiceInstance> instances(String service) {
 		ClusterState state = this.cluster.state();
 		List<ServiceInstance> instances = new ArrayList<>();
-		for (Member member : state.members()) {
-			if (isServing(member) && (member.hasRole(service) || service.equals(state.name()))) {
-				instances.add(instance(service, member));
-			}
-		}
+		serving(state, service).forEach((member) -> instances.add(instance(service, member)));
 		return instances;
 	}
 
 	/** Returns a value that changes if and only if the instances of a service change. */
 	List<ServingMember> servingMembers() {
-		return this.cluster.state()
-			.members()
-			.stream()
-			.filter(ClusterServiceInstances::isServing)
-			.map((member) -> new ServingMember(member.id(), member.roles(), member.metadata()))
+		ClusterState state = this.cluster.state();
+		return services(state).stream()
+			.flatMap((service) -> serving(state, service).stream()
+				.map((member) -> new ServingMember(service, member.id(), member.metadata())))
 			.toList();
 	}
 
-	private static boolean isServing(Member member) {
-		return member.status() == MemberStatus.UP && member.reachable() && port(member) > 0;
+	private static List<Member> serving(ClusterState state, String service) {
+		return ServingMembers.of(state,
+				(member) -> (member.hasRole(service) || service.equals(state.name())) && isCallable(member));
+	}
+
+	private static boolean isCallable(Member member) {
+		return member.reachable() && port(member) > 0;
 	}
 
 	private static ServiceInstance instance(String service, Member member) {
@@ -91,7 +92,7 @@ public final class ClusterServiceInstances {
 		}
 	}
 
-	record ServingMember(NodeId id, SortedSet<String> roles, Map<String, String> metadata) {
+	record ServingMember(String service, NodeId id, Map<String, String> metadata) {
 	}
 
 }
