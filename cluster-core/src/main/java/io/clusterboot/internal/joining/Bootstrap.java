@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * them has waited for the formation timeout. Forming a group too early is harmless: a
  * group does not act without a majority of the votes, and groups that meet merge. Without
  * seed nodes, any node that has found contact points may form a group after the formation
- * timeout. Times are monotonic ms.
+ * timeout. {@link Objections} decides whether rejections prevent this. Times are
+ * monotonic ms.
  */
 public final class Bootstrap {
 
@@ -93,10 +94,7 @@ public final class Bootstrap {
 	/** The best group that answered in this round or invited this node. */
 	private @Nullable Offer offer;
 
-	/**
-	 * Whether a node rejected this one: then a cluster exists, and this node forms none.
-	 */
-	private boolean refused;
+	private Objections objections;
 
 	private long startedAt;
 
@@ -118,12 +116,13 @@ public final class Bootstrap {
 		this.settings = settings;
 		this.seeds = new TreeSet<>(settings.seedNodes());
 		this.seed = this.seeds.remove(self) || settings.seedNodes().isEmpty();
-		this.seedless = settings.groupSettings().seedNodes().isEmpty();
+		this.seedless = settings.seedNodes().isEmpty() && !settings.contactPoints().isEmpty();
 		this.formerMembers = contacts.stream().filter((contact) -> !contact.equals(self)).toList();
 		this.contacts = this.formerMembers;
 		this.lookupProblems = settings.contactPoints().isEmpty() ? List.of()
 				: List.of("the lookup of contact points has not finished");
 		this.random = random;
+		this.objections = new Objections(self);
 	}
 
 	/**
@@ -203,8 +202,8 @@ public final class Bootstrap {
 		}
 		if (response instanceof Response.Rejected rejected) {
 			this.failures.put(from, rejected.message());
-			this.refused |= !rejected.reason().isTemporary();
 		}
+		this.objections.onResponse(from, response);
 		if (response instanceof Response.Starting other && this.waitingFor.contains(from)) {
 			// a contact point may be another name of a node, even of this one
 			this.starting.add(this.seedless ? other.self().address() : from);
@@ -330,7 +329,7 @@ public final class Bootstrap {
 		this.starting.clear();
 		this.waitedElsewhere = 0;
 		this.offer = null;
-		this.refused = false;
+		this.objections = new Objections(this.self);
 		this.waitingFor.addAll(this.seeds);
 		for (int i = 0; i < Math.min(CONTACTS_PER_ROUND, this.contacts.size()); i++) {
 			this.waitingFor.add(this.contacts.get(this.nextContact));
@@ -369,7 +368,7 @@ public final class Bootstrap {
 		boolean waitedLongEnough = Math.max(waited, this.waitedElsewhere) >= timeout;
 		boolean enoughAnswers = this.seedless ? waitedLongEnough && this.lookupProblems.isEmpty()
 				: waitedLongEnough || this.starting.containsAll(this.seeds);
-		if (this.seed && first && enoughAnswers && !this.refused) {
+		if (this.seed && first && enoughAnswers && !this.objections.preventFormation()) {
 			this.phase = Phase.DONE;
 			return List.of(new BootstrapAction.Form());
 		}

@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -161,6 +163,44 @@ class BootstrapTests {
 			steps = node.tick(now);
 		}
 		assertThat(Bootstraps.failed(node, 2, now)).as("the rejecting node is gone").isEqualTo(FORM);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# rejection      | starting | rejecting | forms
+			CLUSTER_NAME     | 1        | 1         | true
+			CLUSTER_NAME     | 2        | 2         | true
+			CLUSTER_NAME     | 0        | 1         | false
+			CLUSTER_NAME     | 0        | 2         | false
+			CLUSTER_NAME     | 1        | 2         | false
+			PROTOCOL_VERSION | 3        | 1         | false
+			CERTIFICATE      | 3        | 1         | false
+			""")
+	void onlyAMinorityWithAnotherNameIsIgnored(Rejection rejection, int starting, int rejecting, boolean forms) {
+		Bootstrap node = Bootstraps.node(1, 1, 2, 3, 4, 5);
+		node.start(0);
+		List<BootstrapAction> steps = List.of();
+		for (int i = 0; i < 4; i++) {
+			if (i < starting) {
+				steps = Bootstraps.starting(node, 2 + i, Bootstraps.FORMATION);
+			}
+			else if (i < starting + rejecting) {
+				steps = node.onResponse(Some.address(2 + i), Admission.rejected(rejection, "no"), Bootstraps.FORMATION);
+			}
+			else {
+				steps = Bootstraps.failed(node, 2 + i, Bootstraps.FORMATION);
+			}
+		}
+		assertThat(steps).isEqualTo(forms ? FORM : List.of());
+		assertThat(node.blockedBy()).filteredOn((reason) -> reason.endsWith(": no")).hasSize(rejecting);
+	}
+
+	@Test
+	void aNodeThatReachesItselfUnderAnotherNameDoesNotOutnumberARejectingOne() {
+		Bootstrap node = Bootstraps.node(1, 1, 2, 3);
+		node.start(0);
+		node.onResponse(Some.address(2), new Response.Starting(Some.node(1), 0), Bootstraps.FORMATION);
+		assertThat(Bootstraps.refused(node, 3, "wrong name", Bootstraps.FORMATION)).isEmpty();
 	}
 
 	@Test
