@@ -191,12 +191,20 @@ public final class ClusterSettings {
 
 	/**
 	 * Returns the settings that this node wants for all members. Without seed nodes and
-	 * contact points, it is the only voter.
+	 * contact points, it is the only voter, unless it has a witness. A witness also
+	 * replaces a single seed node on loopback.
 	 */
 	public GroupSettings groupSettings() {
-		List<NodeAddress> voters = (this.seedNodes.isEmpty() && this.contactPoints.isEmpty()) ? List.of(address())
-				: this.seedNodes;
-		return new GroupSettings(this.failureDetector.observers(), this.quorum.mode(), voters);
+		return new GroupSettings(this.failureDetector.observers(), this.quorum.mode(), voters());
+	}
+
+	private List<NodeAddress> voters() {
+		if (this.quorum.mode() == QuorumMode.WITNESS) {
+			// each machine would have all the votes, and would never ask the witness
+			boolean onEachMachine = this.seedNodes.size() == 1 && this.seedNodes.get(0).isLoopback();
+			return onEachMachine ? List.of() : this.seedNodes;
+		}
+		return (this.seedNodes.isEmpty() && this.contactPoints.isEmpty()) ? List.of(address()) : this.seedNodes;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.QuorumMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,8 +35,28 @@ class ClusterSettingsTests {
 		assertThat(settings.toBuilder().build()).isEqualTo(settings);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# mode  | seed nodes              | voters
+			SEEDS   | ''                      | 127.0.0.1:7946
+			NONE    | ''                      | 127.0.0.1:7946
+			WITNESS | ''                      | ''
+			SEEDS   | localhost:1             | localhost:1
+			WITNESS | localhost:1             | ''
+			WITNESS | localhost:1 127.0.0.1:1 | ''
+			WITNESS | localhost:1 localhost:2 | localhost:1 localhost:2
+			WITNESS | a:1                     | a:1
+			""")
+	void aNodeThatEachReplicaWouldTakeForItselfDoesNotOutvoteTheWitness(QuorumMode mode, String listed, String voters) {
+		ClusterSettings settings = ClusterSettings.builder()
+			.seedNodes(addresses(listed))
+			.quorum(QuorumSettings.builder().mode(mode).build())
+			.build();
+		assertThat(settings.groupSettings().seedNodes()).containsExactlyInAnyOrderElementsOf(addresses(voters));
+	}
+
 	private static List<NodeAddress> addresses(String text) {
-		return Stream.of(text.split(" ")).map(NodeAddress::parse).toList();
+		return Stream.of(text.split(" ")).filter((entry) -> !entry.isEmpty()).map(NodeAddress::parse).toList();
 	}
 
 }

@@ -243,16 +243,30 @@ final class JoiningPhase {
 	}
 
 	private void form(long now) {
+		GroupSettings settings = this.settings.groupSettings();
+		if (settings.seedNodes().isEmpty() && this.settings.contactPoints().isEmpty()) {
+			// replicas on loopback share the address, and the witness must tell them
+			// apart
+			this.attempt.raise();
+			warnOfWaitingReplicas();
+		}
 		this.attempt.renew();
 		this.done = true;
 		ClusterId clusterId = new ClusterId(this.random.nextLong(), this.random.nextLong());
 		MemberRecord own = MemberRecord.of(self(), MemberStatus.JOINING, 0, this.settings.roles(),
 				this.settings.appVersion());
-		GroupSettings settings = this.settings.groupSettings();
 		VoterSet voters = new VoterSet(settings.quorum(), List.copyOf(settings.seedNodes()));
 		Delta state = new Delta(List.of(own), List.of(), 0, List.of(), List.of(NodeData.of(self(), 1, metadata())),
 				new GroupState(1, null, voters, null, settings));
 		this.listener.onJoined(clusterId, state, now);
+	}
+
+	private void warnOfWaitingReplicas() {
+		this.output.accept(new Output.Notice(Output.Severity.WARN, "replicas",
+				"The witness is the only voter, and this node does not look for replicas on other machines. "
+						+ "Of replicas that do not find each other, the one that holds the witness runs jobs and "
+						+ "grants locks, and the others wait for it. To let them find each other, configure "
+						+ "clusterboot.contact-points, or clusterboot.seed-nodes with addresses other than loopback"));
 	}
 
 	private Map<String, String> metadata() {
@@ -347,9 +361,13 @@ final class JoiningPhase {
 		/** Takes a new incarnation if the current one has sent requests. */
 		void renew() {
 			if (this.askedHost != null) {
-				this.self = new NodeId(this.self.address(),
-						IncarnationNumber.above(this.self.incarnation(), this.random));
+				raise();
 			}
+		}
+
+		/** Takes a new incarnation, which is higher by a random amount. */
+		void raise() {
+			this.self = new NodeId(this.self.address(), IncarnationNumber.above(this.self.incarnation(), this.random));
 		}
 
 		/**

@@ -60,6 +60,38 @@ class PrimaryGroupOverGrpcTests {
 		assertThat(this.cluster.node(0).isLeader()).as("the current leader is kept").isTrue();
 	}
 
+	@Test
+	@Tag("slow")
+	void twoSeedNodesElectALeaderAlthoughTheThirdHasAnotherName() throws IOException {
+		this.seedNodes = freeAddresses(3);
+		for (NodeAddress address : this.seedNodes) {
+			this.cluster.add(address, null, (settings) -> settings.seedNodes(this.seedNodes)
+				.name(address.equals(this.seedNodes.get(0)) ? "shpo" : "shop"));
+		}
+		this.cluster.nodes().forEach(ClusterRuntime::join);
+		ClusterRuntime misnamed = this.cluster.forget(0);
+		this.cluster.awaitAgreement(2);
+		this.cluster.await("led", () -> this.cluster.nodes().stream().anyMatch(ClusterRuntime::isLeader));
+		this.cluster.await("explained", () -> misnamed.state().blockedBy().size() == 2);
+		assertThat(misnamed.state().blockedBy())
+			.allMatch((reason) -> reason.contains("this is cluster 'shop' and not 'shpo'"));
+	}
+
+	@Test
+	@Tag("slow")
+	void ofTwoReplicasThatDoNotFindEachOtherOnlyTheOneWithTheWitnessLeads() {
+		this.cluster.sharing(new InMemoryLeaseStore());
+		ClusterRuntime first = this.cluster.add();
+		first.join();
+		this.cluster.await("led", first::isLeader);
+		ClusterRuntime second = this.cluster.add(null, (settings) -> settings.seedNodes(List.of()));
+		second.join();
+		this.cluster.await("refused by the witness",
+				() -> second.isLeader() || second.state().group().witness() == Voter.State.VOTES_ELSEWHERE);
+		assertThat(second.isLeader()).isFalse();
+		assertThat(first.isLeader()).isTrue();
+	}
+
 	/**
 	 * On loopback a refused connection means that the node is not running, so that its
 	 * vote expires at once.

@@ -18,7 +18,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Warns about a node that its replicas cannot reach. Each of them is then a cluster of
- * its own and runs each job.
+ * its own, and runs each job unless the witness is the only voter.
  */
 public final class IsolationWarnings implements SmartInitializingSingleton {
 
@@ -79,15 +79,19 @@ public final class IsolationWarnings implements SmartInitializingSingleton {
 	}
 
 	void checkAlone(int members) {
-		if (!this.deployed || members > 1) {
+		boolean onlyWitnessVotes = this.settings.groupSettings().seedNodes().isEmpty();
+		// such a node without contact points has warned when it formed its group
+		if (!this.deployed || members > 1 || (onlyWitnessVotes && this.settings.contactPoints().isEmpty())) {
 			return;
 		}
 		boolean searches = !this.settings.seedNodes().isEmpty() || !this.settings.contactPoints().isEmpty();
 		if (!searches || isOnLoopback()) {
 			Loggers.MEMBERSHIP.warn("This node is alone in a container or on a cloud platform, and replicas elsewhere "
-					+ "cannot find it at {}. Each replica then runs each job. For several replicas, configure "
+					+ "cannot find it at {}. {}. For several replicas, configure "
 					+ "clusterboot.seed-nodes or clusterboot.contact-points with addresses other than loopback, and "
-					+ "clusterboot.ssl.bundle or clusterboot.security.insecure", this.settings.address());
+					+ "clusterboot.ssl.bundle or clusterboot.security.insecure", this.settings.address(),
+					onlyWitnessVotes ? "They wait for the one that holds the witness"
+							: "Each replica then runs each job");
 		}
 		else if (this.settings.seedNodes().equals(List.of(this.settings.address()))
 				&& this.settings.address().host().equals(this.machine.name())) {

@@ -3,7 +3,9 @@ package io.clusterboot.internal.spring.address;
 import java.util.List;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.settings.QuorumSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,16 @@ class IsolationWarningsTests {
 			boolean warns, CapturedOutput output) {
 		new IsolationWarnings(settings(host, seeds).build(), this.machine, deployed).checkAlone(members);
 		assertThat(output.getAll().contains("This node is alone in a container")).isEqualTo(warns);
+	}
+
+	@Test
+	void doesNotClaimThatEachReplicaRunsEachJobIfOnlyTheWitnessVotes(CapturedOutput output) {
+		ClusterSettings.Builder settings = settings("127.0.0.1", null)
+			.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build());
+		new IsolationWarnings(settings.build(), this.machine, true).checkAlone(1);
+		assertThat(output).as("the node has warned when it formed its group").doesNotContain("This node is alone");
+		new IsolationWarnings(settings.contactPoints(List.of(List::of)).build(), this.machine, true).checkAlone(1);
+		assertThat(output).contains("They wait for the one that holds the witness").doesNotContain("runs each job");
 	}
 
 	@Test
