@@ -42,8 +42,8 @@ public interface DeputyLeaseStore extends LeaseStore {
 	 * @param name the name of the lease
 	 * @param revision {@link Reading#revision()}; null to create the lease
 	 * @param entry the new content
-	 * @return the token, which is that of the reading plus one; empty if the lease has
-	 * another revision
+	 * @return the token, which is that of the reading plus one, or any positive number
+	 * for a new lease; empty if the lease has another revision
 	 */
 	OptionalLong take(String name, @Nullable String revision, Entry entry);
 

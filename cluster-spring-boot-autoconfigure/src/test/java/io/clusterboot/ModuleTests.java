@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.clusterboot.spring.MainClasses;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -145,7 +146,8 @@ class ModuleTests {
 	}
 
 	private static boolean isWiring(JavaClass type) {
-		return (type.isInterface() && type.getSimpleName().matches(".*Customizer|package-info"))
+		return type.isAnnotatedWith(Qualifier.class)
+				|| (type.isInterface() && type.getSimpleName().matches(".*Customizer|package-info"))
 				|| type.isMetaAnnotatedWith(Configuration.class) || type.isAnnotatedWith(ConfigurationProperties.class)
 				|| WIRING.stream().anyMatch(type::isAssignableTo);
 	}

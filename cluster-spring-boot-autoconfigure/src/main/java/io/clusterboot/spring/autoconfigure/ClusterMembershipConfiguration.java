@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
@@ -132,7 +133,7 @@ class ClusterMembershipConfiguration {
 	}
 
 	/** Looks up the {@link LeaseStore} bean on each use. */
-	private record LazyLeaseStore(ObjectProvider<LeaseStore> leases) implements LeaseStore {
+	private record LazyLeaseStore(ObjectProvider<LeaseStore> leases) implements DeputyLeaseStore {
 
 		@Override
 		public OptionalLong acquire(String name, NodeId owner, Duration validity) {
@@ -142,6 +143,35 @@ class ClusterMembershipConfiguration {
 		@Override
 		public void release(String name, long token) {
 			this.leases.getObject().release(name, token);
+		}
+
+		@Override
+		public boolean supportsDeputies() {
+			return this.leases.getObject() instanceof DeputyLeaseStore store && store.supportsDeputies();
+		}
+
+		@Override
+		public Optional<Reading> read(String name) {
+			return deputyStore().read(name);
+		}
+
+		@Override
+		public OptionalLong take(String name, @Nullable String revision, Entry entry) {
+			return deputyStore().take(name, revision, entry);
+		}
+
+		@Override
+		public boolean renew(String name, long token, Entry entry) {
+			return deputyStore().renew(name, token, entry);
+		}
+
+		@Override
+		public void release(String name, NodeId holder, long token, boolean keysFree) {
+			deputyStore().release(name, holder, token, keysFree);
+		}
+
+		private DeputyLeaseStore deputyStore() {
+			return (DeputyLeaseStore) this.leases.getObject();
 		}
 
 	}

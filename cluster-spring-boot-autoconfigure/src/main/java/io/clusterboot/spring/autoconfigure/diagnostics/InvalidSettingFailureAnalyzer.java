@@ -21,12 +21,12 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 	private static final String DEFAULT_ACTION = "Update your application's configuration.";
 
 	private static final Map<String, String> ACTIONS = Map.of("clusterboot.quorum.mode",
-			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a database "
-					+ "that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
-					+ "DataSources, mark one as @Primary. On Kubernetes, set clusterboot.kubernetes.lease=true. "
+			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a "
+					+ "PostgreSQL, MariaDB or MySQL server that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
+					+ "DataSources, mark one as @Primary or @WitnessDataSource. On Kubernetes, set clusterboot.kubernetes.lease=true. "
 					+ "Without a witness, use clusterboot.quorum.mode=seeds.",
 			"clusterboot.contact-points",
-			"Set clusterboot.quorum.mode=witness, with clusterboot.kubernetes.lease=true or a PostgreSQL database, "
+			"Set clusterboot.quorum.mode=witness, with clusterboot.kubernetes.lease=true or a shared database, "
 					+ "or list nodes with fixed addresses in clusterboot.seed-nodes. If both sides of a split may "
 					+ "have a leader and run singletons, set clusterboot.quorum.mode=none.",
 			"clusterboot.host",

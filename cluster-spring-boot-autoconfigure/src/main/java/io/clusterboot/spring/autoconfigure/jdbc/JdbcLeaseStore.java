@@ -1,28 +1,31 @@
 package io.clusterboot.spring.autoconfigure.jdbc;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 import javax.sql.DataSource;
 
-import io.clusterboot.LeaseStore;
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.stores.jdbc.LeaseTable;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@link LeaseStore} in the table {@code clusterboot_lease} of a database that all nodes
- * share. Supports PostgreSQL and H2 servers. Creates the table on first use. Safe for use
- * by many threads.
+ * {@link DeputyLeaseStore} in the tables {@code clusterboot_lease} and
+ * {@code clusterboot_lease_entry} of a database that all nodes share. Supports
+ * PostgreSQL, MariaDB, MySQL and H2 servers. Creates the tables on first use. Safe for
+ * use by many threads.
  * <p>
  * Each statement is a conditional write that the database commits immediately, so a node
  * that is paused never holds a lock that blocks others. Leases expire by the clock of the
- * database.
+ * database. For a HikariCP pool, the store keeps one connection outside the pool.
  */
-public final class JdbcLeaseStore implements LeaseStore {
+public final class JdbcLeaseStore implements DeputyLeaseStore, AutoCloseable {
 
 	/**
-	 * The statement that creates the table. Run it if the application may not create
-	 * tables.
+	 * The statement that creates the first table on PostgreSQL and H2. Run it if the
+	 * application may not create tables.
 	 */
 	public static final String CREATE_TABLE = LeaseTable.CREATE_TABLE;
 
@@ -33,7 +36,11 @@ public final class JdbcLeaseStore implements LeaseStore {
 	 * @param dataSource the data source of the database that all nodes share
 	 */
 	public JdbcLeaseStore(DataSource dataSource) {
-		this.table = new LeaseTable(dataSource);
+		this(new LeaseTable(dataSource, true));
+	}
+
+	JdbcLeaseStore(LeaseTable table) {
+		this.table = table;
 	}
 
 	@Override
@@ -46,8 +53,39 @@ public final class JdbcLeaseStore implements LeaseStore {
 		this.table.release(name, token);
 	}
 
-	void verify() {
-		this.table.verify();
+	@Override
+	public boolean supportsDeputies() {
+		return this.table.supportsDeputies();
+	}
+
+	@Override
+	public Optional<Reading> read(String name) {
+		return this.table.read(name);
+	}
+
+	@Override
+	public OptionalLong take(String name, @Nullable String revision, Entry entry) {
+		return this.table.take(name, revision, entry);
+	}
+
+	@Override
+	public boolean renew(String name, long token, Entry entry) {
+		return this.table.renew(name, token, entry);
+	}
+
+	@Override
+	public void release(String name, NodeId holder, long token, boolean keysFree) {
+		this.table.release(name, holder, token, keysFree);
+	}
+
+	/** Closes the connection of the store, but not the data source. */
+	@Override
+	public void close() {
+		this.table.close();
+	}
+
+	LeaseTable table() {
+		return this.table;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 import javax.sql.DataSource;
 
 import io.clusterboot.LeaseStore;
+import io.clusterboot.internal.stores.jdbc.LeaseTable;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
@@ -12,22 +13,23 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link JdbcLeaseStore}, which
- * makes the database of the application the witness. The store is created only if a
- * witness is configured on this node or required by the other members.
+ * makes the database of the application, or a {@link WitnessDataSource}, the witness. The
+ * store is created only if a witness is configured on this node or required by the other
+ * members.
  */
 @AutoConfiguration(after = DataSourceAutoConfiguration.class, before = ClusterAutoConfiguration.class)
 @ConditionalOnClass({ LeaseStore.class, JdbcTemplate.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
-@ConditionalOnSingleCandidate(DataSource.class)
+@Conditional(OnWitnessDatabaseCondition.class)
 public final class JdbcLeaseStoreAutoConfiguration {
 
 	/** Created after database migrations, some of which require an empty database. */
@@ -35,8 +37,11 @@ public final class JdbcLeaseStoreAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean(LeaseStore.class)
 	@DependsOnDatabaseInitialization
-	JdbcLeaseStore clusterLeaseStore(DataSource dataSource) {
-		return new JdbcLeaseStore(dataSource);
+	JdbcLeaseStore clusterLeaseStore(ObjectProvider<DataSource> dataSource,
+			@WitnessDataSource ObjectProvider<DataSource> witnessDataSource) {
+		DataSource own = witnessDataSource.getIfAvailable();
+		return (own != null) ? new JdbcLeaseStore(new LeaseTable(own, false))
+				: new JdbcLeaseStore(dataSource.getObject());
 	}
 
 	@Bean

@@ -1,11 +1,19 @@
 package io.clusterboot.spring.autoconfigure.jdbc;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.stores.jdbc.UnsupportedDatabaseException;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.dao.DataAccessException;
@@ -14,8 +22,13 @@ import org.springframework.dao.DataAccessException;
  * Checks the {@link JdbcLeaseStore} once the application is ready. The cluster uses the
  * store only while a seed node is missing, so a misconfiguration would otherwise stay
  * unnoticed until then. Also recommends a witness for clusters with two seed nodes.
+ * <p>
+ * Without seed nodes, a database that can never be a witness fails the start.
  */
-final class WitnessCheck implements ApplicationListener<ApplicationReadyEvent> {
+final class WitnessCheck implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
+
+	/** How long a database that does not answer delays the start. */
+	private static final long CONNECT_TIMEOUT_SECONDS = 5;
 
 	private final ObjectProvider<ClusterSettings> settings;
 
@@ -27,34 +40,67 @@ final class WitnessCheck implements ApplicationListener<ApplicationReadyEvent> {
 	}
 
 	@Override
+	public void afterSingletonsInstantiated() {
+		this.settings.ifAvailable((settings) -> {
+			if (settings.quorum().mode() == QuorumMode.WITNESS && settings.seedNodes().isEmpty()) {
+				this.leases.ifAvailable(WitnessCheck::requireSupportedDatabase);
+			}
+		});
+	}
+
+	private static void requireSupportedDatabase(JdbcLeaseStore leases) {
+		FutureTask<Boolean> connection = new FutureTask<>(leases.table()::connect, true);
+		start(connection);
+		try {
+			connection.get(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			if (ex.getCause() instanceof UnsupportedDatabaseException unsupported) {
+				throw new InvalidSettingException("clusterboot.quorum.mode",
+						"without seed nodes, the witness is the only voter. " + unsupported.getMessage());
+			}
+			Loggers.MEMBERSHIP.debug("The application starts without the database of the witness", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/** On a thread of its own, because the database may not respond. */
+	private static void start(Runnable check) {
+		Thread thread = new Thread(check, "cluster-witness-check");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		this.settings.ifAvailable((settings) -> check(settings.quorum().mode(), settings.seedNodes().size()));
 	}
 
 	private void check(QuorumMode mode, int seedNodes) {
 		if (mode == QuorumMode.WITNESS) {
-			// On a thread of its own, because the database may not respond.
-			Thread thread = new Thread(() -> this.leases.ifAvailable(WitnessCheck::verify), "cluster-witness-check");
-			thread.setDaemon(true);
-			thread.start();
+			start(() -> this.leases.ifAvailable((leases) -> verify(leases, seedNodes)));
 		}
 		else if (mode == QuorumMode.SEEDS && seedNodes == 2) {
 			Loggers.MEMBERSHIP
-				.info("With two seed nodes, clusterboot.quorum.mode=witness is recommended if they share a PostgreSQL "
+				.info("With two seed nodes, clusterboot.quorum.mode=witness is recommended if they share a "
 						+ "database. Without a witness, if the machine of the first seed node is lost, the other node has "
 						+ "no leader until clusterboot.quorum.expire-after has passed");
 		}
 	}
 
-	private static void verify(JdbcLeaseStore leases) {
+	private static void verify(JdbcLeaseStore leases, int seedNodes) {
 		try {
-			leases.verify();
-			Loggers.MEMBERSHIP.debug("The witness in the database is available");
+			leases.table().verify();
+			// Only a cluster without seed nodes needs the second table.
+			boolean deputies = seedNodes == 0 && leases.supportsDeputies();
+			Loggers.MEMBERSHIP.debug("The witness in the database is available, {} deputies",
+					deputies ? "with" : "without");
 		}
 		catch (RuntimeException ex) {
-			Loggers.MEMBERSHIP
-				.warn("The witness in the database does not work: {}. While a seed node is missing, the cluster may "
-						+ "have no leader", reason(ex));
+			Loggers.MEMBERSHIP.warn("The witness in the database does not work: {}. The cluster may have no leader",
+					reason(ex));
 			Loggers.MEMBERSHIP.debug("The witness in the database does not work", ex);
 		}
 	}

@@ -65,7 +65,8 @@ public final class ClusterKubernetesAutoConfiguration {
 				environment.getProperty("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc"),
 				environment.getProperty("KUBERNETES_SERVICE_PORT", Integer.class, 443));
 		URI server = (properties.apiServer() != null) ? properties.apiServer() : URI.create("https://" + service);
-		return new KubernetesApi(server, properties.namespace(), properties.serviceAccountDirectory());
+		return new KubernetesApi(server, properties.apiServer() == null, properties.namespace(),
+				properties.serviceAccountDirectory());
 	}
 
 	/** Only the leader uses the Lease, so a missing permission could stay unnoticed. */

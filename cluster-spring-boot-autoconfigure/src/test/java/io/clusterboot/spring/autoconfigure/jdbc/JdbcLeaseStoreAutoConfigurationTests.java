@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -25,6 +26,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -36,12 +39,16 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link JdbcLeaseStoreAutoConfiguration} and {@link WitnessCheck}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JdbcLeaseStoreAutoConfigurationTests {
+
+	private static final String SEED_NODES = "clusterboot.seed-nodes=127.0.0.1:1,127.0.0.1:2";
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
@@ -54,7 +61,7 @@ class JdbcLeaseStoreAutoConfigurationTests {
 
 	@Test
 	void usesTheDatabaseOfTheApplicationAsWitness() {
-		this.withDatabase.withPropertyValues("clusterboot.quorum.mode=witness")
+		this.withDatabase.withPropertyValues("clusterboot.quorum.mode=witness", SEED_NODES)
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(ClusterRuntime.class)
 				.getBean(LeaseStore.class)
@@ -116,15 +123,15 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void createsTheTableOnceTheApplicationIsReady() throws Exception {
+	void createsTheTablesOnceTheApplicationIsReady() throws Exception {
 		Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
 		String url = "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:ready;DB_CLOSE_DELAY=-1";
 		try (ConfigurableApplicationContext context = start("--clusterboot.quorum.mode=witness",
 				"--spring.datasource.url=" + url)) {
 			JdbcTemplate jdbc = new JdbcTemplate(context.getBean(DataSource.class));
 			await(() -> jdbc.queryForObject(
-					"SELECT COUNT(*) FROM information_schema.tables WHERE table_name = 'CLUSTERBOOT_LEASE'",
-					Integer.class) == 1);
+					"SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE 'CLUSTERBOOT_LEASE%'",
+					Integer.class) == 2);
 		}
 		finally {
 			server.stop();
@@ -143,11 +150,40 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void warnsAboutAnEmbeddedDatabase(CapturedOutput output) {
-		try (ConfigurableApplicationContext context = start("--clusterboot.quorum.mode=witness")) {
+	void warnsAboutAnEmbeddedDatabaseThatIsOneOfSeveralVoters(CapturedOutput output) {
+		try (ConfigurableApplicationContext context = start("--clusterboot.quorum.mode=witness", "--" + SEED_NODES)) {
 			assertThat(context.isRunning()).isTrue();
 			await(() -> output.getAll().contains("The database is embedded in this process"));
 		}
+	}
+
+	@Test
+	void failsIfAnEmbeddedDatabaseWouldBeTheOnlyVoter(CapturedOutput output) {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> start("--clusterboot.quorum.mode=witness"));
+		assertThat(output).contains("APPLICATION FAILED TO START", "Property: clusterboot.quorum.mode",
+				"The database is embedded in this process", "PostgreSQL, MariaDB or MySQL server");
+	}
+
+	@Test
+	void prefersTheWitnessDataSourceAndKeepsThatOfTheApplication() {
+		this.withDatabase.withUserConfiguration(WitnessDatabase.class)
+			.withPropertyValues("witness.datasource.jdbc-url=jdbc:h2:mem:witness")
+			.run((context) -> {
+				assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("dataSource"));
+				assertUsesTheWitnessDataSource(context.getBean(JdbcLeaseStore.class));
+			});
+	}
+
+	@Test
+	void needsNoOtherDataSourceThanThatOfTheWitness() {
+		this.contextRunner.withUserConfiguration(WitnessDatabase.class)
+			.withPropertyValues("witness.datasource.jdbc-url=jdbc:h2:mem:witness")
+			.run((context) -> assertUsesTheWitnessDataSource(context.getBean(JdbcLeaseStore.class)));
+	}
+
+	private static void assertUsesTheWitnessDataSource(JdbcLeaseStore store) {
+		assertThatIllegalStateException().isThrownBy(() -> store.read("shop")).withMessageContaining("mem:witness");
 	}
 
 	@Test
@@ -170,6 +206,19 @@ class JdbcLeaseStoreAutoConfigurationTests {
 
 	private static void await(Callable<Boolean> condition) {
 		Awaitility.await().atMost(Duration.ofSeconds(60)).until(condition);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties
+	static class WitnessDatabase {
+
+		@Bean(defaultCandidate = false)
+		@WitnessDataSource
+		@ConfigurationProperties("witness.datasource")
+		HikariDataSource witnessDataSource() {
+			return new HikariDataSource();
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

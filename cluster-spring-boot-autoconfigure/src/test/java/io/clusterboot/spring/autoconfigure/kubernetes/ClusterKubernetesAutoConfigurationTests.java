@@ -78,7 +78,7 @@ class ClusterKubernetesAutoConfigurationTests {
 	}
 
 	private KubernetesApi api() {
-		return new KubernetesApi(this.server.url(), null, this.account.toString());
+		return new KubernetesApi(this.server.url(), true, null, this.account.toString());
 	}
 
 }

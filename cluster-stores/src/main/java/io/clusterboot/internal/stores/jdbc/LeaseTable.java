@@ -1,204 +1,249 @@
 package io.clusterboot.internal.stores.jdbc;
 
-import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import io.clusterboot.LeaseStore;
-import io.clusterboot.NodeId;
-
-import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.core.ConnectionCallback;
-import org.springframework.jdbc.core.JdbcTemplate;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.stores.lease.AbstractLeaseStore;
+import io.clusterboot.internal.stores.lease.Addition;
+import io.clusterboot.internal.stores.lease.Lease;
+import io.clusterboot.internal.stores.lease.Snapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The statements for the table {@code clusterboot_lease}. Each is a conditional write
- * that the database commits immediately, and leases expire by the clock of the database.
+ * Keeps a lease in the table {@code clusterboot_lease}, and its addition in
+ * {@code clusterboot_lease_entry}. An expiry counts from the time that the database has
+ * reported with the reading that the write replaces.
+ * <p>
+ * Each write changes the token or the expiry of the lease, by whichever version of a
+ * node. These two therefore serve for the compare-and-set, and tell whether an addition
+ * is outdated.
  */
-public final class LeaseTable implements LeaseStore {
+public final class LeaseTable extends AbstractLeaseStore implements AutoCloseable {
 
-	/**
-	 * The statement that creates the table. Run it if the application may not create
-	 * tables.
-	 */
-	public static final String CREATE_TABLE = "CREATE TABLE IF NOT EXISTS clusterboot_lease ("
-			+ "lease_name VARCHAR(300) NOT NULL PRIMARY KEY, lease_owner VARCHAR(300) NOT NULL, "
-			+ "lease_token BIGINT NOT NULL, valid_until TIMESTAMP WITH TIME ZONE NOT NULL)";
+	/** The statement that creates the first table on PostgreSQL and H2. */
+	public static final String CREATE_TABLE = Dialect.CREATE_LEASE_TABLE;
 
-	private static final Set<String> SUPPORTED = Set.of("PostgreSQL", "H2");
+	private final Connections connections;
 
-	private static final String EXPIRY = "CURRENT_TIMESTAMP + CAST(? AS DOUBLE PRECISION) * INTERVAL '1' SECOND";
+	private final AtomicBoolean warned = new AtomicBoolean();
 
-	private static final String RENEW_OR_TAKE_OVER = "UPDATE clusterboot_lease SET lease_token = lease_token"
-			+ " + CASE WHEN lease_owner = ? AND valid_until > CURRENT_TIMESTAMP THEN 0 ELSE 1 END,"
-			+ " lease_owner = ?, valid_until = " + EXPIRY
-			+ " WHERE lease_name = ? AND (lease_owner = ? OR valid_until <= CURRENT_TIMESTAMP)";
-
-	private static final String INSERT_LEASE = "INSERT INTO clusterboot_lease"
-			+ " (lease_name, lease_owner, lease_token, valid_until)"
-			+ " SELECT CAST(? AS VARCHAR(300)), CAST(? AS VARCHAR(300)), 1, " + EXPIRY
-			+ " WHERE NOT EXISTS (SELECT 1 FROM clusterboot_lease WHERE lease_name = ?)";
-
-	/**
-	 * Clears the owner, so that the next owner gets a new token even if it is the same.
-	 */
-	private static final String RELEASE = "UPDATE clusterboot_lease SET lease_owner = '', valid_until = CURRENT_TIMESTAMP"
-			+ " WHERE lease_name = ? AND lease_token = ?";
-
-	/** Requires the INSERT privilege but adds no row. */
-	private static final String INSERT_NOTHING = "INSERT INTO clusterboot_lease SELECT * FROM clusterboot_lease"
-			+ " WHERE lease_name = ''";
-
-	/** The column that the database returns for a written row. */
-	private static final String[] TOKEN_COLUMN = { "lease_token" };
-
-	/** Longer than the cluster waits for an answer, which is 2.5 s. */
-	private static final int QUERY_TIMEOUT_SECONDS = 3;
-
-	private final JdbcTemplate jdbc;
+	private volatile boolean prepared;
 
 	/**
 	 * Create a store.
 	 * @param dataSource the data source of the database that all nodes share
+	 * @param shared whether the application uses the data source as well
 	 */
-	public LeaseTable(DataSource dataSource) {
-		this.jdbc = new JdbcTemplate(dataSource);
-	}
-
-	@Override
-	public OptionalLong acquire(String name, NodeId owner, Duration validity) {
-		try {
-			return write(name, owner.toString(), validity);
-		}
-		catch (BadSqlGrammarException ex) {
-			createTable(ex);
-			return write(name, owner.toString(), validity);
-		}
-	}
-
-	@Override
-	public void release(String name, long token) {
-		update(RELEASE, name, token);
+	public LeaseTable(DataSource dataSource, boolean shared) {
+		this.connections = new Connections(dataSource, shared);
 	}
 
 	/**
-	 * Check that leases can be acquired, without acquiring one. Creates the table if it
-	 * does not exist.
+	 * Connects to the database, and changes nothing.
+	 * @throws UnsupportedDatabaseException if it cannot be a witness
+	 */
+	public void connect() {
+		this.connections.call(Session::dialect);
+	}
+
+	/**
+	 * Check that leases can be acquired, without acquiring one. Creates the first table
+	 * if it does not exist.
 	 */
 	public void verify() {
-		try {
-			writeNothing();
-		}
-		catch (BadSqlGrammarException ex) {
-			createTable(ex);
-			writeNothing();
-		}
+		prepare(Table.LEASE);
 	}
 
-	private void writeNothing() {
-		renew("", "", Duration.ZERO);
-		update(INSERT_NOTHING);
-	}
-
-	private OptionalLong write(String name, String owner, Duration validity) {
-		try {
-			OptionalLong token = renew(name, owner, validity);
-			return token.isPresent() ? token : update(INSERT_LEASE, name, owner, seconds(validity), name);
-		}
-		catch (DuplicateKeyException ex) {
-			// Another owner inserted the row at the same time.
-			return OptionalLong.empty();
-		}
-	}
-
-	private OptionalLong renew(String name, String owner, Duration validity) {
-		return update(RENEW_OR_TAKE_OVER, owner, owner, seconds(validity), name, owner);
-	}
-
-	private static double seconds(Duration validity) {
-		return validity.toMillis() / 1000.0;
-	}
-
-	private void createTable(BadSqlGrammarException reason) {
-		try {
-			this.jdbc.execute(CREATE_TABLE);
-		}
-		catch (DataAccessException ex) {
-			// If several nodes create the table at the same time, only one succeeds.
-			if (!isTablePresent()) {
-				reason.addSuppressed(ex);
-				throw new LeaseTableException(ex.getMostSpecificCause().getMessage(), reason);
+	@Override
+	public boolean supportsDeputies() {
+		if (!this.prepared) {
+			prepare(Table.LEASE);
+			try {
+				prepare(Table.ENTRY);
+				this.prepared = true;
 			}
-		}
-	}
-
-	private boolean isTablePresent() {
-		try {
-			this.jdbc.queryForList("SELECT lease_owner FROM clusterboot_lease WHERE lease_name = ''");
-			return true;
-		}
-		catch (BadSqlGrammarException ex) {
-			return false;
-		}
-	}
-
-	/** Returns the token of the written row; empty if no row was written. */
-	private OptionalLong update(String sql, Object... arguments) {
-		OptionalLong token = this.jdbc.execute((ConnectionCallback<OptionalLong>) (connection) -> {
-			requireSupported(connection.getMetaData());
-			boolean autoCommit = connection.getAutoCommit();
-			if (!autoCommit) {
-				connection.setAutoCommit(true);
-			}
-			try (PreparedStatement statement = connection.prepareStatement(sql, TOKEN_COLUMN)) {
-				statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
-				for (int i = 0; i < arguments.length; i++) {
-					statement.setObject(i + 1, arguments[i]);
+			catch (LeaseTableException ex) {
+				if (this.warned.compareAndSet(false, true)) {
+					Loggers.MEMBERSHIP.warn(
+							"The witness keeps no deputies, so jobs and locks stop while the database " + "is away. {}",
+							ex.getMessage());
 				}
-				statement.executeUpdate();
-				return token(statement);
+				return false;
 			}
-			finally {
-				// Only if necessary: on a broken connection, this call would hide the
-				// cause.
-				if (!autoCommit) {
-					connection.setAutoCommit(false);
+		}
+		return true;
+	}
+
+	private void prepare(Table table) {
+		this.connections.call((session) -> {
+			table.prepare(session);
+			return table;
+		});
+	}
+
+	@Override
+	protected Snapshot load(String name) {
+		return load(name, true);
+	}
+
+	@Override
+	protected Snapshot loadWithoutAddition(String name) {
+		return load(name, false);
+	}
+
+	private Snapshot load(String name, boolean withEntry) {
+		return this.connections.call((session) -> {
+			try {
+				return select(session, name, withEntry);
+			}
+			catch (SQLException ex) {
+				if (SqlFailure.REFUSED.matches(ex)) {
+					this.prepared = false;
+					Table.LEASE.prepare(session);
+					if (withEntry) {
+						Table.ENTRY.prepare(session);
+					}
 				}
+				else if (!SqlFailure.CONFLICT.matches(ex)) {
+					throw ex;
+				}
+				return select(session, name, withEntry);
 			}
 		});
-		return (token != null) ? token : OptionalLong.empty();
 	}
 
-	private static OptionalLong token(PreparedStatement statement) throws SQLException {
-		try (ResultSet written = statement.getGeneratedKeys()) {
-			return written.next() ? OptionalLong.of(written.getLong(1)) : OptionalLong.empty();
-		}
+	private Snapshot select(Session session, String name, boolean withEntry) throws SQLException {
+		return session.queryRow(session.dialect().select(withEntry), Map.of("name", name), (result, number) -> {
+			long now = result.getLong("now_micros");
+			boolean hasEntry = withEntry && result.getObject("format_version") != null;
+			if (hasEntry) {
+				Addition.requireKnownFormat(result.getInt("format_version"),
+						"The row " + name + " of clusterboot_lease_entry");
+			}
+			String holder = result.getString("lease_owner");
+			Row row = (holder != null) ? new Row(holder, result.getLong("lease_token"), result.getLong("until_micros"))
+					: null;
+			return new Snapshot((row != null) ? content(row, now, hasEntry ? result : null) : null,
+					new RowWriter(name, now, row, hasEntry));
+		});
 	}
 
-	private static void requireSupported(DatabaseMetaData database) throws SQLException {
-		String product = database.getDatabaseProductName();
-		if (!SUPPORTED.contains(product)) {
-			throw new IllegalStateException(
-					product + " is not supported as a witness, only PostgreSQL and H2 servers are. "
-							+ "Declare a bean of type io.clusterboot.LeaseStore instead");
+	private static Snapshot.Content content(Row row, long now, @Nullable ResultSet entry) throws SQLException {
+		Lease lease = new Lease(row.holder(), row.token(), duration(row.until() - now));
+		long version = (entry != null) ? entry.getLong("entry_version") : 0;
+		long bound = (entry != null) ? entry.getLong("token_bound") : 0;
+		Addition addition = (entry != null && entry.getLong("for_token") == row.token()
+				&& entry.getLong("for_until_micros") == row.until())
+						? new Addition(version, entry.getString("deputies"),
+								duration(entry.getLong("short_until_micros") - now), bound,
+								entry.getBoolean("keys_free"))
+						: Addition.outdated(version, bound, lease);
+		return new Snapshot.Content(row.token() + " " + row.until() + " " + version + " " + row.holder(), lease,
+				addition);
+	}
+
+	private static Duration duration(long micros) {
+		return Duration.of(micros, ChronoUnit.MICROS);
+	}
+
+	/** Closes the connection of the store. Later calls still work, but keep none. */
+	@Override
+	public void close() {
+		this.connections.close();
+	}
+
+	/** A row of {@code clusterboot_lease}, with its expiry in microseconds since 1970. */
+	private record Row(String holder, long token, long until) {
+	}
+
+	/** Replaces the rows of one reading. */
+	private final class RowWriter implements Snapshot.Writer {
+
+		private final String name;
+
+		private final long now;
+
+		private final @Nullable Row found;
+
+		private final boolean hasEntry;
+
+		RowWriter(String name, long now, @Nullable Row found, boolean hasEntry) {
+			this.name = name;
+			this.now = now;
+			this.found = found;
+			this.hasEntry = hasEntry;
 		}
-		// If each process had its own database, every group would acquire the lease.
-		String url = String.valueOf(database.getURL()).toLowerCase(Locale.ROOT);
-		boolean embedded = url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:")
-				&& !url.startsWith("jdbc:h2:ssl:") && !url.contains("auto_server=true");
-		if (embedded) {
-			throw new IllegalStateException("The database is embedded in this process, so other nodes cannot reach it ("
-					+ url + "). Use a database server that all nodes share");
+
+		@Override
+		public boolean write(Lease lease, @Nullable Addition addition) {
+			Row before = this.found;
+			if (addition == null) {
+				return run((before != null) ? Dialect::updateLease : Dialect::insertLease,
+						parameters(before, row(lease, lease.left(), before)));
+			}
+			if (!this.hasEntry) {
+				// A conflict means that another node has inserted the same.
+				run(Dialect::insertEmptyEntry, Map.of("name", this.name, "format", Addition.FORMAT));
+			}
+			if (before == null) {
+				// MySQL cannot insert into two tables at once. If the update does not
+				// follow, this row delays others no longer than an absent one.
+				before = row(lease, addition.shortLeft(), null);
+				if (!run(Dialect::insertLease, parameters(null, before))) {
+					return false;
+				}
+			}
+			Map<String, Object> parameters = parameters(before, row(lease, lease.left(), before));
+			parameters.putAll(Map.of("version", addition.version(), "deputies", addition.deputies(), "shortUntil",
+					after(addition.shortLeft()), "bound", addition.tokenBound(), "keysFree", addition.keysFree()));
+			return run(Dialect::updateLeaseAndEntry, parameters);
 		}
+
+		/** The expiry changes even if the clock has not advanced. */
+		private Row row(Lease lease, Duration left, @Nullable Row before) {
+			long until = after(left);
+			return new Row(lease.holder(), lease.token(),
+					(before != null && before.until() == until) ? until + 1 : until);
+		}
+
+		private long after(Duration duration) {
+			return Math.addExact(this.now, TimeUnit.MICROSECONDS.convert(duration));
+		}
+
+		private Map<String, Object> parameters(@Nullable Row before, Row row) {
+			Map<String, Object> parameters = new HashMap<>(
+					Map.of("name", this.name, "holder", row.holder(), "token", row.token(), "until", row.until()));
+			if (before != null) {
+				parameters.putAll(
+						Map.of("oldHolder", before.holder(), "oldToken", before.token(), "oldUntil", before.until()));
+			}
+			return parameters;
+		}
+
+		private boolean run(Function<Dialect, String> statement, Map<String, ?> parameters) {
+			return LeaseTable.this.connections.call((session) -> {
+				try {
+					return session.update(statement.apply(session.dialect()), parameters);
+				}
+				catch (SQLException ex) {
+					if (SqlFailure.CONFLICT.matches(ex)) {
+						return false;
+					}
+					throw ex;
+				}
+			});
+		}
+
 	}
 
 }

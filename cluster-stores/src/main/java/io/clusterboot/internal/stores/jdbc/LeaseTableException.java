@@ -1,16 +1,17 @@
 package io.clusterboot.internal.stores.jdbc;
 
+import java.sql.SQLException;
+
 import io.clusterboot.ClusterException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if the {@link LeaseTable} cannot be used or created.
+ * Thrown if the database refuses to create a table of the witness, or to write it.
  */
 class LeaseTableException extends ClusterException {
 
-	LeaseTableException(@Nullable String reason, Throwable cause) {
-		super("The table clusterboot_lease cannot be used or created (" + reason + "). Create it with: "
-				+ LeaseTable.CREATE_TABLE, cause);
+	LeaseTableException(String table, String statement, SQLException cause) {
+		super("The table " + table + " cannot be used or created (" + cause.getMessage()
+				+ "). It needs the privileges SELECT, INSERT and UPDATE. Create it with: " + statement, cause);
 	}
 
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,8 @@ public final class KubernetesApi {
 
 	private final URI server;
 
+	private final boolean inCluster;
+
 	private final @Nullable String namespace;
 
 	private final String serviceAccountDirectory;
@@ -51,11 +54,14 @@ public final class KubernetesApi {
 	/**
 	 * Creates a client.
 	 * @param server the URL of the API server
+	 * @param inCluster whether that is the address within the cluster, which a proxy for
+	 * the internet does not reach
 	 * @param namespace the namespace; null for that of the service account
 	 * @param serviceAccountDirectory the directory with the files of the service account
 	 */
-	public KubernetesApi(URI server, @Nullable String namespace, String serviceAccountDirectory) {
+	public KubernetesApi(URI server, boolean inCluster, @Nullable String namespace, String serviceAccountDirectory) {
 		this.server = server;
+		this.inCluster = inCluster;
 		this.namespace = namespace;
 		this.serviceAccountDirectory = serviceAccountDirectory;
 	}
@@ -64,11 +70,11 @@ public final class KubernetesApi {
 	 * Sends a request.
 	 * @param path the path, in which {@code {namespace}} stands for the namespace
 	 * @param body the content; for PATCH, a JSON merge patch
-	 * @param expectedFailure a status that is not an error; 0 for none
-	 * @return the content of the response; null after the expected failure
+	 * @param expectedFailures the statuses that are not errors
+	 * @return the content of the response; null after an expected failure
 	 * @throws IllegalStateException if the request fails in another way
 	 */
-	@Nullable Map<String, Object> send(String method, String path, @Nullable Map<String, ?> body, int expectedFailure) {
+	@Nullable Map<String, Object> send(String method, String path, @Nullable Map<String, ?> body, int... expectedFailures) {
 		String namespace = (this.namespace != null) ? this.namespace : read("namespace");
 		HttpRequest request = HttpRequest.newBuilder(this.server.resolve(path.replace("{namespace}", namespace)))
 			.method(method,
@@ -78,7 +84,7 @@ public final class KubernetesApi {
 			.header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
 			.build();
 		HttpResponse<String> response = exchange(request);
-		if (response.statusCode() == expectedFailure) {
+		if (IntStream.of(expectedFailures).anyMatch((status) -> status == response.statusCode())) {
 			return null;
 		}
 		if (response.statusCode() >= 300) {
@@ -115,6 +121,9 @@ public final class KubernetesApi {
 			HttpClient.Builder builder = HttpClient.newBuilder()
 				.version(HttpClient.Version.HTTP_1_1)
 				.connectTimeout(TIMEOUT);
+			if (this.inCluster) {
+				builder.proxy(HttpClient.Builder.NO_PROXY);
+			}
 			if (!authorities.isEmpty()) {
 				builder.sslContext(
 						SslBundle.of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificates(authorities)))

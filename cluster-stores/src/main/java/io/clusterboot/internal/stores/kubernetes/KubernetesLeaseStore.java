@@ -5,84 +5,45 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import io.clusterboot.LeaseStore;
-import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.stores.lease.AbstractLeaseStore;
+import io.clusterboot.internal.stores.lease.Addition;
+import io.clusterboot.internal.stores.lease.Lease;
+import io.clusterboot.internal.stores.lease.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link LeaseStore} that keeps each lease in a Kubernetes Lease. Its number of
- * transitions is the fencing token. The API server has no clock for leases, so a lease
- * has expired when this node has seen the same version for its whole duration, as in
+ * Keeps a lease in a Kubernetes Lease, and its addition in the annotations of that
+ * object. The number of transitions is the token. The API server has no clock for leases,
+ * so an expiry has passed when this node has seen the same version for that long, as in
  * client-go.
  */
-public final class KubernetesLeaseStore implements LeaseStore {
+public final class KubernetesLeaseStore extends AbstractLeaseStore {
 
 	private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases";
 
+	private static final String PREFIX = "clusterboot.io/";
+
 	private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
 		.withZone(ZoneOffset.UTC);
-
-	private static final int MAX_ATTEMPTS = 3;
 
 	private final KubernetesApi api;
 
 	private final LongSupplier nanoTime;
 
-	/** The last version of each lease that this node has read. */
-	private final Map<String, Lease> known = new ConcurrentHashMap<>();
-
-	/**
-	 * The last grant of each lease to this node. A Lease that is deleted forgets its
-	 * token.
-	 */
-	private final Map<String, Grant> grants = new ConcurrentHashMap<>();
+	/** The last version of each lease that this node has read or written. */
+	private final Map<String, Sighting> sightings = new ConcurrentHashMap<>();
 
 	public KubernetesLeaseStore(KubernetesApi api, LongSupplier nanoTime) {
 		this.api = api;
 		this.nanoTime = nanoTime;
-	}
-
-	@Override
-	public OptionalLong acquire(String name, NodeId owner, Duration validity) {
-		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-			Lease lease = read(name);
-			boolean renews = lease != null && lease.holder.equals(owner.toString());
-			if (lease != null && !renews && !lease.holder.isEmpty()
-					&& this.nanoTime.getAsLong() - lease.expiresAt < 0) {
-				return OptionalLong.empty();
-			}
-			Grant last = this.grants.get(name);
-			long token = Math.max((lease != null) ? lease.token : 0, (last != null) ? last.token : 0)
-					+ (renews ? 0 : 1);
-			if (write(name, lease,
-					Map.of("holderIdentity", owner.toString(), "leaseTransitions", token, "leaseDurationSeconds",
-							validity.plusMillis(999).toSeconds(), "renewTime", MICRO_TIME.format(Instant.now())))) {
-				this.grants.put(name, new Grant(owner.toString(), token));
-				return OptionalLong.of(token);
-			}
-		}
-		return OptionalLong.empty();
-	}
-
-	@Override
-	public void release(String name, long token) {
-		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-			Lease lease = read(name);
-			if (lease == null || lease.token != token || !new Grant(lease.holder, token).equals(this.grants.get(name))
-					|| write(name, lease, Map.of("holderIdentity", ""))) {
-				return;
-			}
-		}
-		throw new IllegalStateException("the Lease " + objectName(name) + " changes too often to be released");
 	}
 
 	/** Logs a warning if a lease cannot be read. */
@@ -96,32 +57,115 @@ public final class KubernetesLeaseStore implements LeaseStore {
 		}
 	}
 
-	private @Nullable Lease read(String name) {
+	@Override
+	protected Snapshot load(String name) {
+		return load(name, true);
+	}
+
+	@Override
+	protected Snapshot loadWithoutAddition(String name) {
+		return load(name, false);
+	}
+
+	private Snapshot load(String name, boolean withAddition) {
+		long sent = this.nanoTime.getAsLong();
 		Map<String, Object> object = this.api.send("GET", LEASES + "/" + objectName(name), null,
 				KubernetesApi.NOT_FOUND);
 		if (object == null) {
-			return null;
+			return new Snapshot(null, (lease, addition) -> write(name, null, lease, addition));
 		}
-		Lease lease = new Lease(String.valueOf(KubernetesApi.field(object, "metadata", "resourceVersion")),
-				Objects.toString(KubernetesApi.field(object, "spec", "holderIdentity"), ""),
-				number(object, "leaseTransitions"),
-				this.nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(number(object, "leaseDurationSeconds")));
-		return this.known.merge(name, lease, (before, now) -> before.version.equals(now.version) ? before : now);
+		Sighting sighting = see(name, object);
+		// Only the time between the first answer and this request is certain.
+		Duration age = Duration.ofNanos(Math.max(0, sent - sighting.since()));
+		Lease found = new Lease(text(object, "holderIdentity"), number(object, "leaseTransitions"),
+				Duration.ofSeconds(number(object, "leaseDurationSeconds")).minus(age));
+		return new Snapshot(
+				new Snapshot.Content(sighting.version(), found,
+						withAddition ? addition(name, object, found, age) : Addition.outdated(0, 0, found)),
+				(lease, addition) -> write(name, sighting.version(), lease, addition));
+	}
+
+	private Sighting see(String name, Map<String, Object> object) {
+		Sighting sighting = new Sighting(String.valueOf(KubernetesApi.field(object, "metadata", "resourceVersion")),
+				this.nanoTime.getAsLong());
+		return this.sightings.merge(name, sighting,
+				(before, now) -> before.version().equals(now.version()) ? before : now);
+	}
+
+	private static Addition addition(String name, Map<String, Object> object, Lease lease, Duration age) {
+		if (!(KubernetesApi.field(object, "metadata", "annotations") instanceof Map<?, ?> annotations)
+				|| !annotations.containsKey(PREFIX + "format")) {
+			return Addition.outdated(0, 0, lease);
+		}
+		Addition.requireKnownFormat(annotatedNumber(annotations, "format"), "The Lease " + objectName(name));
+		long version = annotatedNumber(annotations, "version");
+		long bound = annotatedNumber(annotations, "token-bound");
+		if (!annotation(annotations, "for").equals(stamp(lease, text(object, "renewTime")))) {
+			return Addition.outdated(version, bound, lease);
+		}
+		return new Addition(version, annotation(annotations, "deputies"),
+				Duration.ofMillis(annotatedNumber(annotations, "short-lease-ms")).minus(age), bound,
+				Boolean.parseBoolean(annotation(annotations, "keys-free")));
+	}
+
+	/**
+	 * Identifies the state of the spec that an addition belongs to. The time is only a
+	 * text that each renewal changes.
+	 */
+	private static String stamp(Lease lease, String renewTime) {
+		return lease.token() + "," + renewTime + "," + lease.holder();
+	}
+
+	private boolean write(String name, @Nullable String version, Lease lease, @Nullable Addition addition) {
+		String renewTime = MICRO_TIME.format(Instant.now());
+		Map<String, Object> spec = Map.of("holderIdentity", lease.holder(), "leaseTransitions", lease.token(),
+				"leaseDurationSeconds", Math.max(1, lease.left().plusNanos(999_999_999).toSeconds()), "renewTime",
+				renewTime);
+		Map<String, Object> metadata = new HashMap<>(
+				(version != null) ? Map.of("resourceVersion", version) : Map.of("name", objectName(name)));
+		if (addition != null) {
+			metadata.put("annotations", annotations(addition, stamp(lease, renewTime)));
+		}
+		Map<String, Object> written = (version != null)
+				? this.api.send("PATCH", LEASES + "/" + objectName(name), Map.of("metadata", metadata, "spec", spec),
+						KubernetesApi.CONFLICT, KubernetesApi.NOT_FOUND)
+				: this.api.send("POST", LEASES, Map.of("apiVersion", "coordination.k8s.io/v1", "kind", "Lease",
+						"metadata", metadata, "spec", spec), KubernetesApi.CONFLICT);
+		if (written == null) {
+			return false;
+		}
+		see(name, written);
+		return true;
+	}
+
+	private static Map<String, String> annotations(Addition addition, String stamp) {
+		Map<String, String> annotations = new HashMap<>();
+		Map.of("format", Addition.FORMAT, "for", stamp, "version", addition.version(), "deputies", addition.deputies(),
+				"short-lease-ms", addition.shortLeft().plusNanos(999_999).toMillis(), "token-bound",
+				addition.tokenBound(), "keys-free", addition.keysFree())
+			.forEach((key, value) -> annotations.put(PREFIX + key, value.toString()));
+		return annotations;
+	}
+
+	private static String annotation(Map<?, ?> annotations, String key) {
+		return Objects.toString(annotations.get(PREFIX + key), "");
+	}
+
+	private static long annotatedNumber(Map<?, ?> annotations, String key) {
+		try {
+			return Long.parseLong(annotation(annotations, key));
+		}
+		catch (NumberFormatException ex) {
+			throw new IllegalStateException("the annotation " + PREFIX + key + " of the Lease is not a number", ex);
+		}
+	}
+
+	private static String text(Object lease, String name) {
+		return Objects.toString(KubernetesApi.field(lease, "spec", name), "");
 	}
 
 	private static long number(Object lease, String name) {
 		return (KubernetesApi.field(lease, "spec", name) instanceof Number number) ? number.longValue() : 0;
-	}
-
-	/** Returns false if another request has changed the lease since it was read. */
-	private boolean write(String name, @Nullable Lease before, Map<String, Object> spec) {
-		if (before == null) {
-			return this.api.send("POST", LEASES, Map.of("apiVersion", "coordination.k8s.io/v1", "kind", "Lease",
-					"metadata", Map.of("name", objectName(name)), "spec", spec), KubernetesApi.CONFLICT) != null;
-		}
-		return this.api.send("PATCH", LEASES + "/" + objectName(name),
-				Map.of("metadata", Map.of("resourceVersion", before.version), "spec", spec),
-				KubernetesApi.CONFLICT) != null;
 	}
 
 	/** A name that Kubernetes does not allow is replaced by its hash. */
@@ -130,10 +174,8 @@ public final class KubernetesLeaseStore implements LeaseStore {
 				: UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
 	}
 
-	private record Lease(String version, String holder, long token, long expiresAt) {
-	}
-
-	private record Grant(String holder, long token) {
+	/** A version of a Lease, and when this node has first received it. */
+	private record Sighting(String version, long since) {
 	}
 
 }

@@ -18,7 +18,7 @@ public record PodContactPoints(KubernetesApi api, String selector, int port) imp
 		Map<String, Object> list = this.api.send("GET",
 				"/api/v1/namespaces/{namespace}/pods?resourceVersion=0&labelSelector="
 						+ URLEncoder.encode(this.selector, StandardCharsets.UTF_8),
-				null, 0);
+				null);
 		List<NodeAddress> found = new ArrayList<>();
 		if (list != null && list.get("items") instanceof List<?> pods) {
 			for (Object pod : pods) {

@@ -1,76 +1,148 @@
 package io.clusterboot.internal.stores.jdbc;
 
-import java.io.IOException;
-import java.time.Duration;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
-import io.clusterboot.NodeAddress;
-import io.clusterboot.NodeId;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for {@link LeaseTable} on a PostgreSQL server. They are skipped if PostgreSQL is
- * not installed.
+ * Tests for {@link LeaseTable} on PostgreSQL, and for the ways in which it gets its
+ * {@link Connections}.
  */
 @Tag("slow")
-class LeaseTableOnPostgresTests extends AbstractLeaseTableTests {
+class LeaseTableOnPostgresTests extends PostgresContract {
 
-	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);
+	private static final String WARNING = "The witness has no connection of its own";
 
-	private static @Nullable PostgresServer server;
-
-	@BeforeAll
-	static void startServer() throws IOException, InterruptedException {
-		server = PostgresServer.start().orElse(null);
-		assumeTrue(server != null, "PostgreSQL is not installed");
-	}
-
-	@AfterAll
-	static void stopServer() throws IOException, InterruptedException {
-		if (server != null) {
-			server.close();
-		}
-	}
-
-	@Override
-	String url() {
-		return server.url();
-	}
-
-	@Override
-	String user() {
-		return "postgres";
+	@Test
+	void usesTheSchemaOfThePool() {
+		jdbc().batchUpdate("CREATE SCHEMA named", "CREATE SCHEMA initialized", "CREATE SCHEMA property");
+		HikariDataSource named = pool();
+		named.setSchema("named");
+		HikariDataSource initialized = pool();
+		initialized.setConnectionInitSql("SET search_path = initialized");
+		HikariDataSource property = pool();
+		property.addDataSourceProperty("currentSchema", "property");
+		Map.of("named", named, "initialized", initialized, "property", property).forEach((schema, pool) -> {
+			store(pool).acquire(NAME, A, LONG);
+			assertThat(rows(schema)).isEqualTo(1);
+			assertThat(pool.isRunning()).isFalse();
+		});
 	}
 
 	@Test
-	void reportsTheStatementIfTheUserMayNotCreateTheTable() {
-		JdbcTemplate administrator = new JdbcTemplate(new DriverManagerDataSource(url(), user(), ""));
-		administrator.execute("CREATE ROLE application LOGIN");
-		administrator.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
-		LeaseTable leases = new LeaseTable(new DriverManagerDataSource(url(), "application", ""));
-		assertThatExceptionOfType(LeaseTableException.class)
-			.isThrownBy(() -> leases.acquire("shop", OWNER, Duration.ofMinutes(2)))
-			.withMessageContaining("permission denied")
-			.withMessageContaining("Create it with: " + LeaseTable.CREATE_TABLE);
-		administrator.execute(LeaseTable.CREATE_TABLE);
-		administrator.execute("GRANT SELECT, UPDATE ON clusterboot_lease TO application");
-		assertThatExceptionOfType(DataAccessException.class).isThrownBy(leases::verify)
-			.havingRootCause()
-			.withMessageContaining("permission denied");
-		administrator.execute("GRANT INSERT ON clusterboot_lease TO application");
-		leases.verify();
-		assertThat(leases.acquire("shop", OWNER, Duration.ofMinutes(2))).isPresent();
+	void looksThroughAProxy(CapturedOutput output) throws SQLException {
+		HikariDataSource pool = pool();
+		pool.setConnectionTimeout(1000);
+		LeaseTable table = store(new LazyConnectionDataSourceProxy(pool));
+		table.connect();
+		try (Connection only = pool.getConnection()) {
+			assertThat(table.acquire(NAME, A, LONG)).isPresent();
+			assertThat(only.isClosed()).isFalse();
+		}
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void doesNotBypassAProxyThatChangesTheSchema(CapturedOutput output) {
+		jdbc().execute("CREATE SCHEMA tenant");
+		store(new DelegatingDataSource(pool()) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Connection connection = super.getConnection();
+				connection.setSchema("tenant");
+				return connection;
+			}
+
+		}).acquire(NAME, A, LONG);
+		assertThat(rows("tenant")).isEqualTo(1);
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	void followsARoutingDataSource() {
+		jdbc().execute("CREATE SCHEMA routed");
+		HikariDataSource second = pool();
+		second.setSchema("routed");
+		AtomicReference<String> route = new AtomicReference<>("first");
+		AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return route.get();
+			}
+
+		};
+		routing.setTargetDataSources(Map.of("first", pool(), "second", second));
+		routing.afterPropertiesSet();
+		LeaseTable table = store(routing);
+		table.acquire(NAME, A, LONG);
+		route.set("second");
+		table.acquire(NAME, A, LONG);
+		assertThat(rows("public") + rows("routed")).isEqualTo(2);
+	}
+
+	@Test
+	void warnsAboutAnUnknownPoolOnlyIfTheApplicationSharesIt(CapturedOutput output) {
+		DataSource pool = new UnknownPool(pool());
+		new LeaseTable(pool, false).verify();
+		assertThat(output).doesNotContain(WARNING);
+		store(pool).connect();
+		assertThat(output).contains(WARNING, "@WitnessDataSource");
+	}
+
+	@Test
+	void borrowsIfTheUserMayHaveNoFurtherConnection(CapturedOutput output) throws SQLException {
+		jdbc().batchUpdate("CREATE ROLE limited LOGIN CONNECTION LIMIT 1", "CREATE SCHEMA AUTHORIZATION limited");
+		HikariDataSource pool = pool();
+		pool.setUsername("limited");
+		pool.getConnection().close();
+		assertThat(store(pool).acquire(NAME, A, LONG)).isPresent();
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	void connectsWithThePresentCredentialsAndClosesItsConnection() {
+		jdbc().execute("CREATE ROLE rotated LOGIN");
+		HikariDataSource pool = pool();
+		LeaseTable table = store(pool);
+		pool.setCredentialsProvider(() -> Credentials.of("rotated", ""));
+		table.connect();
+		String sessions = "SELECT COUNT(*) FROM pg_stat_activity WHERE usename = 'rotated'";
+		assertThat(jdbc().queryForObject(sessions, Integer.class)).isEqualTo(1);
+		table.close();
+		table.connect();
+		await().until(() -> jdbc().queryForObject(sessions, Integer.class) == 0);
+	}
+
+	@Test
+	void aServerThatIsReadOnlyDuringAFailoverIsAnOutage() {
+		this.store.acquire(NAME, A, LONG);
+		HikariDataSource pool = pool();
+		pool.setConnectionInitSql("SET default_transaction_read_only = on");
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(store(pool)::supportsDeputies);
+	}
+
+	private int rows(String schema) {
+		return jdbc().queryForObject("SELECT COUNT(*) FROM " + schema + ".clusterboot_lease", Integer.class);
 	}
 
 }

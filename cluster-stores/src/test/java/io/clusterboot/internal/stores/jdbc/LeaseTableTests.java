@@ -14,8 +14,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willThrow;
@@ -31,23 +29,21 @@ class LeaseTableTests {
 
 	private final DatabaseMetaData database = Mockito.mock();
 
-	private final LeaseTable leases = new LeaseTable(new SingleConnectionDataSource(this.connection, true));
+	private final LeaseTable leases = new LeaseTable(new SingleConnectionDataSource(this.connection, true), false);
 
 	@Test
 	void rejectsUnsupportedDatabases() throws SQLException {
-		use("MySQL");
-		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(this.leases::verify)
-			.withMessageContaining("MySQL is not supported")
+		use("Oracle");
+		assertThatExceptionOfType(UnsupportedDatabaseException.class).isThrownBy(this.leases::verify)
+			.withMessageContaining("Oracle is not supported")
 			.withMessageContaining("Declare a bean of type io.clusterboot.LeaseStore");
 	}
 
 	@Test
 	void reportsTheCauseOfABrokenConnection() throws SQLException {
 		use("PostgreSQL");
-		given(this.connection.getAutoCommit()).willReturn(true);
-		given(this.connection.prepareStatement(anyString(), any(String[].class)))
-			.willThrow(new SQLException("connection reset"));
-		willThrow(new SQLException("connection is closed")).given(this.connection).setAutoCommit(anyBoolean());
+		given(this.connection.prepareStatement(anyString())).willThrow(new SQLException("connection reset"));
+		willThrow(new SQLException("connection is closed")).given(this.connection).setAutoCommit(false);
 		assertThatExceptionOfType(DataAccessException.class)
 			.isThrownBy(() -> this.leases.acquire("shop", OWNER, Duration.ofMinutes(2)))
 			.havingRootCause()

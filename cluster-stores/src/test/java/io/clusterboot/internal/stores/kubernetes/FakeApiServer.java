@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,14 +17,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A simulated Kubernetes API server with three pods and one Lease in the namespace prod.
+ * A simulated Kubernetes API server with three pods and any Leases in the namespace prod.
  * It accepts the token "valid".
  */
 public final class FakeApiServer implements AutoCloseable {
 
 	private final HttpServer server;
 
-	private ObjectNode spec;
+	private final Map<String, ObjectNode> leases = new HashMap<>();
 
 	private int version;
 
@@ -35,11 +36,6 @@ public final class FakeApiServer implements AutoCloseable {
 		this.server.createContext("/api/v1/namespaces/prod/pods", this::servePods);
 		this.server.createContext("/apis/coordination.k8s.io/v1/namespaces/prod/leases", this::serveLease);
 		this.server.start();
-	}
-
-	void deleteLease() {
-		this.spec = null;
-		this.version = 0;
 	}
 
 	@Override
@@ -66,23 +62,41 @@ public final class FakeApiServer implements AutoCloseable {
 	}
 
 	private void serveLease(HttpExchange exchange) throws IOException {
-		if (!exchange.getRequestMethod().equals("GET")) {
-			JsonNode change = JsonMapper.shared().readTree(exchange.getRequestBody());
-			if (change.at("/metadata/resourceVersion").asInt(this.spec == null ? 0 : -1) != this.version) {
-				respond(exchange, 409, Map.of());
-				return;
-			}
-			this.version++;
-			this.spec = (this.spec != null) ? this.spec.setAll((ObjectNode) change.get("spec"))
-					: (ObjectNode) change.get("spec");
+		String method = exchange.getRequestMethod();
+		if (method.equals("DELETE")) {
+			this.leases.clear();
+			respond(exchange, 200, Map.of());
+			return;
 		}
-		respond(exchange, (this.spec != null) ? 200 : 404,
-				(this.spec != null)
-						? Map.of("metadata", Map.of("resourceVersion", String.valueOf(this.version)), "spec", this.spec)
-						: Map.of());
+		JsonNode change = JsonMapper.shared().readTree(exchange.getRequestBody());
+		String name = change.at("/metadata/name").asString(exchange.getRequestURI().getPath().replaceAll(".*/", ""));
+		ObjectNode lease = this.leases.get(name);
+		if (lease == null && !method.equals("POST")) {
+			respond(exchange, 404, Map.of());
+		}
+		else if (method.equals("GET")) {
+			respond(exchange, 200, lease);
+		}
+		else if (lease != null && (method.equals("POST") || isOutdated(change, lease))) {
+			respond(exchange, 409, Map.of());
+		}
+		else {
+			lease = (lease != null) ? JsonMapper.shared().readerForUpdating(lease).readValue(change.toString())
+					: (ObjectNode) change;
+			lease.withObject("metadata").put("resourceVersion", String.valueOf(++this.version));
+			this.leases.put(name, lease);
+			respond(exchange, 200, lease);
+		}
+	}
+
+	private static boolean isOutdated(JsonNode change, JsonNode lease) {
+		JsonNode expected = change.at("/metadata/resourceVersion");
+		return !expected.isMissingNode() && !expected.equals(lease.at("/metadata/resourceVersion"));
 	}
 
 	private static void respond(HttpExchange exchange, int status, Object body) throws IOException {
+		// On a connection that is used again, each answer would wait for a delayed ACK.
+		exchange.getResponseHeaders().set("Connection", "close");
 		exchange.sendResponseHeaders(status, 0);
 		JsonMapper.shared().writeValue(exchange.getResponseBody(), body);
 	}

@@ -1,0 +1,206 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+import javax.sql.DataSource;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+
+/**
+ * The connection of the witness, which is outside the pool of the application so that its
+ * load cannot take it. One connection is kept between calls. A call that finds it in use
+ * or broken opens another, so no call waits for an earlier one. Where no such connection
+ * can be had, each call borrows one from the data source.
+ */
+final class Connections {
+
+	/** Leaves time for a new connection within the 2.5 s that the cluster waits. */
+	private static final int VALIDATION_TIMEOUT_SECONDS = 1;
+
+	private static final int NETWORK_TIMEOUT_MS = 3000;
+
+	private final DataSource dataSource;
+
+	private final AtomicBoolean warningDue;
+
+	private final AtomicReference<@Nullable Own> idle = new AtomicReference<>();
+
+	private volatile @Nullable Comparison comparison;
+
+	private volatile boolean closed;
+
+	Connections(DataSource dataSource, boolean shared) {
+		this.dataSource = dataSource;
+		this.warningDue = new AtomicBoolean(shared);
+	}
+
+	<T> T call(Work<T> work) {
+		try {
+			Connector connector = Connector.derive(this.dataSource);
+			if (connector == null) {
+				return callBorrowed(work, "its DataSource is not a HikariCP pool with a JDBC URL");
+			}
+			Own own;
+			try {
+				own = obtain(connector);
+			}
+			catch (SQLException ex) {
+				if (SqlFailure.AWAY.matches(ex)) {
+					throw ex;
+				}
+				// For example, the user may have no more connections than the pool.
+				return callBorrowed(work, ex.getMessage());
+			}
+			return (own != null) ? callOwn(own, work)
+					: callBorrowed(work, "its DataSource changes the user, the catalog or the schema of the pool");
+		}
+		catch (SQLException ex) {
+			DataAccessException known = new SQLExceptionSubclassTranslator().translate("Witness", null, ex);
+			throw (known != null) ? known : new UncategorizedSQLException("Witness", null, ex);
+		}
+	}
+
+	/** Returns null if the connector may lead to other tables than the data source. */
+	private @Nullable Own obtain(Connector connector) throws SQLException {
+		if (!connector.isExactFor(this.dataSource) && !hasSameTarget(connector)) {
+			return null;
+		}
+		Own kept = this.idle.getAndSet(null);
+		if (kept != null) {
+			if (kept.connector().equals(connector) && kept.session().connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
+				return kept;
+			}
+			discard(kept.session().connection());
+		}
+		Connection connection = connector.open();
+		try {
+			Session session = new Session(connection, Dialect.of(connection.getMetaData()));
+			connection.setAutoCommit(true);
+			swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);
+			return new Own(connector, session);
+		}
+		catch (SQLException | RuntimeException ex) {
+			discard(connection);
+			throw ex;
+		}
+	}
+
+	/** Borrows a connection only the first time. */
+	private boolean hasSameTarget(Connector connector) throws SQLException {
+		Comparison last = this.comparison;
+		if (last == null || !last.connector().equals(connector)) {
+			try (Connection own = connector.open(); Connection borrowed = this.dataSource.getConnection()) {
+				last = new Comparison(connector, target(own).equals(target(borrowed)));
+			}
+			this.comparison = last;
+		}
+		return last.sameTarget();
+	}
+
+	private static List<@Nullable String> target(Connection connection) throws SQLException {
+		return Arrays.asList(connection.getMetaData().getUserName(), connection.getCatalog(), connection.getSchema());
+	}
+
+	/** After any failure, a new connection may reach a new primary server. */
+	private <T> T callOwn(Own own, Work<T> work) throws SQLException {
+		boolean kept = false;
+		try {
+			T result = work.run(own.session());
+			kept = this.idle.compareAndSet(null, own);
+			return result;
+		}
+		finally {
+			if (!kept) {
+				discard(own.session().connection());
+			}
+			else if (this.closed) {
+				close();
+			}
+		}
+	}
+
+	private <T> T callBorrowed(Work<T> work, @Nullable String reason) throws SQLException {
+		try (Connection connection = this.dataSource.getConnection()) {
+			Session session = new Session(connection, Dialect.of(connection.getMetaData()));
+			if (this.warningDue.getAndSet(false)) {
+				Loggers.MEMBERSHIP.warn(
+						"The witness has no connection of its own: {}. If the application exhausts the "
+								+ "pool, jobs and locks may stop. Declare a DataSource with @WitnessDataSource",
+						reason);
+			}
+			boolean autoCommit = connection.getAutoCommit();
+			int timeout = swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);
+			Reset reset = () -> {
+				connection.setAutoCommit(autoCommit);
+				swapNetworkTimeout(connection, timeout);
+			};
+			// As a resource, so that its failure on a broken connection hides no cause.
+			try (reset) {
+				connection.setAutoCommit(true);
+				return work.run(session);
+			}
+		}
+	}
+
+	/** Returns the previous timeout. */
+	private static int swapNetworkTimeout(Connection connection, int timeoutMs) throws SQLException {
+		try {
+			int previous = connection.getNetworkTimeout();
+			connection.setNetworkTimeout(Runnable::run, timeoutMs);
+			return previous;
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			// The timeout of each statement remains.
+			return 0;
+		}
+	}
+
+	void close() {
+		this.closed = true;
+		Own kept = this.idle.getAndSet(null);
+		if (kept != null) {
+			discard(kept.session().connection());
+		}
+	}
+
+	static void discard(Connection connection) {
+		try {
+			connection.close();
+		}
+		catch (SQLException ex) {
+			Loggers.MEMBERSHIP.debug("A connection of the witness could not be closed", ex);
+		}
+	}
+
+	/** What a call does with its connection. */
+	interface Work<T> {
+
+		T run(Session session) throws SQLException;
+
+	}
+
+	private interface Reset extends AutoCloseable {
+
+		@Override
+		void close() throws SQLException;
+
+	}
+
+	private record Own(Connector connector, Session session) {
+	}
+
+	private record Comparison(Connector connector, boolean sameTarget) {
+	}
+
+}

@@ -1,0 +1,127 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.Locale;
+
+/**
+ * The SQL that differs between the supported databases. Times are exchanged as
+ * microseconds since 1970, so that no time zone of a session or a driver applies.
+ */
+enum Dialect {
+
+	POSTGRESQL, H2, MYSQL;
+
+	private static final String LEASE_COLUMNS = "lease_name VARCHAR(300) NOT NULL PRIMARY KEY, "
+			+ "lease_owner VARCHAR(300) NOT NULL, lease_token BIGINT NOT NULL, valid_until ";
+
+	static final String CREATE_LEASE_TABLE = "CREATE TABLE IF NOT EXISTS clusterboot_lease (" + LEASE_COLUMNS
+			+ "TIMESTAMP WITH TIME ZONE NOT NULL)";
+
+	/** The columns that begin with "for" identify the state of the lease. */
+	private static final String CREATE_ENTRY_TABLE = "CREATE TABLE IF NOT EXISTS clusterboot_lease_entry ("
+			+ "lease_name VARCHAR(300) NOT NULL PRIMARY KEY, format_version INTEGER NOT NULL, "
+			+ "for_token BIGINT NOT NULL, for_until_micros BIGINT NOT NULL, entry_version BIGINT NOT NULL, "
+			+ "deputies VARCHAR(2000) NOT NULL, short_until_micros BIGINT NOT NULL, token_bound BIGINT NOT NULL, "
+			+ "keys_free BOOLEAN NOT NULL)";
+
+	private static final String SET_ENTRY = "for_token = :token, for_until_micros = :until, entry_version = :version, "
+			+ "deputies = :deputies, short_until_micros = :shortUntil, token_bound = :bound, keys_free = :keysFree";
+
+	/** The defaults of a server may lack transactions, and ignore the case of names. */
+	private static final String MYSQL_OPTIONS = " ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
+
+	static Dialect of(DatabaseMetaData database) throws SQLException {
+		String product = String.valueOf(database.getDatabaseProductName());
+		return switch (product) {
+			case "PostgreSQL" -> POSTGRESQL;
+			case "MySQL", "MariaDB" -> MYSQL;
+			case "H2" -> requireServer(String.valueOf(database.getURL()).toLowerCase(Locale.ROOT));
+			default -> throw new UnsupportedDatabaseException(product + " is not supported as a witness, only "
+					+ "PostgreSQL, MariaDB, MySQL and H2 servers are. "
+					+ "Declare a bean of type io.clusterboot.LeaseStore instead");
+		};
+	}
+
+	/** If each process had its own database, every group would acquire the lease. */
+	private static Dialect requireServer(String url) {
+		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:") && !url.startsWith("jdbc:h2:ssl:")
+				&& !url.contains("auto_server=true")) {
+			throw new UnsupportedDatabaseException(
+					"The database is embedded in this process, so other nodes cannot reach it (" + url
+							+ "). Use a database server that all nodes share");
+		}
+		return H2;
+	}
+
+	String createLeaseTable() {
+		return (this != MYSQL) ? CREATE_LEASE_TABLE : "CREATE TABLE IF NOT EXISTS clusterboot_lease (" + LEASE_COLUMNS
+				+ "DATETIME(6) NOT NULL)" + MYSQL_OPTIONS;
+	}
+
+	String createEntryTable() {
+		return CREATE_ENTRY_TABLE + ((this != MYSQL) ? "" : MYSQL_OPTIONS);
+	}
+
+	/** Returns one row with the time, even if the lease does not exist. */
+	String select(boolean withEntry) {
+		return "SELECT " + micros((this != MYSQL) ? "CURRENT_TIMESTAMP" : "UTC_TIMESTAMP(6)") + " AS now_micros, "
+				+ "l.lease_owner, l.lease_token, " + micros("l.valid_until") + " AS until_micros"
+				+ (withEntry ? ", e.*" : "")
+				+ " FROM (SELECT 1 AS one) o LEFT JOIN clusterboot_lease l ON l.lease_name = :name"
+				+ (withEntry ? " LEFT JOIN clusterboot_lease_entry e ON e.lease_name = :name" : "");
+	}
+
+	String insertLease() {
+		return "INSERT INTO clusterboot_lease (lease_name, lease_owner, lease_token, valid_until) "
+				+ "VALUES (:name, :holder, :token, " + until() + ")";
+	}
+
+	/** The row belongs to no state of the lease, so it means the same as none. */
+	String insertEmptyEntry() {
+		return "INSERT INTO clusterboot_lease_entry (lease_name, format_version, for_token, for_until_micros, "
+				+ "entry_version, deputies, short_until_micros, token_bound, keys_free) "
+				+ "VALUES (:name, :format, 0, 0, 0, '', 0, 0, FALSE)";
+	}
+
+	String updateLease() {
+		return "UPDATE clusterboot_lease l SET " + setLease() + " WHERE " + unchanged();
+	}
+
+	/**
+	 * One statement for both tables, because a transaction of several would keep its
+	 * locks while its client is frozen.
+	 */
+	String updateLeaseAndEntry() {
+		return switch (this) {
+			case POSTGRESQL -> "WITH w AS (" + updateLease() + " RETURNING lease_name) UPDATE clusterboot_lease_entry e"
+					+ " SET " + SET_ENTRY + " FROM w WHERE e.lease_name = w.lease_name";
+			case H2 -> "MERGE INTO clusterboot_lease_entry e USING (SELECT lease_name FROM FINAL TABLE ("
+					+ updateLease() + ")) w ON e.lease_name = w.lease_name WHEN MATCHED THEN UPDATE SET " + SET_ENTRY;
+			case MYSQL ->
+				"UPDATE clusterboot_lease l JOIN clusterboot_lease_entry e ON e.lease_name = l.lease_name SET "
+						+ setLease() + ", " + SET_ENTRY + " WHERE " + unchanged();
+		};
+	}
+
+	private String setLease() {
+		return "lease_owner = :holder, lease_token = :token, valid_until = " + until();
+	}
+
+	private String unchanged() {
+		return "l.lease_name = :name AND l.lease_owner = :oldHolder AND l.lease_token = :oldToken AND "
+				+ micros("l.valid_until") + " = :oldUntil";
+	}
+
+	private String micros(String time) {
+		return (this != MYSQL) ? "CAST(EXTRACT(EPOCH FROM " + time + ") * 1000000 AS BIGINT)"
+				: "TIMESTAMPDIFF(MICROSECOND, TIMESTAMP '1970-01-01 00:00:00', " + time + ")";
+	}
+
+	private String until() {
+		return (this != MYSQL)
+				? "TIMESTAMP WITH TIME ZONE '1970-01-01 00:00:00+00' + CAST(:until AS BIGINT) * INTERVAL '0.000001' SECOND"
+				: "TIMESTAMPADD(MICROSECOND, :until, TIMESTAMP '1970-01-01 00:00:00.000000')";
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Map;
+
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.NamedParameterUtils;
+
+/**
+ * Runs statements with named parameters, each of which the database commits immediately.
+ *
+ * @param connection a connection in auto-commit mode
+ * @param dialect the dialect of its database
+ */
+record Session(Connection connection, Dialect dialect) {
+
+	/**
+	 * Shorter than the timeout of the connection. A statement that waits for a lock must
+	 * be cancelled, or it keeps its process on the server after the client has left.
+	 */
+	private static final int QUERY_TIMEOUT_SECONDS = 2;
+
+	/** Returns whether the statement has written a row. */
+	boolean update(String sql, Map<String, ?> parameters) throws SQLException {
+		try (PreparedStatement statement = prepare(sql)) {
+			bind(statement, sql, parameters);
+			return statement.executeUpdate() > 0;
+		}
+	}
+
+	<T> T queryRow(String sql, Map<String, ?> parameters, RowMapper<T> mapper) throws SQLException {
+		try (PreparedStatement statement = prepare(sql)) {
+			bind(statement, sql, parameters);
+			try (ResultSet row = statement.executeQuery()) {
+				row.next();
+				return mapper.mapRow(row, 0);
+			}
+		}
+	}
+
+	private PreparedStatement prepare(String sql) throws SQLException {
+		return this.connection.prepareStatement(NamedParameterUtils.parseSqlStatementIntoString(sql));
+	}
+
+	private static void bind(PreparedStatement statement, String sql, Map<String, ?> parameters) throws SQLException {
+		statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+		int index = 1;
+		for (Object value : NamedParameterUtils.buildValueArray(sql, parameters)) {
+			statement.setObject(index++, value);
+		}
+	}
+
+}

@@ -1,0 +1,76 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import io.clusterboot.LeaseStore;
+import io.clusterboot.internal.stores.lease.ServerProcess;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/**
+ * The contract of {@link LeaseTable} on a temporary server of MariaDB or MySQL.
+ */
+abstract class MySqlContract extends LeaseTableContract {
+
+	private ServerProcess server;
+
+	private String address;
+
+	/** Returns the name of the driver in its URLs. */
+	abstract String scheme();
+
+	/** Creates the data directory, and starts a server with the options. */
+	abstract ServerProcess start(Path directory, String options) throws IOException, InterruptedException;
+
+	@BeforeAll
+	void startServer(@TempDir Path directory) throws IOException, InterruptedException {
+		int port = ServerProcess.freePort();
+		this.address = "jdbc:" + scheme() + "://127.0.0.1:" + port + "/";
+		this.server = start(directory,
+				"--no-defaults --datadir=%1$s/data --socket=%1$s/socket --bind-address=127.0.0.1 --port=%2$d --user=%3$s"
+					.formatted(directory, port, System.getProperty("user.name"))
+						+ " --innodb-flush-log-at-trx-commit=0 --skip-log-bin");
+		this.server.awaitAnswer(() -> new JdbcTemplate(new DriverManagerDataSource(this.address, "root", ""))
+			.execute("CREATE DATABASE shop"));
+	}
+
+	@AfterAll
+	void stopServer() {
+		if (this.server != null) {
+			this.server.close();
+		}
+	}
+
+	@Override
+	String url() {
+		return this.address + "shop";
+	}
+
+	@Override
+	String administrator() {
+		return "root";
+	}
+
+	@Override
+	String setTimeZone(String offset) {
+		return "SET time_zone = '" + offset + "'";
+	}
+
+	@Override
+	void createUser() {
+		jdbc().batchUpdate("DELETE FROM mysql.user WHERE user = ''", "FLUSH PRIVILEGES", "CREATE USER application",
+				"GRANT SHOW VIEW ON shop.* TO application");
+	}
+
+	/** The released build does not run on these databases. */
+	@Override
+	protected LeaseStore releasedStore() {
+		return newStore();
+	}
+
+}

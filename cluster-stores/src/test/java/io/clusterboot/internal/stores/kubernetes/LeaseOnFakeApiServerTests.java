@@ -1,0 +1,49 @@
+package io.clusterboot.internal.stores.kubernetes;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests for {@link KubernetesLeaseStore} with the {@link FakeApiServer}, which thereby
+ * shows that it behaves like the real one.
+ */
+class LeaseOnFakeApiServerTests extends KubernetesLeaseContract {
+
+	private Path account;
+
+	private FakeApiServer server;
+
+	private KubernetesApi api;
+
+	@BeforeAll
+	void startServer(@TempDir Path account) throws IOException {
+		this.account = account;
+		this.server = new FakeApiServer(account);
+		this.api = new KubernetesApi(this.server.url(), true, null, account.toString());
+	}
+
+	@AfterAll
+	void stopServer() {
+		this.server.close();
+	}
+
+	@Override
+	KubernetesApi api() {
+		return this.api;
+	}
+
+	@Override
+	KubernetesApi administrator() {
+		return this.api;
+	}
+
+	@Override
+	Path account() {
+		return this.account;
+	}
+
+}
