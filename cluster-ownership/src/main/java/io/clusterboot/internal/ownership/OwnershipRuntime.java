@@ -161,12 +161,17 @@ public final class OwnershipRuntime implements AutoCloseable {
 	 * effect.
 	 */
 	long claim(ClaimKind kind, String key, ClaimListener listener) {
+		return claim(kind, key, Checkpoint.NONE, listener);
+	}
+
+	/** Claims a key with the last checkpoint that this process has recorded for it. */
+	long claim(ClaimKind kind, String key, Checkpoint inherited, ClaimListener listener) {
 		return inSession((now) -> {
 			if (this.finished) {
 				listener.onStopped();
 				return 0L;
 			}
-			long claim = this.session.claim(kind, key, now);
+			long claim = this.session.claim(kind, key, inherited, now);
 			this.listeners.put(claim, listener);
 			return claim;
 		});

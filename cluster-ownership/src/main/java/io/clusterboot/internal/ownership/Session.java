@@ -88,8 +88,19 @@ public final class Session {
 	 * @return the number of the claim
 	 */
 	public long claim(ClaimKind kind, String key, long now) {
+		return claim(kind, key, Checkpoint.NONE, now);
+	}
+
+	/**
+	 * Claims a key that this process may have owned before.
+	 * @param inherited its last checkpoint as the owner, which a new leader does not know
+	 * @return the number of the claim
+	 */
+	long claim(ClaimKind kind, String key, Checkpoint inherited, long now) {
 		expire(now);
 		Claim claim = new Claim(++this.claimNumbers, kind, key, now);
+		claim.checkpoint = inherited;
+		claim.knownOwner = inherited.token();
 		this.claims.put(claim.number, claim);
 		report(false, List.of(claim), List.of(), now);
 		return claim.number;

@@ -4,8 +4,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import io.clusterboot.ClusterState;
+import io.clusterboot.Voter;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.KeyClaim;
@@ -17,11 +20,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A claim to a singleton. Its tasks run one after the other: they start the owner, stop
  * it, release the key and claim it again.
+ *
+ * <p>
+ * A new leader learns checkpoints only from claims. So each claim inherits the last
+ * checkpoint of this member, which may be the only one that has it. That of any later
+ * owner takes precedence, as it has a higher token.
  */
-public final class SingletonClaim implements KeyClaim {
+public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 	/** Pause before a key is claimed again after its owner failed to start. */
 	private static final long RETRY_SECONDS = 5;
+
+	/** Pause between two looks at the witness, whose state causes no event. */
+	private static final long WITNESS_CHECK_MS = 100;
 
 	private final String key;
 
@@ -45,6 +56,9 @@ public final class SingletonClaim implements KeyClaim {
 
 	/** Is notified of the current claim. Used by the tasks only. */
 	private @Nullable Listener listener;
+
+	/** The checkpoint that the next claim inherits. Used by the tasks only. */
+	private Checkpoint inherited = Checkpoint.NONE;
 
 	private volatile @Nullable Grant grant;
 
@@ -76,16 +90,42 @@ public final class SingletonClaim implements KeyClaim {
 		if (!isClosing()) {
 			Listener listener = new Listener();
 			this.listener = listener;
-			this.number = this.runtime.claim(ClaimKind.SINGLETON, this.key, listener);
+			this.number = this.runtime.claim(ClaimKind.SINGLETON, this.key, this.inherited, listener);
+			if (!this.inherited.equals(Checkpoint.NONE)) {
+				watchWitness(listener);
+			}
+			// the claim may receive later ones, which a further claim must not fall
+			// behind
+			this.inherited = Checkpoint.NONE;
 		}
+	}
+
+	/**
+	 * Claims the key anew without the inherited checkpoint if the witness votes for
+	 * another group before this one has a leader again. The owners of that group continue
+	 * the work, and their checkpoints do not arrive unless the groups meet.
+	 */
+	private void watchWitness(Listener waiting) {
+		CompletableFuture.delayedExecutor(WITNESS_CHECK_MS, TimeUnit.MILLISECONDS, this.tasks).execute(() -> {
+			ClusterState state = this.runtime.state();
+			if (waiting != this.listener || this.grant != null || state.leader() != null) {
+				return;
+			}
+			if (state.group().witness() == Voter.State.VOTES_ELSEWHERE) {
+				end(waiting, 0);
+			}
+			else {
+				watchWitness(waiting);
+			}
+		});
 	}
 
 	private synchronized boolean isClosing() {
 		return this.closing;
 	}
 
-	private void begin(Grant granted) {
-		if (isClosing() || granted.lost) {
+	private void begin(Listener claim, Grant granted) {
+		if (claim != this.listener || isClosing() || granted.lost) {
 			return;
 		}
 		this.grant = granted;
@@ -155,6 +195,7 @@ public final class SingletonClaim implements KeyClaim {
 		}
 		this.grant = null;
 		if (ended != null) {
+			this.inherited = new Checkpoint(ended.token, ended.recorded.get() + 1, ended.checkpoint);
 			publish(new OwnershipRevokedEvent(this.key, ended.token));
 		}
 		this.runtime.release(this.number, (ended != null) ? ended.checkpoint : null);
@@ -241,17 +282,32 @@ public final class SingletonClaim implements KeyClaim {
 
 	@Override
 	public boolean saveCheckpoint(String text) throws InterruptedException {
-		if (text.length() > this.purpose.maxCheckpointLength) {
-			throw new IllegalArgumentException(
-					"A checkpoint has up to " + this.purpose.maxCheckpointLength + " characters");
-		}
+		checkLength(text);
 		Grant present = this.grant;
 		long saved = (present != null) ? this.runtime.record(this.number, text) : 0;
 		if (present == null || saved == 0) {
 			throw new IllegalStateException("This member does not own '" + this.key + "'");
 		}
 		present.checkpoint = text;
+		present.recorded.accumulateAndGet(saved, Math::max);
 		return present.awaitBackup(saved);
+	}
+
+	@Override
+	public void keepCheckpoint(String text) {
+		checkLength(text);
+		Grant present = this.grant;
+		if (present == null) {
+			throw new IllegalStateException("This member does not own '" + this.key + "'");
+		}
+		present.checkpoint = text;
+	}
+
+	private void checkLength(String text) {
+		if (text.length() > this.purpose.maxCheckpointLength) {
+			throw new IllegalArgumentException(
+					"A checkpoint has up to " + this.purpose.maxCheckpointLength + " characters");
+		}
 	}
 
 	/** Ends the claim after the current task. Completes when the work has ended. */
@@ -318,7 +374,7 @@ public final class SingletonClaim implements KeyClaim {
 		public void onGranted(long token, Checkpoint checkpoint, boolean released) {
 			Grant granted = new Grant(token, checkpoint.text(), released);
 			this.granted = granted;
-			SingletonClaim.this.tasks.execute(() -> begin(granted));
+			SingletonClaim.this.tasks.execute(() -> begin(this, granted));
 		}
 
 		@Override
@@ -373,6 +429,9 @@ public final class SingletonClaim implements KeyClaim {
 		private final boolean handedOver;
 
 		private volatile String checkpoint;
+
+		/** The number of the last checkpoint that the session has recorded. */
+		private final AtomicLong recorded = new AtomicLong();
 
 		/** A key remains lost even if the lease of this process is renewed. */
 		private volatile boolean lost;

@@ -40,6 +40,25 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aNewLeaderPassesOnAnInheritedCheckpointUnlessALaterOneIsKnown() {
+		this.processes.lead(0);
+		Checkpoint later = new Checkpoint(7, 3, "not started");
+		for (int number : List.of(2, 3)) {
+			this.processes.get(number).session.claim(SINGLETON, "job",
+					(number == 2) ? new Checkpoint(7, 2, "started") : later, this.processes.now);
+		}
+		this.processes.lead(1);
+		this.processes.pass(2 * Lease.END);
+		assertThat(this.processes.get(2).outputs).filteredOn(SessionOutput.Granted.class::isInstance)
+			.map(SessionOutput.Granted.class::cast)
+			.singleElement()
+			.satisfies((granted) -> {
+				assertThat(granted.checkpoint()).isEqualTo(later);
+				assertThat(granted.released()).as("the former owner lost the key").isFalse();
+			});
+	}
+
+	@Test
 	void aLockMayHaveTheNameOfASingleton() {
 		long singleton = this.processes.get(2).claim(SINGLETON, "report");
 		long lock = this.processes.get(2).claim(LOCK, "report");

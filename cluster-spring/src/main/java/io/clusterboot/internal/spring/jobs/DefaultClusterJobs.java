@@ -118,6 +118,11 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	}
 
 	@Override
+	public Duration leaderAge() {
+		return this.board.leaderAge();
+	}
+
+	@Override
 	public boolean hasOtherMember(String singleton) {
 		return this.board.read((board) -> board.hasOtherMember(singleton));
 	}

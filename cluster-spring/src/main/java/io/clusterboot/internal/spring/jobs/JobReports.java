@@ -26,6 +26,9 @@ public interface JobReports {
 	/** Returns a checkpoint of a former owner, which may not be its last one. */
 	Optional<String> copyOfCheckpoint(String singleton);
 
+	/** Returns for how long this member has seen the present leader without a break. */
+	Duration leaderAge();
+
 	/** The leader has confirmed a checkpoint of this member. */
 	void onCheckpoint(String singleton, long token, String checkpoint);
 

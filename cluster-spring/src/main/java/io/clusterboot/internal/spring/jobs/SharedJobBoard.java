@@ -78,6 +78,8 @@ final class SharedJobBoard implements AutoCloseable {
 	/** Those of them that will never answer, such as nodes without Spring. */
 	private final Set<NodeId> withoutBoard = new HashSet<>();
 
+	private final LeaderAge leaderAge = new LeaderAge();
+
 	private ClusterState state;
 
 	private CompletableFuture<Void> flushed = new CompletableFuture<>();
@@ -123,11 +125,17 @@ final class SharedJobBoard implements AutoCloseable {
 		}
 	}
 
+	/** See {@link JobReports#leaderAge}. */
+	synchronized Duration leaderAge() {
+		return this.leaderAge.observe(this.cluster.state().leader(), System.nanoTime());
+	}
+
 	/** A message may arrive before the event about the state that it depends on. */
 	private void updateState() {
 		ClusterState present = this.cluster.state();
 		boolean changed = !present.equals(this.state);
 		this.state = present;
+		this.leaderAge.observe(present.leader(), System.nanoTime());
 		if (changed) {
 			this.board.onState(present);
 			this.withoutBoard.removeIf((member) -> present.member(member).isEmpty() && this.busy.remove(member));

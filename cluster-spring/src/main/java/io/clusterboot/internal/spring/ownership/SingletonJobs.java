@@ -287,8 +287,8 @@ final class SingletonJobs {
 			this.started.clear();
 			update();
 		}
-		if (ended != null && ended.isValid()) {
-			ended.save();
+		if (ended != null) {
+			ended.end();
 		}
 	}
 

@@ -1,12 +1,14 @@
 package io.clusterboot.internal.spring.ownership;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.CheckpointKeeper;
 import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.RunLedger;
@@ -15,6 +17,11 @@ import io.clusterboot.ownership.KeyClaim;
 /**
  * The time during which this member owns a singleton with jobs: its claim, and the
  * records of its runs.
+ *
+ * <p>
+ * A cron run starts only after the leader has recorded it. So a run is made up for if the
+ * leader would know of it and does not: it was due after the checkpoint or, if the leader
+ * has none, since it has been the leader. The copy of a member may lack earlier runs.
  */
 final class Tenure {
 
@@ -22,7 +29,7 @@ final class Tenure {
 
 	private final long token;
 
-	private final Origin origin;
+	private final boolean handedOver;
 
 	private final RunLedger ledger;
 
@@ -47,8 +54,12 @@ final class Tenure {
 		String copy = checkpoint.isEmpty() ? reports.copyOfCheckpoint(claim.key()).orElse("") : "";
 		this.claim = claim;
 		this.token = claim.token();
-		this.origin = !copy.isEmpty() ? Origin.COPY : (claim.isHandedOver() ? Origin.HAND_OVER : Origin.CRASH);
+		this.handedOver = copy.isEmpty() && claim.isHandedOver();
 		this.ledger = reader.apply(copy.isEmpty() ? checkpoint : copy);
+		if (checkpoint.isEmpty()) {
+			Duration leaderAge = reports.leaderAge();
+			this.ledger.makeUpAfter(clock.instant().minus(leaderAge));
+		}
 		this.clock = clock;
 		this.next = next;
 		this.reports = reports;
@@ -67,8 +78,9 @@ final class Tenure {
 		return this.token;
 	}
 
-	Origin origin() {
-		return this.origin;
+	/** Whether the records are those with which the former owner released the key. */
+	boolean isHandedOver() {
+		return this.handedOver;
 	}
 
 	/** See {@link KeyClaim#isOwner}. The claim outlives this tenure. */
@@ -97,6 +109,19 @@ final class Tenure {
 		}
 	}
 
+	/**
+	 * Leaves the ledger to the next owner, after all runs have ended. Without a valid
+	 * lease, the last checkpoint may record a run that then did not start.
+	 */
+	void end() {
+		if (isValid()) {
+			save();
+		}
+		else if (this.claim instanceof CheckpointKeeper keeper && this.claim.token() == this.token) {
+			keeper.keepCheckpoint(this.ledger.checkpoint(this.next.get(), this.clock.instant()));
+		}
+	}
+
 	private boolean save(String checkpoint) throws InterruptedException {
 		if (checkpoint.equals(this.confirmed) && checkpoint.equals(this.claim.checkpoint())) {
 			return true;
@@ -113,20 +138,6 @@ final class Tenure {
 			Loggers.OWNERSHIP.debug("The lease of '{}' expired before a checkpoint", this.claim.key(), ex);
 		}
 		return false;
-	}
-
-	/** Where the records of a new owner come from. */
-	enum Origin {
-
-		/** The former owner has released the key. */
-		HAND_OVER,
-
-		/** The former owner has failed. Each cron run that it has started is recorded. */
-		CRASH,
-
-		/** The leader had no checkpoint. The copy of a member may lack the last runs. */
-		COPY
-
 	}
 
 }

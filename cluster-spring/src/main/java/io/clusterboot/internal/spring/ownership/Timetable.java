@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.spring.ownership.Tenure.Origin;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.internal.spring.schedule.RunRecord;
 import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
@@ -73,10 +72,7 @@ final class Timetable {
 		RunRecord record = tenure.ledger().get(this.schedule);
 		this.ownedSince = now();
 		this.confirmedAt = Instant.EPOCH;
-		if (tenure.origin() == Origin.COPY) {
-			record = this.policy.restore(record, this.ownedSince);
-		}
-		if (tenure.origin() != Origin.HAND_OVER && !isRepeated(record)) {
+		if (!tenure.isHandedOver() && !isRepeated(record)) {
 			record = this.policy.afterCrash(record, this.ownedSince);
 		}
 		tenure.ledger().set(this.schedule, record);

@@ -78,6 +78,16 @@ public final class RunLedger {
 		return this.damaged;
 	}
 
+	/**
+	 * Makes up only for cron runs that were due after a time, and after this member got
+	 * their schedule.
+	 * @param time no member has started a run that was due after it
+	 */
+	public synchronized void makeUpAfter(Instant time) {
+		this.bySchedule.forEach((schedule, entry) -> entry.record = schedule.policy()
+			.restore(entry.record, RunRecord.later(time, schedule.appeared())));
+	}
+
 	/** Adds schedules that have appeared since this member became the owner. */
 	public synchronized void add(List<Schedule> added, Instant now) {
 		this.schedules.addAll(added);

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.ownership.CheckpointKeeper;
 import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobReports;
@@ -23,6 +24,8 @@ import io.clusterboot.spring.JobRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -181,6 +184,54 @@ class JobTests {
 		pass(30);
 		assertThat(this.runs).isEmpty();
 		then(this.reports).should().onSkipped(eq("job"), anyLong(), any(), eq("no leader answered"));
+	}
+
+	@Test
+	void aRunThatWasRecordedButNotStartedWhenTheLeaseExpiredIsMadeUpFor() {
+		takeOver(EACH_MINUTE);
+		this.claim.onSave = this::crash;
+		pass(30);
+		handOver();
+		assertThat(this.runs).isEmpty();
+		takeOver(EACH_MINUTE);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@Test
+	void aRunThatWasInterruptedWhenTheLeaseExpiredIsNotRepeated() {
+		this.work = this::crash;
+		takeOver(EACH_MINUTE);
+		pass(30);
+		handOver();
+		takeOver(EACH_MINUTE);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# a copy exists | waits for the key | age of the leader | made up for
+			false           | 40                | 11                | true
+			false           | 40                | 9                 | false
+			false           | 5                 | 600               | false
+			true            | 40                | 11                | true
+			true            | 40                | 9                 | false
+			""")
+	void withoutACheckpointARunIsMadeUpForIfItWasDueUnderThePresentLeader(boolean copied, int waits, int leaderAge,
+			boolean madeUp) {
+		if (copied) {
+			takeOver(EACH_MINUTE);
+			crash();
+			this.claim.checkpoint = "";
+		}
+		pass(40 - waits);
+		declare(EACH_MINUTE);
+		pass(waits);
+		given(this.reports.leaderAge()).willReturn(Duration.ofSeconds(leaderAge));
+		grant();
+		pass(0);
+		assertThat(this.runs).isEqualTo(madeUp ? List.of("01:00") : List.of());
 	}
 
 	@Test
@@ -376,6 +427,11 @@ class JobTests {
 	}
 
 	private void takeOver(SchedulePolicy... policies) {
+		declare(policies);
+		grant();
+	}
+
+	private void declare(SchedulePolicy... policies) {
 		this.owner = new Singleton("job", "", true);
 		Runnable task = () -> {
 			this.runs.add(JobRun.current().dueTime().toString().substring(14, 19));
@@ -388,6 +444,9 @@ class JobTests {
 						Stream.of(policies).map((policy) -> new ScheduledCall(task, "", (zone) -> policy)).toList()));
 		}
 		this.owner.jobs().activate(this.scheduler, this.reports, true);
+	}
+
+	private void grant() {
 		this.claim = new Claim(this.claim.token + 1, this.claim.checkpoint, !this.claim.crashed);
 		this.owner.onGranted(this.claim);
 	}
@@ -410,7 +469,7 @@ class JobTests {
 	}
 
 	/** A checkpoint reaches the next owner even if the leader does not confirm it. */
-	private static final class Claim implements KeyClaim {
+	private static final class Claim implements KeyClaim, CheckpointKeeper {
 
 		private final long token;
 
@@ -466,6 +525,11 @@ class JobTests {
 			this.checkpoint = text;
 			this.onSave.run();
 			return this.confirms;
+		}
+
+		@Override
+		public void keepCheckpoint(String text) {
+			this.checkpoint = text;
 		}
 
 		@Override

@@ -1,0 +1,27 @@
+package io.clusterboot.internal.spring.jobs;
+
+import java.time.Duration;
+
+import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures for how long this member has seen the same leader without a break. Times are
+ * monotonic ns. Not thread-safe.
+ */
+final class LeaderAge {
+
+	private @Nullable NodeId leader;
+
+	private long since;
+
+	/** Returns the age of the present leader; zero if there is none. */
+	Duration observe(@Nullable NodeId present, long now) {
+		if (present == null || !present.equals(this.leader)) {
+			this.leader = present;
+			this.since = now;
+		}
+		return Duration.ofNanos(now - this.since);
+	}
+
+}
