@@ -362,7 +362,12 @@ public final class Clusterctl {
 			if (Report.text(cluster, "leader").equals("-")) {
 				return "there is no leader";
 			}
-			return cluster.get("agreed").getAsBoolean() ? null : Report.text(cluster, "blockedBy");
+			if (!cluster.get("agreed").getAsBoolean()) {
+				return Report.text(cluster, "blockedBy");
+			}
+			// not an obstacle, as the application may have no jobs and no locks
+			Report.keysWaitReason(cluster).ifPresent((reason) -> write(this.err, List.of(reason)));
+			return null;
 		});
 		printResult("The cluster is ready");
 	}

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +89,11 @@ final class Report {
 		return summary;
 	}
 
+	/** Returns why jobs and locks wait although there is a leader, if they do. */
+	static Optional<String> keysWaitReason(JsonObject cluster) {
+		return Optional.of(text(cluster, "keysWaitReason")).filter((reason) -> !reason.equals("-"));
+	}
+
 	/** Returns what needs attention, according to the answers of some nodes. */
 	static Set<String> problems(List<JsonObject> clusters) {
 		Set<String> problems = new LinkedHashSet<>();
@@ -100,9 +106,8 @@ final class Report {
 			else if (text(cluster, "leader").equals("-")) {
 				problems.add("The group of " + self + " has no leader" + reasons);
 			}
-			if (!text(cluster, "keysWaitReason").equals("-")) {
-				problems.add("In the group of " + text(cluster, "leader") + ": " + text(cluster, "keysWaitReason"));
-			}
+			keysWaitReason(cluster)
+				.ifPresent((reason) -> problems.add("In the group of " + text(cluster, "leader") + ": " + reason));
 			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "
 					+ text(report, "evidence") + ", reported by " + text(report, "observedBy")));
 			list(cluster, "foreignClusters").forEach((other) -> problems.add("There is another cluster of this name at "

@@ -140,6 +140,13 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void waitSucceedsButStatesThatKeysWait() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysWaitReason\": \"Jobs wait\", \"agreed\""));
+		assertThat(run("wait")).isZero();
+		assertThat(this.err.toString()).contains("Jobs wait");
+	}
+
+	@Test
 	void waitContinuesWhileTheNodeStarts() {
 		this.answers.addFirst("<html>");
 		assertThat(run("wait")).isZero();
