@@ -2,7 +2,6 @@ package io.clusterboot.system;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
+import io.clusterboot.internal.stores.kubernetes.FakeApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +35,7 @@ class ReleasedStoresIT {
 			UNION ALL
 			SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'clusterboot_lease'::regclass""";
 
-	private static final String ROWS = "SELECT concat_ws(' ', lease_name, lease_owner, lease_token) FROM clusterboot_lease";
+	private static final String ROWS = "SELECT concat_ws(' ', lease_owner, lease_token) FROM clusterboot_lease";
 
 	@TempDir
 	private Path directory;
@@ -52,26 +52,27 @@ class ReleasedStoresIT {
 			Map<Build, List<String>> rows = new EnumMap<>(Build.class);
 			for (Build creator : Build.values()) {
 				database.execute("DROP TABLE IF EXISTS clusterboot_lease");
-				takeTurns("shop", stores.get(creator), stores.get(creator.other()));
+				// A store that remembers a token continues above it, so each turn has its
+				// own lease.
+				takeTurns("shop-" + creator, stores.get(creator), stores.get(creator.other()));
 				tables.put(creator, database.query(TABLE));
-				rows.put(creator, database.query(ROWS));
+				rows.put(creator, database.query(ROWS + " WHERE lease_name = 'shop-" + creator + "'"));
 			}
 			assertThat(tables.get(Build.PRESENT)).as("the table")
 				.containsExactlyInAnyOrderElementsOf(tables.get(Build.RELEASED));
-			assertThat(rows.get(Build.PRESENT)).as("its rows").isEqualTo(rows.get(Build.RELEASED));
+			assertThat(rows.get(Build.PRESENT)).as("its rows").hasSize(1).isEqualTo(rows.get(Build.RELEASED));
 		}
 	}
 
 	@Test
 	void bothBuildsShareTheKubernetesLease() throws IOException {
 		Shop shop = new Shop(this.directory);
-		Files.writeString(this.directory.resolve("token"), "token");
-		try (LeaseApiServer api = new LeaseApiServer("shop");
+		try (FakeApiServer api = new FakeApiServer(this.directory);
 				Fleet fleet = new Fleet(List.of(shop.node("lease-released", Build.RELEASED),
 						shop.node("lease-present", Build.PRESENT)))) {
 			fleet.nodes()
 				.forEach((node) -> node.with("--clusterboot.kubernetes.lease=true",
-						"--clusterboot.kubernetes.api-server=" + api.url(), "--clusterboot.kubernetes.namespace=shop",
+						"--clusterboot.kubernetes.api-server=" + api.url(),
 						"--clusterboot.kubernetes.service-account-directory=" + this.directory));
 			Map<Build, Store> stores = start(fleet);
 			for (Build creator : Build.values()) {
@@ -81,7 +82,7 @@ class ReleasedStoresIT {
 			}
 			Map<Build, ObjectNode> leases = new EnumMap<>(Build.class);
 			for (Build creator : Build.values()) {
-				api.clear();
+				api.deleteLeases();
 				stores.get(creator).acquire("new", "first", LONG_SECONDS);
 				ObjectNode lease = api.lease("clusterboot-new");
 				lease.withObject("metadata").remove("resourceVersion");

@@ -133,7 +133,7 @@ class ClusterMembershipConfiguration {
 	}
 
 	/** Looks up the {@link LeaseStore} bean on each use. */
-	private record LazyLeaseStore(ObjectProvider<LeaseStore> leases) implements DeputyLeaseStore {
+	record LazyLeaseStore(ObjectProvider<LeaseStore> leases) implements DeputyLeaseStore {
 
 		@Override
 		public OptionalLong acquire(String name, NodeId owner, Duration validity) {

@@ -93,11 +93,13 @@ enum Dialect {
 	 * locks while its client is frozen.
 	 */
 	String updateLeaseAndEntry() {
+		String updateLease = updateLease()
+				+ " AND EXISTS (SELECT 1 FROM clusterboot_lease_entry WHERE lease_name = :name)";
 		return switch (this) {
-			case POSTGRESQL -> "WITH w AS (" + updateLease() + " RETURNING lease_name) UPDATE clusterboot_lease_entry e"
+			case POSTGRESQL -> "WITH w AS (" + updateLease + " RETURNING lease_name) UPDATE clusterboot_lease_entry e"
 					+ " SET " + SET_ENTRY + " FROM w WHERE e.lease_name = w.lease_name";
-			case H2 -> "MERGE INTO clusterboot_lease_entry e USING (SELECT lease_name FROM FINAL TABLE ("
-					+ updateLease() + ")) w ON e.lease_name = w.lease_name WHEN MATCHED THEN UPDATE SET " + SET_ENTRY;
+			case H2 -> "MERGE INTO clusterboot_lease_entry e USING (SELECT lease_name FROM FINAL TABLE (" + updateLease
+					+ ")) w ON e.lease_name = w.lease_name WHEN MATCHED THEN UPDATE SET " + SET_ENTRY;
 			case MYSQL ->
 				"UPDATE clusterboot_lease l JOIN clusterboot_lease_entry e ON e.lease_name = l.lease_name SET "
 						+ setLease() + ", " + SET_ENTRY + " WHERE " + unchanged();

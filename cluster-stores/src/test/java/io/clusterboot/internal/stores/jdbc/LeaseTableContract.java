@@ -15,7 +15,10 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.LeaseStore;
+import io.clusterboot.internal.stores.lease.Addition;
+import io.clusterboot.internal.stores.lease.Lease;
 import io.clusterboot.internal.stores.lease.LeaseStoreContract;
+import io.clusterboot.internal.stores.lease.Snapshot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,6 +140,29 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 		create();
 		Duration left = read().shortLeft();
 		assertThat(left).isBetween(SHORT.minusNanos(System.nanoTime() - start).minusMillis(1), SHORT);
+	}
+
+	@Test
+	void aNodeThatFreezesInACallBlocksNoOtherAndWritesNothingLater() {
+		long token = create();
+		Snapshot frozen = newStore().load(NAME);
+		assertThat(this.store.take(NAME, read().revision(), entry(B, 2))).hasValue(token + 1);
+		assertThat(renew(frozen, token)).isFalse();
+		assertThat(read()).extracting("holder", "version").containsExactly(B.toString(), 2L);
+	}
+
+	@Test
+	void writesBothRowsOrNone() {
+		long token = create();
+		Snapshot snapshot = newStore().load(NAME);
+		jdbc().update("DELETE FROM clusterboot_lease_entry");
+		String revision = read().revision();
+		assertThat(renew(snapshot, token)).isFalse();
+		assertThat(read().revision()).isEqualTo(revision);
+	}
+
+	private static boolean renew(Snapshot snapshot, long token) {
+		return snapshot.writer().write(new Lease(A.toString(), token, LONG), new Addition(9, "", SHORT, 9, false));
 	}
 
 	@Test

@@ -2,6 +2,8 @@ package io.clusterboot.internal.stores.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -139,6 +141,17 @@ class LeaseTableOnPostgresTests extends PostgresContract {
 		HikariDataSource pool = pool();
 		pool.setConnectionInitSql("SET default_transaction_read_only = on");
 		assertThatExceptionOfType(DataAccessException.class).isThrownBy(store(pool)::supportsDeputies);
+	}
+
+	@Test
+	void aChangeToSummerTimeDoesNotMoveAnExpiry() {
+		HikariDataSource pool = pool();
+		pool.setConnectionInitSql(setTimeZone("Europe/Berlin"));
+		LeaseTable table = store(pool);
+		for (int days : List.of(120, 240)) {
+			table.acquire(NAME, A, Duration.ofDays(days));
+			assertLeft(read(), Duration.ofDays(days), Duration.ofDays(days));
+		}
 	}
 
 	private int rows(String schema) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -47,6 +48,14 @@ public final class FakeApiServer implements AutoCloseable {
 		return URI.create("http://127.0.0.1:" + this.server.getAddress().getPort());
 	}
 
+	public synchronized ObjectNode lease(String name) {
+		return Objects.requireNonNull(this.leases.get(name), name).deepCopy();
+	}
+
+	public synchronized void deleteLeases() {
+		this.leases.clear();
+	}
+
 	private void servePods(HttpExchange exchange) throws IOException {
 		if (!exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer valid")
 				|| !exchange.getRequestURI().getQuery().endsWith("labelSelector=app=shop")) {
@@ -61,10 +70,10 @@ public final class FakeApiServer implements AutoCloseable {
 		return Map.of("status", Map.of("phase", phase, "podIP", address));
 	}
 
-	private void serveLease(HttpExchange exchange) throws IOException {
+	private synchronized void serveLease(HttpExchange exchange) throws IOException {
 		String method = exchange.getRequestMethod();
 		if (method.equals("DELETE")) {
-			this.leases.clear();
+			deleteLeases();
 			respond(exchange, 200, Map.of());
 			return;
 		}

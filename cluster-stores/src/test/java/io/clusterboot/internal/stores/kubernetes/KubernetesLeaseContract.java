@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,8 @@ abstract class KubernetesLeaseContract extends LeaseStoreContract {
 	static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases";
 
 	private static final String LEASE = LEASES + "/clusterboot-" + NAME;
+
+	private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSX");
 
 	private final AtomicLong now = new AtomicLong();
 
@@ -106,15 +109,27 @@ abstract class KubernetesLeaseContract extends LeaseStoreContract {
 	void aRenewalBetweenReadingAndWritingKeepsTheLease() {
 		long token = create();
 		String revision = read().revision();
-		AtomicLong version = new AtomicLong();
-		// The second look at the clock is after the answer.
-		DeputyLeaseStore other = new KubernetesLeaseStore(api(), () -> {
-			if (version.incrementAndGet() == 2) {
-				this.store.renew(NAME, token, entry(A, 2));
+		DeputyLeaseStore other = interruptedBy(() -> this.store.renew(NAME, token, entry(A, 2)));
+		assertThat(other.take(NAME, revision, entry(B, 2))).isEmpty();
+	}
+
+	@Test
+	void aRenewalSucceedsIfAnEarlierOneArrivesBetweenReadingAndWriting() {
+		long token = create();
+		DeputyLeaseStore leader = interruptedBy(() -> this.store.renew(NAME, token, entry(A, 2)));
+		assertThat(leader.renew(NAME, token, entry(A, 3))).isTrue();
+		assertThat(read().version()).isEqualTo(3);
+	}
+
+	/** The second look of a store at the clock follows its first answer. */
+	private DeputyLeaseStore interruptedBy(Runnable request) {
+		AtomicLong looks = new AtomicLong();
+		return new KubernetesLeaseStore(api(), () -> {
+			if (looks.incrementAndGet() == 2) {
+				request.run();
 			}
 			return 0;
 		});
-		assertThat(other.take(NAME, revision, entry(B, 2))).isEmpty();
 	}
 
 	/** Writes what the released build writes: only fields of the spec. */
@@ -158,8 +173,7 @@ abstract class KubernetesLeaseContract extends LeaseStoreContract {
 
 		private Map<String, Object> spec(NodeId owner, long token, Duration validity) {
 			return Map.of("holderIdentity", owner.toString(), "leaseTransitions", token, "leaseDurationSeconds",
-					validity.toSeconds(), "renewTime", "%1$tFT%1$tT.%2$06dZ"
-						.formatted(Instant.now().atZone(ZoneOffset.UTC), Instant.now().getNano() / 1000));
+					validity.toSeconds(), "renewTime", Instant.now().atZone(ZoneOffset.UTC).format(MICRO_TIME));
 		}
 
 		@Override
