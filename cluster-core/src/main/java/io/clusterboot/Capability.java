@@ -18,6 +18,12 @@ public enum Capability {
 	ANNOUNCEMENTS,
 
 	/** The member reports the runs of its jobs, and does not run a job that is paused. */
-	JOBS
+	JOBS,
+
+	/**
+	 * The member can be a deputy of the leader, and takes over singletons and locks from
+	 * a leader that hands them over.
+	 */
+	SUCCESSION
 
 }

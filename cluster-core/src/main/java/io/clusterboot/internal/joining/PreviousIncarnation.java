@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId votedFor, long votedUntil) {
 
-	/**
-	 * How long a voter is bound by its vote, in ms. This is 2 % longer than the vote is
-	 * valid, as the rates of two clocks may differ by 1 % each.
-	 */
-	public static final long VOTE_BOUND_MS = 2550;
-
 	/** No previous incarnation that may have voted. */
-	public static final PreviousIncarnation NONE = votedUntil(Long.MIN_VALUE);
+	public static final PreviousIncarnation NONE = votedUntil(Validity.NEVER);
 
 	/** Creates the state. */
 	public PreviousIncarnation {

@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.clusterboot.Capability;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.settings.ClusterSettings;
 
 /**
  * The entry of the metadata in which a member announces its {@link Capability
@@ -32,7 +34,7 @@ final class Announcement {
 
 	private static final String OWN = KNOWN.stream().map(Announcement::name).collect(Collectors.joining(","));
 
-	private static final long BYTES = Limits.metadataBytes(Map.of(KEY, OWN));
+	private static final long BYTES = Limits.metadataBytes(Map.of(KEY, text(EnumSet.allOf(Flag.class))));
 
 	private Announcement() {
 	}
@@ -41,7 +43,7 @@ final class Announcement {
 	 * Returns the metadata that this node publishes: the entries of its application, and
 	 * the announcement if there is room for it.
 	 */
-	static Map<String, String> addTo(Map<String, String> entries, Consumer<Output> output) {
+	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, Consumer<Output> output) {
 		if (entries.containsKey(KEY)) {
 			output.accept(new Output.Notice(Output.Severity.WARN, "reserved-metadata",
 					"The metadata key " + KEY + " is reserved, so its value is ignored. Use another key"));
@@ -54,9 +56,35 @@ final class Announcement {
 							+ "as a node of the first release. Shorten the metadata by " + excess + " bytes"));
 		}
 		else {
-			metadata.put(KEY, OWN);
+			metadata.put(KEY, text(flags));
 		}
 		return metadata;
+	}
+
+	/** Returns published metadata with other flags. */
+	static Map<String, String> withFlags(Map<String, String> metadata, Set<Flag> flags) {
+		Map<String, String> changed = new TreeMap<>(metadata);
+		changed.replace(KEY, text(flags));
+		return changed;
+	}
+
+	private static String text(Set<Flag> flags) {
+		return OWN + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
+	}
+
+	/** Returns the flags with which a node joins. */
+	static Set<Flag> initialFlags(ClusterSettings settings) {
+		NodeAddress address = settings.address();
+		String bindHost = settings.bindHost();
+		boolean sameHost = bindHost.equals(address.host()) || (address.host().equals("localhost")
+				&& Set.of("127.0.0.1", "::1", "0:0:0:0:0:0:0:1").contains(bindHost));
+		boolean direct = sameHost && (settings.bindPort() == address.port() || settings.bindPort() == 0);
+		return (address.isLoopback() && !direct) ? EnumSet.of(Flag.FORWARDED) : EnumSet.noneOf(Flag.class);
+	}
+
+	/** Returns whether published metadata has a flag. */
+	static boolean has(Map<String, String> metadata, Flag flag) {
+		return metadata.getOrDefault(KEY, "").contains(flag.text);
 	}
 
 	/** Returns the entries of the application in published metadata. */
@@ -79,6 +107,23 @@ final class Announcement {
 
 	private static String name(Capability capability) {
 		return capability.name().toLowerCase(Locale.ROOT);
+	}
+
+	/** What a member states about itself after its capabilities. */
+	enum Flag {
+
+		/** It advertises a loopback address, but does not listen on exactly that one. */
+		FORWARDED(",+forwarded"),
+
+		/** It is the leader, and lacks the votes to grant keys. */
+		KEYS_WAIT(",+keys-wait");
+
+		private final String text;
+
+		Flag(String text) {
+			this.text = text;
+		}
+
 	}
 
 }

@@ -20,24 +20,23 @@ final class Commands {
 	/**
 	 * Executes a command.
 	 * @param command the command
-	 * @param membership the membership; null outside a cluster
-	 * @param leadership the leadership; null outside a cluster
+	 * @param member the member; null outside a cluster
 	 * @return the reason of a failure; null after success
 	 */
-	static @Nullable RuntimeException execute(Input.Command command, @Nullable Membership membership,
-			@Nullable Leadership leadership) {
+	static @Nullable RuntimeException execute(Input.Command command, @Nullable MemberPhase member) {
+		Membership membership = (member != null) ? member.membership : null;
 		if (command instanceof Input.LeaveMember leave) {
 			return raiseStatus(membership, leave.member(), MemberStatus.LEAVING);
 		}
 		if (command instanceof Input.TakeOver) {
-			if (leadership == null) {
+			if (member == null) {
 				return new NotMemberException("This node is not a member of a cluster");
 			}
-			leadership.takeOver();
+			member.takeOver();
 			return null;
 		}
 		if (command instanceof Input.DownMember down) {
-			if (leadership != null && leadership.primarySince() == Long.MAX_VALUE) {
+			if (member != null && member.leadership.primarySince() == Long.MAX_VALUE) {
 				return new NotPrimaryException("Only the primary group can remove members, and this node is not "
 						+ "in it. If the missing seed nodes have stopped permanently, use the take-over "
 						+ "operation first");

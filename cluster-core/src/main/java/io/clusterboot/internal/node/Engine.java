@@ -5,6 +5,7 @@ import java.util.random.RandomGenerator;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,18 @@ public interface Engine {
 	ClusterState snapshot(long view);
 
 	/**
-	 * Returns the term of this node as the leader, as of the last {@link #settle}.
-	 * @return the term; null if this node does not lead
+	 * Returns until when this node is the leader, even if it receives no further vote.
+	 * @return monotonic time in ms; {@link Validity#NEVER} if it does not lead
 	 */
-	@Nullable LeaderTerm leaderTerm();
+	long leadsUntil();
+
+	/**
+	 * Returns the present or last term in which this node may grant keys, as of the last
+	 * {@link #settle}. Publish it before you perform the outputs of that call, as they
+	 * may release its votes.
+	 * @return the term; null if there has been none
+	 */
+	@Nullable KeyTerm keyTerm();
 
 	/**
 	 * Returns when another member last had the same view of the members and their

@@ -10,7 +10,9 @@ import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;
+import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.SeenSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A frame of the membership protocol, sent on a link in either direction. The dialling
@@ -138,8 +140,20 @@ public sealed interface Frame {
 	 * Requests or renews the vote of the receiver for the sender.
 	 *
 	 * @param sentAt the time by the clock of the sender, which comes back in the answer
+	 * @param term the number of the sender's present or next {@link KeyTerm}; 0 from a
+	 * node of the first release
+	 * @param leaseVersion the confirmed version of the sender's lease at the witness, if
+	 * the vote is to be the promise of a deputy; otherwise 0
+	 * @param keyVersion the version of the sender's key voters
+	 * @param keyVoters these voters, unless the receiver has acknowledged them
 	 */
-	record VoteRequest(long sentAt) implements Frame {
+	record VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion,
+			@Nullable KeyVoters keyVoters) implements Frame {
+
+		/** Creates a request as a node of the first release sends it. */
+		public VoteRequest(long sentAt) {
+			this(sentAt, 0, 0, 0, null);
+		}
 
 		@Override
 		public <C> void accept(Visitor<C> visitor, C context) {
@@ -153,8 +167,19 @@ public sealed interface Frame {
 	 *
 	 * @param sentAt the time in the request
 	 * @param granted whether the receiver of the request votes for its sender
+	 * @param ballot see {@link Mandate}; 0 from a node of the first release
+	 * @param freeFor for how long no other term has had the vote, in ms; negative if one
+	 * may still have it
+	 * @param keyVersion the version of the voter's key voters
+	 * @param keyVoters these voters, if they are newer than those of the request
 	 */
-	record Vote(long sentAt, boolean granted) implements Frame {
+	record Vote(long sentAt, boolean granted, long ballot, long freeFor, long keyVersion,
+			@Nullable KeyVoters keyVoters) implements Frame {
+
+		/** Creates an answer as a node of the first release sends it. */
+		public Vote(long sentAt, boolean granted) {
+			this(sentAt, granted, 0, 0, 0, null);
+		}
 
 		@Override
 		public <C> void accept(Visitor<C> visitor, C context) {
@@ -165,6 +190,19 @@ public sealed interface Frame {
 
 	/** Releases the vote of the receiver, which can now vote for another member. */
 	record VoteRelease() implements Frame {
+
+		@Override
+		public <C> void accept(Visitor<C> visitor, C context) {
+			visitor.visit(this, context);
+		}
+
+	}
+
+	/**
+	 * Passes on the take-over command of an operator to a candidate that supports
+	 * {@link io.clusterboot.Capability#SUCCESSION}.
+	 */
+	record TakeOver() implements Frame {
 
 		@Override
 		public <C> void accept(Visitor<C> visitor, C context) {
@@ -321,6 +359,8 @@ public sealed interface Frame {
 		void visit(Vote vote, C context);
 
 		void visit(VoteRelease release, C context);
+
+		void visit(TakeOver takeOver, C context);
 
 		void visit(IndirectProbeRequest request, C context);
 

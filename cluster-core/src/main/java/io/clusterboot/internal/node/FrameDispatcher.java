@@ -160,12 +160,17 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 
 	@Override
 	public void visit(Frame.Vote vote, Link link) {
-		this.election.onVote(link, vote, this.now);
+		this.election.votes.onVote(link.peer, vote, this.now);
 	}
 
 	@Override
 	public void visit(Frame.VoteRelease release, Link link) {
-		this.election.onVoteRelease(link.peer);
+		this.election.own.onRelease(link.peer, this.now);
+	}
+
+	@Override
+	public void visit(Frame.TakeOver takeOver, Link link) {
+		this.decisions.onTakeOver();
 	}
 
 	@Override
@@ -264,6 +269,9 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 		 * @param dissolve the other cluster
 		 */
 		void onDissolve(Frame.Dissolve dissolve);
+
+		/** A peer has passed on the take-over command of an operator. */
+		void onTakeOver();
 
 	}
 

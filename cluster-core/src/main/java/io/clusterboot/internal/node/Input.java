@@ -93,13 +93,25 @@ public sealed interface Input {
 	}
 
 	/**
-	 * The answer to an {@link Output.AcquireLease}.
+	 * The answer to an {@link Output.LeaseRequest}.
 	 *
 	 * @param request the request
-	 * @param acquired whether this node holds the lease; false if that is unknown
-	 * @param detail why it is unknown, as text; empty if the lease answered
+	 * @param result the result
 	 */
-	record LeaseAnswered(Output.AcquireLease request, boolean acquired, String detail) implements Input {
+	record LeaseAnswered(Output.LeaseRequest request, LeaseResult result) implements Input {
+	}
+
+	/**
+	 * This node uses fencing tokens up to a number, so the witness must record a bound
+	 * above it.
+	 *
+	 * @param highest the number
+	 */
+	record TokensUsed(long highest) implements Input {
+	}
+
+	/** The machine was suspended for a time that the monotonic clock has not counted. */
+	record Resumed() implements Input {
 	}
 
 	/**
@@ -150,7 +162,7 @@ public sealed interface Input {
 
 	/**
 	 * Expire the votes of all missing voters, so that the group of this node becomes the
-	 * primary one.
+	 * primary one and grants keys.
 	 *
 	 * @param command number of the command, comes back in {@link Output.Done}
 	 */

@@ -270,7 +270,7 @@ final class JoiningPhase {
 	}
 
 	private Map<String, String> metadata() {
-		return Announcement.addTo(this.settings.metadata(), this.output);
+		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings), this.output);
 	}
 
 	/** Is notified when this phase ends. */

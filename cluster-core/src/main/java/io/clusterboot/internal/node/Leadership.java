@@ -4,14 +4,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.agreement.Agreement;
 import io.clusterboot.internal.agreement.Leader;
 import io.clusterboot.internal.agreement.LeaderActions;
 import io.clusterboot.internal.agreement.TombstoneCollector;
 import io.clusterboot.internal.detection.Verdict;
 import io.clusterboot.internal.state.GroupState;
+import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.state.VoterSet;
@@ -54,6 +58,8 @@ final class Leadership {
 
 	private final MissingVoters missingVoters;
 
+	private final KeyAuthority keys;
+
 	private final TombstoneCollector tombstones = new TombstoneCollector();
 
 	private final long startedAt;
@@ -78,6 +84,9 @@ final class Leadership {
 	 */
 	private boolean awaitsVotes;
 
+	/** Whether leaving members stay, because a change of the key voters needs them. */
+	private boolean keepsLeaving;
+
 	private boolean primary;
 
 	/** When the group last became primary or ceased to be. */
@@ -88,9 +97,6 @@ final class Leadership {
 
 	private long lastAgreed;
 
-	/** The current term of this node as the leader; null if it does not lead. */
-	private @Nullable LeaderTerm term;
-
 	/** Whether the group has had no leader, or only this node. */
 	private boolean first;
 
@@ -98,10 +104,12 @@ final class Leadership {
 
 	private long recheckAt = Long.MIN_VALUE;
 
-	Leadership(Membership membership, Election election, MissingVoters missingVoters, long listeningSince, long now) {
+	Leadership(Membership membership, Election election, MissingVoters missingVoters, KeyAuthority keys,
+			long listeningSince, long now) {
 		this.membership = membership;
 		this.election = election;
 		this.missingVoters = missingVoters;
+		this.keys = keys;
 		this.agreement = new Agreement(false, List.of(), 0, List.of());
 		this.startedAt = now;
 		// Only seed nodes are invited while they are starting. For any other node, the
@@ -123,28 +131,18 @@ final class Leadership {
 		return this.mayAct && this.membership.self.equals(this.membership.tables().members().group().leader());
 	}
 
-	/** The term of this node as the leader; null if it does not lead. */
-	@Nullable LeaderTerm term() {
-		return this.term;
+	/**
+	 * Until when this node is the leader, even if it receives no further vote;
+	 * {@link Validity#NEVER} if it is not.
+	 */
+	long leadsUntil(long now) {
+		return (this.membership.isRecordedAsLeader() && this.election.hasMajority(now))
+				? this.election.majorityUntil(now) : Validity.NEVER;
 	}
 
-	/** Begins, prolongs or ends the term of this node after a change or a timeout. */
-	void updateTerm(long now) {
-		GroupState group = this.membership.tables().members().group();
-		if (!this.membership.self.equals(group.leader()) || !this.election.hasMajority(now)) {
-			this.term = null;
-			return;
-		}
-		LeaderTerm before = this.term;
-		long until = this.election.majorityUntil(now);
-		long since = (before != null) ? before.since() : Long.MAX_VALUE;
-		if (since == Long.MAX_VALUE && this.election.mayAct(now)) {
-			since = now;
-		}
-		if (before == null || before.until() != until || before.since() != since) {
-			this.term = new LeaderTerm((before != null) ? before.number() : group.version(), since, until,
-					this.election.renewedAt(until), this.first);
-		}
+	/** Whether the group has had no leader, or only this node. */
+	boolean isFirst() {
+		return this.first;
 	}
 
 	/** Since when the group has been primary, {@link Long#MAX_VALUE} if it is not. */
@@ -174,6 +172,12 @@ final class Leadership {
 
 	/** Checks for agreement and acts on it. Returns whether the tables changed. */
 	boolean act(long now) {
+		if (this.election.hasWonChallenge(now)) {
+			// needs no agreement, which would wait for the silent leader
+			this.first = false;
+			this.membership.update(withOwnLeadership(now));
+			return true;
+		}
 		boolean lost = hasLostMajority(now);
 		if (!hasChanged(now) && now < actAt() && !(lost && this.primary)) {
 			return false;
@@ -230,7 +234,8 @@ final class Leadership {
 		boolean mayAct = mayAct(now);
 		boolean same = this.lastMembers == this.membership.tables().members() && this.lastSeen == this.membership.seen()
 				&& this.lastVerdict == this.membership.judge.verdict() && this.holding.equals(holding)
-				&& this.mayAct == mayAct;
+				&& this.mayAct == mayAct && this.keepsLeaving == this.keys.isChanging();
+		this.keepsLeaving = this.keys.isChanging();
 		this.lastMembers = this.membership.tables().members();
 		this.lastSeen = this.membership.seen();
 		this.lastVerdict = this.membership.judge.verdict();
@@ -247,12 +252,33 @@ final class Leadership {
 		LeaderActions actions = LeaderActions.onAgreement(this.membership.tables(), this.membership.seen(), unreachable,
 				this.membership.acknowledged(), this.membership.self, this.membership.settings,
 				this.membership.wallClock(now));
+		if (actions.group() != null && !this.membership.isRecordedAsLeader()) {
+			actions = new LeaderActions(actions.updates(), actions.removed(), withOwnLeadership(now));
+		}
+		if (!this.membership.isRecordedAsLeader() || this.keepsLeaving) {
+			actions = new LeaderActions(actions.updates(), withoutLeavingVoters(actions.removed()), actions.group());
+		}
 		GroupState next = actions.group();
 		this.awaitsVotes = next != null && !this.election.keepsMajority(next, now);
 		if (this.awaitsVotes) {
 			this.recheckAt = now + VOTE_WAIT_MS;
 		}
 		return write((this.awaitsVotes || !mayLead(now)) ? actions.withoutGroup() : actions);
+	}
+
+	private GroupState withOwnLeadership(long now) {
+		return this.membership.group()
+			.withLeader(this.membership.self, this.membership.wallClock(now), this.election.witnesses.firstToken());
+	}
+
+	/** A seed node that leaves votes until the key voters can do without it. */
+	private List<NodeId> withoutLeavingVoters(List<NodeId> removed) {
+		List<NodeAddress> seeds = this.membership.group().settings().seedNodes();
+		return removed.stream().filter((id) -> {
+			MemberRecord record = this.membership.get(id);
+			return record == null || record.status() != MemberStatus.EXITING || this.membership.isUnreachable(id)
+					|| id.equals(this.membership.self) || !seeds.contains(id.address());
+		}).toList();
 	}
 
 	private boolean actWithoutAgreement(Set<NodeId> unreachable, long now) {

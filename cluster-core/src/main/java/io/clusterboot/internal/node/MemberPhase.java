@@ -59,6 +59,10 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 
 	private final MissingVoters missingVoters;
 
+	private final KeyAuthority keys;
+
+	private final TakeOverRequest takeOver;
+
 	final Leadership leadership;
 
 	private final SplitBrainResolver resolver;
@@ -70,6 +74,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	private final Termination termination;
 
 	private long shownAt = Long.MIN_VALUE / 2;
+
+	private Voter.@Nullable State shownWitness;
 
 	private boolean membersChanged;
 
@@ -87,7 +93,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 				interner, clockOffset);
 		this.links = new Links(this.membership, firstLink);
 		this.election = new Election(this.membership, this.links, previous);
-		this.termination = new Termination(this.membership, this.election);
+		this.termination = new Termination(this.membership, this.election.own);
 		this.gossiper = new Gossiper(this.membership, this.links);
 		this.failureDetector = new FailureDetector(this.membership, this.links, now);
 		this.probeResponder = new IndirectProbeResponder(this.membership, this.links, this.failureDetector);
@@ -95,7 +101,10 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.frames = new FrameDispatcher(this.membership, this.links, this.handshakes, this.gossiper,
 				this.failureDetector, this.probeResponder, this.election, this);
 		this.missingVoters = new MissingVoters(this.membership);
-		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, listeningSince, now);
+		this.keys = new KeyAuthority(this.membership, this.election, this.missingVoters);
+		this.takeOver = new TakeOverRequest(this.membership, this.links, this.keys);
+		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, this.keys, listeningSince,
+				now);
 		this.resolver = new SplitBrainResolver(this.membership, this.leadership, this.failureDetector::isCutOff);
 		this.merger = new ClusterMerger(this.membership, this.links, calls, this.missingVoters, this.election, this,
 				now);
@@ -134,9 +143,36 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	}
 
 	void onLeaseAnswer(Input.LeaseAnswered answer) {
-		Voter.State before = this.election.witness();
-		this.election.onLeaseAnswer(answer, this.now);
-		this.changed |= this.election.witness() != before;
+		this.election.witnesses.onAnswer(answer, this.now);
+	}
+
+	void onTokensUsed(long highest) {
+		this.election.witnesses.onTokensUsed(highest);
+	}
+
+	void onResumed() {
+		this.keys.end(this.now);
+		this.election.onResumed(this.now);
+		this.membership.onResumed();
+	}
+
+	/** Gives up the missing voters, on request of an operator. */
+	void takeOver() {
+		this.leadership.takeOver();
+		this.takeOver.start(this.now);
+	}
+
+	@Override
+	public void onTakeOver() {
+		this.keys.takeOver(this.now);
+	}
+
+	long leadsUntil() {
+		return this.leadership.leadsUntil(this.now);
+	}
+
+	@Nullable KeyTerm keyTerm() {
+		return this.keys.term();
 	}
 
 	/** Runs all components. Returns the cause if the membership has ended. */
@@ -151,25 +187,28 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.leadership.tick(now);
 		this.merger.tick(now);
 		this.joinRequests.tick(now);
+		this.takeOver.tick(now);
 		this.changed |= this.merger.takeChange();
 		Agreement before = this.leadership.agreement();
 		int round = 0;
 		do {
 			updateVerdict();
 			this.election.tick(this.now);
+			this.keys.tick(this.leadership.isFirst(), this.now);
 		}
 		while ((this.leadership.act(this.now) || this.resolver.resolve(this.now)) && ++round < MAX_ROUNDS);
-		this.changed |= this.missingVoters.takeChange();
+		this.changed |= this.missingVoters.takeChange()
+				|| this.election.witnesses.current().state() != this.shownWitness;
 		showAgreement(before);
 		this.termination.check(this.leadership.primarySince() != Long.MAX_VALUE, this.now);
 		if (this.termination.cause() != null) {
 			this.joinRequests.close();
+			this.keys.end(this.now);
 			this.election.release(this.now);
 			this.gossiper.flushAll();
 			this.links.closeAll("this node is stopping");
 		}
 		else {
-			this.leadership.updateTerm(this.now);
 			this.gossiper.flush(this.now);
 		}
 		return this.termination.cause();
@@ -229,7 +268,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		if (cutOff) {
 			subjects.addAll(decisiveMembers());
 		}
-		NodeId candidate = this.election.candidateToObserve();
+		NodeId candidate = this.election.candidacy.candidateToObserve();
 		if (candidate != null) {
 			subjects.add(candidate);
 		}
@@ -296,6 +335,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	long deadline() {
 		long deadline = Math.min(this.termination.deadline(), this.membership.judge.deadline(this.now));
 		deadline = Math.min(deadline, Math.min(this.election.deadline(), this.resolver.deadline()));
+		deadline = Math.min(deadline, Math.min(this.keys.deadline(), this.takeOver.deadline()));
 		deadline = Math.min(deadline, Math.min(this.links.deadline(), this.handshakes.deadline()));
 		deadline = Math.min(deadline, Math.min(this.failureDetector.deadline(), this.probeResponder.deadline()));
 		deadline = Math.min(deadline, Math.min(this.gossiper.deadline(), this.leadership.deadline()));
@@ -320,6 +360,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 
 	ClusterState snapshot(long view) {
 		this.changed = false;
+		this.shownWitness = this.election.witnesses.current().state();
 		Agreement agreement = this.leadership.agreement();
 		MembershipView membershipView = this.membership.membershipView();
 		return ClusterState.builder(this.membership.settings.name(), this.membership.self)
@@ -335,6 +376,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 			.roleLeaders(membershipView.roleLeaders())
 			.foreignClusters(this.merger.foreignClusters())
 			.group(group())
+			.expiredVoters(this.missingVoters.expired())
+			.keysWait(this.membership.keysWait())
 			.build();
 	}
 
@@ -347,7 +390,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		}
 		return new Group(this.leadership.primarySince() != Long.MAX_VALUE,
 				this.missingVoters.snapshot(this.leadership.notPrimarySince()),
-				this.membership.tables().members().group().settings(), wanted, this.election.witness());
+				this.membership.tables().members().group().settings(), wanted, this.shownWitness);
 	}
 
 }

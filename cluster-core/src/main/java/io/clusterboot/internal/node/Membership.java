@@ -9,12 +9,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import io.clusterboot.Capability;
 import io.clusterboot.ClusterId;
 import io.clusterboot.GroupSettings;
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.agreement.Agreement;
 import io.clusterboot.internal.agreement.Leader;
 import io.clusterboot.internal.agreement.LeaderActions;
@@ -59,9 +62,13 @@ final class Membership {
 	/** The time of day minus the monotonic time, in ms. */
 	private long clockOffset;
 
-	private long confirmedAt = Long.MIN_VALUE / 2;
+	private long confirmedAt = Validity.NEVER;
 
 	private final ValueInterner interner;
+
+	private final Set<Announcement.Flag> flags;
+
+	private boolean forwardedPort;
 
 	private Tables tables = Tables.EMPTY;
 
@@ -91,11 +98,64 @@ final class Membership {
 		this.listener = listener;
 		this.interner = interner;
 		this.clockOffset = clockOffset;
+		this.flags = Announcement.initialFlags(settings);
+		this.forwardedPort = this.flags.contains(Announcement.Flag.FORWARDED);
 		this.overlay = Overlay.of(Tables.EMPTY.members(), settings.failureDetector().observers());
 	}
 
 	Tables tables() {
 		return this.tables;
+	}
+
+	GroupState group() {
+		return this.tables.members().group();
+	}
+
+	/** Whether the state of the group names this node as the leader. */
+	boolean isRecordedAsLeader() {
+		return this.self.equals(group().leader());
+	}
+
+	/** Whether a member has seen the current state. */
+	boolean hasSeen(NodeId id) {
+		return this.seen.contains(this.tables.members().indexOf(id));
+	}
+
+	/** Whether a node is a member that is neither leaving nor DOWN. */
+	boolean isStaying(NodeId id) {
+		MemberRecord record = get(id);
+		return record != null && record.status().compareTo(MemberStatus.UP) <= 0;
+	}
+
+	/** Whether most members are unreachable. */
+	boolean isMinority() {
+		return !this.judge.verdict().unreachable().isEmpty() && 2 * reachableCount() < live().size();
+	}
+
+	boolean supports(NodeId id, Capability capability) {
+		NodeData data = this.tables.data(id);
+		return data != null && Announcement.read(data.metadata()).contains(capability);
+	}
+
+	/**
+	 * Whether a member has advertised a loopback address at which it does not listen
+	 * itself. What forwards its connections may refuse them while it runs.
+	 */
+	boolean hasSeenForwardedPort() {
+		return this.forwardedPort;
+	}
+
+	/** Whether the leader of this group has stated that it cannot grant keys. */
+	boolean keysWait() {
+		NodeId leader = Leader.of(this.tables.members(), this.judge.verdict().unreachable());
+		NodeData data = (leader != null) ? this.tables.data(leader) : null;
+		return data != null && Announcement.has(data.metadata(), Announcement.Flag.KEYS_WAIT);
+	}
+
+	void announce(Announcement.Flag flag, boolean set) {
+		if (set ? this.flags.add(flag) : this.flags.remove(flag)) {
+			updateData(ownData().withMetadata(Announcement.withFlags(ownData().metadata(), this.flags)));
+		}
 	}
 
 	SeenSet seen() {
@@ -171,6 +231,10 @@ final class Membership {
 		this.confirmedAt = Math.max(this.confirmedAt, time);
 	}
 
+	void onResumed() {
+		this.confirmedAt = Validity.NEVER;
+	}
+
 	void setClockOffset(long clockOffset) {
 		this.clockOffset = clockOffset;
 	}
@@ -238,6 +302,9 @@ final class Membership {
 			return;
 		}
 		this.tables = merged.tables();
+		for (NodeData data : news.data()) {
+			this.forwardedPort |= Announcement.has(data.metadata(), Announcement.Flag.FORWARDED);
+		}
 		boolean membersChanged = !before.members().fingerprint().equals(this.tables.members().fingerprint());
 		if (membersChanged) {
 			this.seen = SeenSet.single(this.tables.members().fingerprint(), this.tables.members().size(),
@@ -293,7 +360,7 @@ final class Membership {
 		Map<String, String> metadata = new TreeMap<>(Announcement.removeFrom(before.metadata()));
 		metadata.putAll(entries);
 		this.settings.toBuilder().metadata(metadata).build();
-		updateData(before.withMetadata(Announcement.addTo(metadata, this.output)));
+		updateData(before.withMetadata(Announcement.addTo(metadata, this.flags, this.output)));
 	}
 
 	void reportLoad(MemberLoad load) {

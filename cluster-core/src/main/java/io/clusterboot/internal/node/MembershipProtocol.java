@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
@@ -48,6 +49,8 @@ public final class MembershipProtocol implements Engine {
 	private long clockOffset;
 
 	private long listeningSince;
+
+	private @Nullable KeyTerm keyTerm;
 
 	private boolean terminated;
 
@@ -146,6 +149,7 @@ public final class MembershipProtocol implements Engine {
 		}
 		if (member != null && !this.terminated) {
 			Output.Terminated end = member.settle(now);
+			this.keyTerm = member.keyTerm();
 			if (end != null) {
 				terminate(end);
 			}
@@ -179,6 +183,16 @@ public final class MembershipProtocol implements Engine {
 		else if (input instanceof Input.LeaseAnswered answered) {
 			if (this.member != null) {
 				this.member.onLeaseAnswer(answered);
+			}
+		}
+		else if (input instanceof Input.TokensUsed used) {
+			if (this.member != null) {
+				this.member.onTokensUsed(used.highest());
+			}
+		}
+		else if (input instanceof Input.Resumed) {
+			if (this.member != null) {
+				this.member.onResumed();
 			}
 		}
 		else if (input instanceof Input.ContactPointsFound found) {
@@ -234,9 +248,7 @@ public final class MembershipProtocol implements Engine {
 		if (this.member == null && command instanceof Input.Leave) {
 			terminate(new Output.Terminated(Output.Cause.LEFT, "this node left before it was a member", this.previous));
 		}
-		Membership membership = (this.member != null) ? this.member.membership : null;
-		Leadership leadership = (this.member != null) ? this.member.leadership : null;
-		this.output.accept(new Output.Done(command.command(), Commands.execute(command, membership, leadership)));
+		this.output.accept(new Output.Done(command.command(), Commands.execute(command, this.member)));
 	}
 
 	private void enter(ClusterId clusterId, Delta state, long now) {
@@ -262,13 +274,18 @@ public final class MembershipProtocol implements Engine {
 	}
 
 	@Override
-	public @Nullable LeaderTerm leaderTerm() {
-		return (this.member != null) ? this.member.leadership.term() : null;
+	public long leadsUntil() {
+		return (this.member != null) ? this.member.leadsUntil() : Validity.NEVER;
+	}
+
+	@Override
+	public @Nullable KeyTerm keyTerm() {
+		return this.keyTerm;
 	}
 
 	@Override
 	public long confirmedAt() {
-		return (this.member != null) ? this.member.membership.confirmedAt() : Long.MIN_VALUE / 2;
+		return (this.member != null) ? this.member.membership.confirmedAt() : Validity.NEVER;
 	}
 
 	@Override

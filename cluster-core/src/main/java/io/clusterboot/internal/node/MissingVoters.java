@@ -3,12 +3,14 @@ package io.clusterboot.internal.node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
@@ -20,9 +22,9 @@ import io.clusterboot.settings.QuorumSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the voters that are not in this group, and when their votes expire. Votes expire
- * only in a group without a majority, and their time starts when the majority is lost.
- * Times are monotonic ms.
+ * Tracks the voters and seed nodes that are not in this group, and when their votes
+ * expire. Votes expire only in a group without a majority, and their time starts when the
+ * majority is lost. Times are monotonic ms.
  */
 final class MissingVoters {
 
@@ -41,11 +43,8 @@ final class MissingVoters {
 
 	/** Determines the missing voters after a change. */
 	void update(long now) {
-		List<NodeAddress> missing = this.membership.tables()
-			.members()
-			.group()
-			.allVoters()
-			.stream()
+		GroupState group = this.membership.group();
+		List<NodeAddress> missing = Stream.concat(group.allVoters().stream(), group.settings().seedNodes().stream())
 			.filter((voter) -> !this.membership.isReachableAt(voter))
 			.toList();
 		this.changed |= this.absences.keySet().retainAll(missing);
@@ -83,7 +82,7 @@ final class MissingVoters {
 		GroupState group = this.membership.tables().members().group();
 		Set<NodeAddress> expired = new TreeSet<>();
 		this.absences.forEach((voter, absence) -> {
-			if (now >= expiresAt(voter, absence, since)) {
+			if (group.allVoters().contains(voter) && now >= expiresAt(voter, absence, since)) {
 				expired.add(voter);
 			}
 		});
@@ -119,10 +118,36 @@ final class MissingVoters {
 		return new VoterSet(voters.mode(), voters.addresses().stream().filter(this.membership::isReachableAt).toList());
 	}
 
+	/**
+	 * Whether a missing voter has provably ended. A refusal is proof only on loopback, as
+	 * firewalls and port forwarders refuse connections to running processes.
+	 */
+	boolean hasEnded(NodeAddress voter) {
+		Absence absence = this.absences.get(voter);
+		return absence != null && absence.state == State.REFUSES && voter.isLoopback()
+				&& !this.membership.hasSeenForwardedPort();
+	}
+
+	/** Describes the missing seed nodes that have no vote. */
+	List<Voter> expired() {
+		Collection<NodeAddress> voters = this.membership.group().allVoters();
+		return this.absences.entrySet()
+			.stream()
+			.filter((entry) -> !voters.contains(entry.getKey()))
+			.map((entry) -> new Voter(entry.getKey(), entry.getValue().state, instant(entry.getValue().since), null))
+			.toList();
+	}
+
 	private long expiresAt(NodeAddress voter, Absence absence, long since) {
 		long start = Math.max(since, absence.since);
 		return switch (absence.state) {
-			case REFUSES -> voter.isLoopback() ? start : start + this.settings.crashExpireAfter().toMillis();
+			case REFUSES -> {
+				if (hasEnded(voter)) {
+					yield start;
+				}
+				yield this.settings.expiresAfterCrash() ? start + this.settings.crashExpireAfter().toMillis()
+						: Long.MAX_VALUE;
+			}
 			case SILENT -> {
 				Duration timeout = this.settings.expireAfter();
 				yield (timeout != null) ? start + timeout.toMillis() : Long.MAX_VALUE;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.clusterboot.ClusterId;
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.PreviousIncarnation;
@@ -117,20 +118,84 @@ public sealed interface Output {
 	}
 
 	/**
-	 * Request the lease that is the vote of the witness. Exactly one
-	 * {@link Input.LeaseAnswered} follows within the timeout.
-	 *
-	 * @param number the number of the request, new in this incarnation
-	 * @param name the name of the lease
-	 * @param owner the owner: this incarnation of the node
-	 * @param validity how long the lease is valid
-	 * @param timeout the timeout, after which the request counts as rejected
+	 * A request to the witness. Exactly one {@link Input.LeaseAnswered} follows within
+	 * the timeout.
 	 */
-	record AcquireLease(long number, String name, NodeId owner, Duration validity, Duration timeout) implements Output {
+	sealed interface LeaseRequest extends Output {
+
+		/** Returns the number of the request. */
+		long number();
+
+		/** Returns the name of the lease. */
+		String name();
+
+		/** Returns this incarnation of the node. */
+		NodeId owner();
+
+		/** Returns the time after which the outcome counts as unknown. */
+		Duration timeout();
+
+	}
+
+	/** See {@link io.clusterboot.LeaseStore#acquire}. */
+	record AcquireLease(long number, String name, NodeId owner, Duration validity,
+			Duration timeout) implements LeaseRequest {
+	}
+
+	/** See {@link DeputyLeaseStore#read}. */
+	record ReadLease(long number, String name, NodeId owner, Duration timeout) implements LeaseRequest {
+	}
+
+	/** See {@link DeputyLeaseStore#take}. */
+	record TakeLease(long number, String name, @Nullable String revision, DeputyLeaseStore.Entry entry,
+			Duration timeout) implements LeaseRequest {
+
+		@Override
+		public NodeId owner() {
+			return this.entry.holder();
+		}
+
+	}
+
+	/** See {@link DeputyLeaseStore#renew}. */
+	record RenewLease(long number, String name, long token, DeputyLeaseStore.Entry entry,
+			Duration timeout) implements LeaseRequest {
+
+		@Override
+		public NodeId owner() {
+			return this.entry.holder();
+		}
+
 	}
 
 	/**
-	 * Release the lease that is the vote of the witness.
+	 * Release a lease that this node has taken, or is taking with its last
+	 * {@link TakeLease}. No answer follows.
+	 *
+	 * @param name the name of the lease
+	 * @param owner this incarnation of the node
+	 * @param token the token of the lease
+	 * @param keys what the node knows about the owners of keys
+	 */
+	record ReturnLease(String name, NodeId owner, long token, Keys keys) implements Output {
+	}
+
+	/** What a node knows about the owners of keys when it releases the lease. */
+	enum Keys {
+
+		/** It has found all keys free, and has had no {@link KeyTerm}. */
+		FREE,
+
+		/** There may be owners, and it has had no term. */
+		UNKNOWN,
+
+		/** It has had a term, so the part that grants keys has to be asked. */
+		USED
+
+	}
+
+	/**
+	 * Release the lease of an {@link AcquireLease}.
 	 *
 	 * @param name the name of the lease
 	 * @param owner the owner: this incarnation of the node

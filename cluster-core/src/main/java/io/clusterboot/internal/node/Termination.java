@@ -26,7 +26,7 @@ final class Termination {
 
 	private final Membership membership;
 
-	private final Election election;
+	private final OwnVote vote;
 
 	/**
 	 * Since when this node has been leaving without a primary group; MAX_VALUE if it is
@@ -38,9 +38,9 @@ final class Termination {
 
 	private Output.@Nullable Terminated cause;
 
-	Termination(Membership membership, Election election) {
+	Termination(Membership membership, OwnVote vote) {
 		this.membership = membership;
-		this.election = election;
+		this.vote = vote;
 	}
 
 	/** The cause for the end; null while the node is a member. */
@@ -114,8 +114,8 @@ final class Termination {
 			this.cause = this.leaving
 					? new Output.Terminated(Output.Cause.LEFT,
 							(cause == Output.Cause.LEFT) ? message : "this node left the cluster",
-							this.election.remember(List.of()))
-					: new Output.Terminated(cause, message, this.election.remember(contacts));
+							this.vote.remember(List.of()))
+					: new Output.Terminated(cause, message, this.vote.remember(contacts));
 		}
 	}
 

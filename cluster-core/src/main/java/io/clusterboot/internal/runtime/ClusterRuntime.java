@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -19,11 +20,12 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.NodeMonitor;
@@ -67,6 +69,8 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	private final ContactPointLookup contactPoints;
 
 	private final long origin = System.nanoTime();
+
+	private final Authority authority;
 
 	private @Nullable NodeAddress bound;
 
@@ -114,6 +118,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership);
 		transport.addMonitor(this.publisher.monitors);
+		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
 		this.loop = new EventLoop(this::now, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
@@ -137,10 +142,9 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 			this.boundAt = now();
 			ClusterSettings settings = this.settings.toBuilder().address(address).build();
 			this.startedAt = this.boundAt - Incarnations.previousProcessGoneFor(address);
-			PreviousIncarnation previous = PreviousIncarnation
-				.votedUntil(this.startedAt + PreviousIncarnation.VOTE_BOUND_MS);
+			PreviousIncarnation previous = PreviousIncarnation.votedUntil(this.startedAt + Validity.VOTE_BOUND_MS);
 			NodeSupervisor node = new NodeSupervisor(settings, this.factory, this.transport, this.publisher,
-					this.commands, this.leases, previous);
+					this.commands, this.leases, this.authority, previous);
 			this.publisher.start("cluster-events-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
 			List<NodeAddress> seedNodes = settings.seedNodes();
@@ -182,12 +186,11 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 
 	/**
 	 * The votes of this node may have expired since the last state was published, if its
-	 * process was paused.
+	 * process was paused or its machine was suspended.
 	 */
 	@Override
 	public boolean isLeader() {
-		LeaderTerm term = leaderTerm();
-		return Cluster.super.isLeader() && term != null && now() < term.until();
+		return Cluster.super.isLeader() && now() < this.authority.get().leadsUntil();
 	}
 
 	@Override
@@ -202,7 +205,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	private boolean isConfirmed() {
 		ClusterState state = state();
 		long timeout = 2 * this.settings.failureDetector().heartbeatInterval().toMillis() + CONFIRMATION_DELAY_MS;
-		return now() - this.publisher.confirmedAt() < timeout || state.members()
+		return now() - this.authority.get().confirmedAt() < timeout || state.members()
 			.stream()
 			.noneMatch((member) -> member.reachable() && !member.id().equals(state.self()));
 	}
@@ -278,11 +281,27 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	}
 
 	/**
-	 * Returns the term of this node as the leader. Its times are those of {@link #now}.
-	 * @return the term; null if this node does not lead
+	 * Returns the present or last term in which this node may grant keys. Its times are
+	 * those of {@link #now}.
+	 * @return the term; null if there has been none
 	 */
-	public @Nullable LeaderTerm leaderTerm() {
-		return this.publisher.leaderTerm();
+	public @Nullable KeyTerm keyTerm() {
+		return this.authority.get().keyTerm();
+	}
+
+	/** See {@link Input.TokensUsed}. */
+	public void onTokensUsed(long highest) {
+		this.loop.offer(new Input.TokensUsed(highest));
+	}
+
+	/**
+	 * Sets what is asked before the witness is released. The next leader need not wait if
+	 * all keys are free.
+	 * @param keysFree whether the last term has ended and has left no owner behind; may
+	 * block briefly
+	 */
+	public void setKeysFree(BooleanSupplier keysFree) {
+		this.leases.setKeysFree(keysFree);
 	}
 
 	/**
@@ -321,6 +340,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		}
 		this.contactPoints.stop();
 		this.loop.stop();
+		this.authority.end();
 		this.transport.close();
 		if (state().clusterId() != null) {
 			this.publisher.publishOutside(self(), List.of());
@@ -335,6 +355,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	 * afterwards.
 	 */
 	private void onFailure(Throwable failure) {
+		this.authority.end();
 		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;
 		Loggers.MEMBERSHIP.error("The cluster membership has failed: {}. Restart the application to rejoin", message,

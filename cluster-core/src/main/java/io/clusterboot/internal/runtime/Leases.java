@@ -3,21 +3,22 @@ package io.clusterboot.internal.runtime;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.node.LeaseResult;
 import io.clusterboot.internal.node.Output;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the lease of a node from the {@link LeaseStore} of the application. Each
- * request has its own thread, so that a blocked request does not delay the next one, and
- * exactly one answer within its timeout. A store that fails, blocks or is missing counts
- * as rejected.
+ * Sends the requests of a node to the {@link LeaseStore} of the application. Each request
+ * has its own thread, so that a blocked request does not delay the next one, and exactly
+ * one answer within its timeout.
  */
 final class Leases {
 
@@ -25,7 +26,7 @@ final class Leases {
 
 	private final Consumer<Input> answers;
 
-	/** The highest token that this node has received; 0 for none. */
+	/** The highest token that {@link LeaseStore#acquire} has returned; 0 for none. */
 	private final AtomicLong token = new AtomicLong();
 
 	/**
@@ -35,6 +36,11 @@ final class Leases {
 	 */
 	private final AtomicLong releasedToken = new AtomicLong();
 
+	private volatile BooleanSupplier keysFree = () -> false;
+
+	/** Completes with the answer to the last request that takes the lease. */
+	private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
+
 	private volatile @Nullable Thread releasing;
 
 	Leases(@Nullable LeaseStore store, Consumer<Input> answers) {
@@ -42,25 +48,29 @@ final class Leases {
 		this.answers = answers;
 	}
 
-	void acquire(Output.AcquireLease question) {
-		LeaseStore store = this.store;
-		if (store == null) {
-			this.answers.accept(new Input.LeaseAnswered(question, false, "there is no lease store"));
-			return;
-		}
-		CompletableFuture<Boolean> answer = new CompletableFuture<>();
-		Thread thread = thread(() -> ask(store, question, answer), "cluster-lease-" + question.number());
-		answer.orTimeout(question.timeout().toMillis(), TimeUnit.MILLISECONDS).whenComplete((acquired, failure) -> {
-			thread.interrupt();
-			this.answers.accept(answered(question, acquired, failure));
-		});
+	void setKeysFree(BooleanSupplier keysFree) {
+		this.keysFree = keysFree;
+	}
+
+	void ask(Output.LeaseRequest request) {
+		CompletableFuture<LeaseResult> answer = new CompletableFuture<>();
+		Thread thread = thread(() -> ask(request, answer), "cluster-lease-" + request.number());
+		long timeout = request.timeout().toMillis();
+		CompletableFuture<?> answered = answer
+			.completeOnTimeout(new LeaseResult.Failed("no answer within " + timeout + " ms"), timeout,
+					TimeUnit.MILLISECONDS)
+			.thenAccept((result) -> {
+				thread.interrupt();
+				this.answers.accept(new Input.LeaseAnswered(request, result));
+			});
+		this.taking = (request instanceof Output.TakeLease) ? answered : this.taking;
 		try {
 			thread.start();
 		}
 		catch (OutOfMemoryError ex) {
 			// The process cannot create a thread at the moment. The node will repeat the
 			// request.
-			answer.completeExceptionally(ex);
+			answer.complete(new LeaseResult.Failed(ex.toString()));
 		}
 	}
 
@@ -70,41 +80,95 @@ final class Leases {
 		return thread;
 	}
 
-	private void ask(LeaseStore store, Output.AcquireLease question, CompletableFuture<Boolean> answer) {
+	private void ask(Output.LeaseRequest request, CompletableFuture<LeaseResult> answer) {
 		try {
-			long released = this.releasedToken.get();
-			if (released != 0) {
-				store.release(question.name(), released);
-			}
-			OptionalLong acquired = store.acquire(question.name(), question.owner(), question.validity());
-			acquired.ifPresent((newest) -> this.token.accumulateAndGet(newest, Math::max));
-			if (acquired.orElse(0) > released) {
-				this.releasedToken.compareAndSet(released, 0);
-			}
-			answer.complete(acquired.isPresent());
+			answer.complete(perform(request));
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application. The node reports the message.
-			if (answer.completeExceptionally(ex)) {
-				Loggers.MEMBERSHIP.debug("The lease {} could not be acquired", question.name(), ex);
+			if (answer.complete(new LeaseResult.Failed(ex.toString()))) {
+				Loggers.MEMBERSHIP.debug("A request for the lease {} has failed", request.name(), ex);
 			}
 		}
+	}
+
+	private LeaseResult perform(Output.LeaseRequest request) {
+		if (this.store == null) {
+			return new LeaseResult.Failed("there is no lease store");
+		}
+		if (request instanceof Output.AcquireLease acquire) {
+			return result(acquire(this.store, acquire));
+		}
+		if (!(this.store instanceof DeputyLeaseStore store)) {
+			return new LeaseResult.Unsupported();
+		}
+		if (request instanceof Output.TakeLease take) {
+			return result(store.take(take.name(), take.revision(), take.entry()));
+		}
+		if (request instanceof Output.RenewLease renew) {
+			return store.renew(renew.name(), renew.token(), renew.entry()) ? new LeaseResult.Held(renew.token())
+					: new LeaseResult.Refused();
+		}
+		return store.supportsDeputies() ? new LeaseResult.Read(store.read(request.name()).orElse(null))
+				: new LeaseResult.Unsupported();
+	}
+
+	private static LeaseResult result(OptionalLong token) {
+		return token.isPresent() ? new LeaseResult.Held(token.getAsLong()) : new LeaseResult.Refused();
+	}
+
+	private OptionalLong acquire(LeaseStore store, Output.AcquireLease request) {
+		long released = this.releasedToken.get();
+		if (released != 0) {
+			store.release(request.name(), released);
+		}
+		OptionalLong acquired = store.acquire(request.name(), request.owner(), request.validity());
+		acquired.ifPresent((newest) -> this.token.accumulateAndGet(newest, Math::max));
+		if (acquired.orElse(0) > released) {
+			this.releasedToken.compareAndSet(released, 0);
+		}
+		return acquired;
 	}
 
 	void release(Output.ReleaseLease release) {
 		LeaseStore store = this.store;
 		long released = this.token.get();
-		if (store == null || released == 0) {
-			return;
+		if (store != null && released != 0) {
+			this.releasedToken.set(released);
+			release(release.name(), () -> store.release(release.name(), released));
 		}
-		this.releasedToken.set(released);
+	}
+
+	void release(Output.ReturnLease release) {
+		if (this.store instanceof DeputyLeaseStore store) {
+			CompletableFuture<?> taking = this.taking;
+			release(release.name(), () -> {
+				taking.join();
+				store.release(release.name(), release.owner(), release.token(), switch (release.keys()) {
+					case FREE -> true;
+					case UNKNOWN -> false;
+					case USED -> this.keysFree.getAsBoolean();
+				});
+			});
+		}
+	}
+
+	private void release(String name, Runnable request) {
 		try {
-			Thread thread = thread(() -> release(store, release.name(), released), "cluster-lease-release");
+			Thread thread = thread(() -> {
+				try {
+					request.run();
+				}
+				catch (Throwable ex) {
+					// Includes errors of the application. The lease will expire.
+					Loggers.MEMBERSHIP.debug("The lease {} could not be released", name, ex);
+				}
+			}, "cluster-lease-release");
 			thread.start();
 			this.releasing = thread;
 		}
 		catch (OutOfMemoryError ex) {
-			// The process cannot create a thread at the moment. The lease will expire.
+			Loggers.MEMBERSHIP.debug("The lease {} expires, as there is no thread to release it", name, ex);
 		}
 	}
 
@@ -121,28 +185,6 @@ final class Leases {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-	}
-
-	private static void release(LeaseStore store, String name, long token) {
-		try {
-			store.release(name, token);
-		}
-		catch (Throwable ex) {
-			// Includes errors of the application. The lease will expire.
-			Loggers.MEMBERSHIP.debug("The lease {} could not be released", name, ex);
-		}
-	}
-
-	private static Input.LeaseAnswered answered(Output.AcquireLease question, @Nullable Boolean acquired,
-			@Nullable Throwable failure) {
-		if (failure instanceof TimeoutException) {
-			return new Input.LeaseAnswered(question, false,
-					"no answer within " + question.timeout().toMillis() + " ms");
-		}
-		if (failure != null) {
-			return new Input.LeaseAnswered(question, false, String.valueOf(failure));
-		}
-		return new Input.LeaseAnswered(question, Boolean.TRUE.equals(acquired), "");
 	}
 
 }

@@ -59,9 +59,17 @@ final class NodeSupervisor {
 
 	private final Leases leases;
 
+	private final Authority authority;
+
 	private final SecureRandom seeds = new SecureRandom();
 
 	private final ExponentialBackoff rejoinBackoff = new ExponentialBackoff(FIRST_REJOIN_PAUSE_MS);
+
+	/**
+	 * The outputs that wait for the end of the turn. A term must have ended for all
+	 * threads before its votes are released.
+	 */
+	private final List<Output> outputs = new ArrayList<>();
 
 	/** Actions that must follow the publication of the current state. */
 	private final List<Runnable> afterState = new ArrayList<>();
@@ -91,13 +99,14 @@ final class NodeSupervisor {
 	 * @param previous the state inherited from the previous process at the address
 	 */
 	NodeSupervisor(ClusterSettings settings, Engine.Factory factory, Transport transport, StatePublisher publisher,
-			PendingCommands commands, Leases leases, PreviousIncarnation previous) {
+			PendingCommands commands, Leases leases, Authority authority, PreviousIncarnation previous) {
 		this.settings = settings;
 		this.factory = factory;
 		this.transport = transport;
 		this.publisher = publisher;
 		this.commands = commands;
 		this.leases = leases;
+		this.authority = authority;
 		this.node = create(Incarnations.next(settings.address(), 0), previous);
 		publisher.publish(this.node.snapshot(0));
 	}
@@ -106,7 +115,7 @@ final class NodeSupervisor {
 		long firstNumber = (this.incarnations << NUMBER_BITS) + 1;
 		this.incarnations++;
 		return this.factory.create(this.settings, incarnation, previous, firstNumber,
-				new SplittableRandom(this.seeds.nextLong()), this::perform);
+				new SplittableRandom(this.seeds.nextLong()), this.outputs::add);
 	}
 
 	void handle(Input input, long now) {
@@ -139,8 +148,9 @@ final class NodeSupervisor {
 
 	/** Settles the node after a batch of inputs, and publishes changes. */
 	void settle(long now) {
-		this.node.settle(now);
-		this.publisher.setLeadership(this.node.leaderTerm(), this.node.confirmedAt());
+		this.authority.settle(this.node, now);
+		this.outputs.forEach(this::perform);
+		this.outputs.clear();
 		Output.Terminated termination = this.termination;
 		this.termination = null;
 		if (termination != null) {
@@ -202,8 +212,11 @@ final class NodeSupervisor {
 			this.afterState.add(() -> this.publisher.publish(
 					new ForeignClusterDetectedEvent(foreign.contact(), foreign.foreignId(), this.publisher.state())));
 		}
-		else if (output instanceof Output.AcquireLease question) {
-			this.leases.acquire(question);
+		else if (output instanceof Output.LeaseRequest request) {
+			this.leases.ask(request);
+		}
+		else if (output instanceof Output.ReturnLease release) {
+			this.leases.release(release);
 		}
 		else if (output instanceof Output.ReleaseLease release) {
 			this.leases.release(release);

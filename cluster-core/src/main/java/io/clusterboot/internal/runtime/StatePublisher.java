@@ -17,7 +17,6 @@ import io.clusterboot.DowningDecision;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.node.LeaderTerm;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.NodeMonitors;
@@ -52,10 +51,6 @@ final class StatePublisher implements Executor {
 	private volatile ClusterState state;
 
 	private volatile @Nullable DowningDecision lastDecision;
-
-	private volatile @Nullable LeaderTerm leaderTerm;
-
-	private volatile long confirmedAt;
 
 	private volatile Consumer<Output.Terminated> terminationListener = (termination) -> {
 	};
@@ -93,19 +88,6 @@ final class StatePublisher implements Executor {
 
 	ClusterState state() {
 		return this.state;
-	}
-
-	@Nullable LeaderTerm leaderTerm() {
-		return this.leaderTerm;
-	}
-
-	long confirmedAt() {
-		return this.confirmedAt;
-	}
-
-	void setLeadership(@Nullable LeaderTerm term, long confirmedAt) {
-		this.leaderTerm = term;
-		this.confirmedAt = confirmedAt;
 	}
 
 	/** Sets the decision that later states include. */

@@ -93,9 +93,20 @@ public record GroupState(long version, @Nullable NodeId leader, VoterSet voters,
 	 * @return the next version
 	 */
 	public GroupState withLeader(NodeId leader, long wallClock) {
+		return withLeader(leader, wallClock, 0);
+	}
+
+	/**
+	 * Returns this state with a new leader whose tokens have a further lower bound.
+	 * @param leader the leader
+	 * @param wallClock the time of day in ms
+	 * @param firstToken the lowest token that the witness allows
+	 * @return the next version
+	 */
+	public GroupState withLeader(NodeId leader, long wallClock, long firstToken) {
 		long version = (this.version < Long.MAX_VALUE - TOKENS) ? this.version + TOKENS : this.version;
-		return new GroupState(Math.max(version, wallClock * MICROS_PER_MS), leader, this.voters, this.formerVoters,
-				this.settings);
+		return new GroupState(Math.max(Math.max(version, firstToken), wallClock * MICROS_PER_MS), leader, this.voters,
+				this.formerVoters, this.settings);
 	}
 
 	/**

@@ -3,11 +3,15 @@ package io.clusterboot.internal.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.clusterboot.Capability;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +24,7 @@ class AnnouncementTests {
 
 	private static final String KEY = "clusterboot.supports";
 
-	private static final String OWN = "announcements,jobs";
+	private static final String OWN = "announcements,jobs,succession";
 
 	private final List<Output> outputs = new ArrayList<>();
 
@@ -31,6 +35,23 @@ class AnnouncementTests {
 		assertThat(Announcement.read(published)).containsExactly(Capability.values());
 		assertThat(Announcement.removeFrom(published)).isEqualTo(Map.of("zone", "eu-1"));
 		assertThat(this.outputs).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "127.0.0.1, 127.0.0.1, 7946, false", "localhost, 127.0.0.1, 7946, false",
+			"127.0.0.1, 0.0.0.0, 7946, true", "127.0.0.1, 127.0.0.2, 7946, true", "localhost, localhost, 7000, true",
+			"10.0.0.5, 0.0.0.0, 7000, false" })
+	void statesThatALoopbackAddressIsForwarded(String host, String bindHost, int bindPort, boolean forwarded) {
+		ClusterSettings settings = ClusterSettings.builder()
+			.address(new NodeAddress(host, 7946))
+			.bindHost(bindHost)
+			.bindPort(bindPort)
+			.build();
+		Map<String, String> published = Announcement.addTo(Map.of(), Announcement.initialFlags(settings),
+				this.outputs::add);
+		assertThat(published).containsEntry(KEY, forwarded ? OWN + ",+forwarded" : OWN);
+		assertThat(Announcement.has(published, Announcement.Flag.FORWARDED)).isEqualTo(forwarded);
+		assertThat(Announcement.read(published)).containsExactly(Capability.values());
 	}
 
 	@Test
@@ -51,7 +72,8 @@ class AnnouncementTests {
 
 	@Test
 	void isLeftOutIfItExceedsTheLimitByOneByte() {
-		String fitting = "ä" + "x".repeat(Limits.METADATA_BYTES - KEY.length() - OWN.length() - 3);
+		String fitting = "ä"
+				+ "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 3);
 		assertThat(publish(Map.of("a", fitting))).containsKey(KEY);
 		assertThat(this.outputs).isEmpty();
 		assertThat(publish(Map.of("ab", fitting))).isEqualTo(Map.of("ab", fitting));
@@ -71,7 +93,7 @@ class AnnouncementTests {
 	}
 
 	private Map<String, String> publish(Map<String, String> entries) {
-		return Announcement.addTo(entries, this.outputs::add);
+		return Announcement.addTo(entries, Set.of(), this.outputs::add);
 	}
 
 }

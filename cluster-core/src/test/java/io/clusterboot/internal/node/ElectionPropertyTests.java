@@ -48,7 +48,7 @@ class ElectionPropertyTests {
 	void noTwoMembersHaveAMajorityAtTheSameTime(@ForAll long seed, @ForAll @IntRange(min = 1, max = 5) int voters,
 			@ForAll boolean withWitness) {
 		Random random = new Random(seed);
-		Witness witness = new Witness();
+		Lease witness = new Lease();
 		start(voters, withWitness ? QuorumMode.WITNESS : QuorumMode.SEEDS, witness, random);
 		int leaders = 0;
 		for (long now = 0; now < DURATION; now += 1 + random.nextInt(50)) {
@@ -73,7 +73,7 @@ class ElectionPropertyTests {
 		assertThat(leaders).as("times at which a member had the majority").isPositive();
 	}
 
-	private void start(int voters, QuorumMode mode, Witness witness, Random random) {
+	private void start(int voters, QuorumMode mode, Lease witness, Random random) {
 		this.underWay.clear();
 		this.nodes.clear();
 		int members = voters + random.nextInt(3);
@@ -89,7 +89,7 @@ class ElectionPropertyTests {
 	}
 
 	/** A lease whose clock is that of the test. */
-	private static final class Witness {
+	private static final class Lease {
 
 		private @Nullable NodeId owner;
 
@@ -115,7 +115,7 @@ class ElectionPropertyTests {
 
 		private final Links links;
 
-		private final Witness witness;
+		private final Lease witness;
 
 		private final Random random;
 
@@ -127,7 +127,7 @@ class ElectionPropertyTests {
 
 		private long now;
 
-		Node(int number, int members, GroupState group, Witness witness, Random random) {
+		Node(int number, int members, GroupState group, Lease witness, Random random) {
 			this.id = Some.node(number);
 			this.members = members;
 			this.witness = witness;
@@ -146,7 +146,7 @@ class ElectionPropertyTests {
 
 		void restart(long now) {
 			boolean remembers = this.random.nextBoolean();
-			PreviousIncarnation previous = remembers ? this.election.remember(List.of())
+			PreviousIncarnation previous = remembers ? this.election.own.remember(List.of())
 					: PreviousIncarnation.votedUntil(now + BOUND);
 			this.election = new Election(this.membership, this.links, previous);
 		}
@@ -174,10 +174,10 @@ class ElectionPropertyTests {
 				this.election.onVoteRequest(link, request, now);
 			}
 			else if (frame instanceof Frame.Vote vote) {
-				this.election.onVote(link, vote, now);
+				this.election.votes.onVote(from.id, vote, now);
 			}
 			else if (frame instanceof Frame.VoteRelease) {
-				this.election.onVoteRelease(from.id);
+				this.election.own.onRelease(from.id, now);
 			}
 		}
 
@@ -197,8 +197,8 @@ class ElectionPropertyTests {
 			}
 			else if (output instanceof Output.AcquireLease leaseRequest) {
 				boolean acquired = this.witness.acquire(leaseRequest, this.now);
-				this.election.onLeaseAnswer(
-						new Input.LeaseAnswered(leaseRequest, acquired, acquired ? "" : "it is taken"), this.now);
+				this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequest,
+						acquired ? new LeaseResult.Held(1) : new LeaseResult.Refused()), this.now);
 			}
 		}
 

@@ -59,9 +59,9 @@ class ElectionTests {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 0)).isTrue();
 		SomeMembership.unreachable(this.membership, Some.nodes(1));
-		this.election.onVoteRelease(Some.node(2));
+		this.election.own.onRelease(Some.node(2), 5);
 		assertThat(grants(2, 10)).as("another node cannot release it").isFalse();
-		this.election.onVoteRelease(Some.node(1));
+		this.election.own.onRelease(Some.node(1), 15);
 		assertThat(grants(2, 20)).isTrue();
 	}
 
@@ -84,7 +84,7 @@ class ElectionTests {
 	void theNextIncarnationInTheSameProcessIsBoundByTheFormerVote() {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 1000)).isTrue();
-		PreviousIncarnation previous = this.election.remember(List.of(Some.address(2)));
+		PreviousIncarnation previous = this.election.own.remember(List.of(Some.address(2)));
 		assertThat(previous).isEqualTo(new PreviousIncarnation(List.of(Some.address(2)), Some.node(1), 1000 + BOUND));
 		voter(previous);
 		assertThat(grants(1, 1010)).as("the same leader").isTrue();
@@ -122,6 +122,7 @@ class ElectionTests {
 		this.election.tick(0);
 		answer(2, 0, true, 1);
 		answer(3, 0, false, 1);
+		this.election.tick(1);
 		this.outputs.clear();
 		assertThat(this.election.deadline()).isEqualTo(101);
 		this.election.tick(100);
@@ -191,7 +192,7 @@ class ElectionTests {
 		assertThat(sent(Frame.VoteRelease.class)).containsExactly(Some.node(2), Some.node(3));
 		assertThat(this.election.hasMajority(2)).isFalse();
 		assertThat(grants(2, 3)).as("its own vote is released as well").isTrue();
-		assertThat(this.election.deadline()).isEqualTo(Long.MAX_VALUE);
+		assertThat(this.election.deadline()).as("it notices if the new leader falls silent").isEqualTo(3 + BOUND);
 	}
 
 	@Test
@@ -233,12 +234,7 @@ class ElectionTests {
 		assertThat(leaseRequests()).as("all voters are reachable").isEmpty();
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(200);
-		assertThat(leaseRequests()).as("a larger group may ask first").isEmpty();
-		assertThat(this.election.deadline()).isBetween(201L, 1700L);
-		this.election.tick(1699);
-		assertThat(leaseRequests()).isEmpty();
-		this.election.tick(1700);
-		assertThat(leaseRequests()).singleElement().satisfies((leaseRequest) -> {
+		assertThat(leaseRequests()).as("no other group can be larger").singleElement().satisfies((leaseRequest) -> {
 			assertThat(leaseRequest.name()).isEqualTo("shop");
 			assertThat(leaseRequest.owner()).isEqualTo(Some.node(1));
 		});
@@ -275,8 +271,8 @@ class ElectionTests {
 			long at = now;
 			this.election.tick(now);
 			answer(2, now, true, now);
-			leaseRequests().forEach(
-					(leaseRequest) -> this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequest, true, ""), at));
+			leaseRequests().forEach((leaseRequest) -> this.election.witnesses
+				.onAnswer(new Input.LeaseAnswered(leaseRequest, new LeaseResult.Held(1)), at));
 			assertThat(this.election.hasMajority(now)).isTrue();
 		}
 		assertThat(leaseRequests()).hasSize(1);
@@ -287,17 +283,17 @@ class ElectionTests {
 	void theVoteOfTheWitnessIsValidForTenSecondsAndRenewedBefore() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
-		this.election.tick(0);
 		this.election.tick(1500);
 		Output.AcquireLease first = leaseRequests().get(0);
 		assertThat(this.election.hasMajority(1500)).isFalse();
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(first, true, ""), 1500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(first, new LeaseResult.Held(1)), 1500);
 		assertThat(hasMajorityWithOwnVote(1500)).isTrue();
 		assertThat(hasMajorityWithOwnVote(4499)).isTrue();
 		assertThat(leaseRequests()).hasSize(1);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		assertThat(leaseRequests()).as("the vote of the witness is renewed").hasSize(2);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), false, "no database"), 4500);
+		this.election.witnesses
+			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Failed("no database")), 4500);
 		assertThat(hasMajorityWithOwnVote(11_499)).as("the first vote is still valid").isTrue();
 		assertThat(hasMajorityWithOwnVote(11_500)).isFalse();
 		assertThat(notices()).as("the failed renewal is not reported").isEmpty();
@@ -309,7 +305,8 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 1500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+				1500);
 		this.election.tick(1600);
 		assertThat(releases()).isEmpty();
 		SomeMembership.unreachable(this.membership, List.of());
@@ -327,18 +324,18 @@ class ElectionTests {
 		this.election.tick(0);
 		answer(2, 0, true, 0);
 		this.election.tick(1);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 1);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1);
 		this.election.tick(99);
 		assertThat(this.election.hasMajority(99)).isTrue();
 		SomeMembership.unreachable(this.membership, Some.nodes(2, 3));
 		this.election.tick(100);
 		assertThat(releases()).hasSize(1);
 		assertThat(this.election.hasMajority(100)).isFalse();
-		for (long now = 200; now < 1700; now += 100) {
+		for (long now = 200; now < 1600; now += 100) {
 			this.election.tick(now);
 		}
 		assertThat(leaseRequests()).hasSize(1);
-		this.election.tick(1700);
+		this.election.tick(1600);
 		assertThat(leaseRequests()).hasSize(2);
 	}
 
@@ -348,18 +345,21 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), false, "no database"), 1500);
+		this.election.witnesses
+			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 1500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.ERROR);
 			assertThat(notice.message()).contains("does not answer", "no database", "There is no leader until");
 		});
 		this.outputs.clear();
 		this.election.tick(4500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), false, "no database"), 4500);
+		this.election.witnesses
+			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 4500);
 		assertThat(notices()).as("a repeated error is not reported").isEmpty();
 		this.outputs.clear();
 		this.election.tick(7500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), false, ""), 7500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Refused()),
+				7500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.WARN);
 			assertThat(notice.message()).contains("votes for another group");
@@ -372,9 +372,11 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 1500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+				1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), false, ""), 4500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Refused()),
+				4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
 	}
 
@@ -385,8 +387,9 @@ class ElectionTests {
 		this.election.tick(0);
 		this.election.tick(1500);
 		Output.AcquireLease leaseRequest = leaseRequests().get(0);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(new Output.AcquireLease(leaseRequest.number(),
-				leaseRequest.name(), Some.node(1, 7), leaseRequest.validity(), leaseRequest.timeout()), true, ""),
+		this.election.witnesses.onAnswer(
+				new Input.LeaseAnswered(new Output.AcquireLease(leaseRequest.number(), leaseRequest.name(),
+						Some.node(1, 7), leaseRequest.validity(), leaseRequest.timeout()), new LeaseResult.Held(1)),
 				1500);
 		assertThat(hasMajorityWithOwnVote(1501)).isFalse();
 	}
@@ -401,7 +404,8 @@ class ElectionTests {
 		this.election.tick(1);
 		this.election.keepsMajority(next, 1000);
 		this.election.tick(1600);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 1600);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+				1600);
 		assertThat(this.election.keepsMajority(next, 1700)).isTrue();
 	}
 
@@ -413,9 +417,11 @@ class ElectionTests {
 		this.election.tick(1500);
 		this.election.tick(4500);
 		assertThat(leaseRequests()).hasSize(2);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 4500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+				4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), true, ""), 4501);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
+				4501);
 		assertThat(hasMajorityWithOwnVote(4502)).isTrue();
 	}
 
@@ -458,7 +464,7 @@ class ElectionTests {
 	}
 
 	private void answer(int voter, long sentAt, boolean granted, long now) {
-		this.election.onVote(this.links.to(Some.node(voter)), new Frame.Vote(sentAt, granted), now);
+		this.election.votes.onVote(Some.node(voter), new Frame.Vote(sentAt, granted), now);
 	}
 
 	private List<NodeId> requests() {
@@ -483,10 +489,12 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), true, ""), 1500);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+				1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		this.election.release(4501);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), true, ""), 4502);
+		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
+				4502);
 		assertThat(releases()).hasSize(2);
 	}
 

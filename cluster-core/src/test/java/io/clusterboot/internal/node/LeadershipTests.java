@@ -47,27 +47,22 @@ class LeadershipTests {
 			member.seenByAll();
 			member.act(now);
 		}
-		member.leadership.updateTerm(3);
-		assertThat(member.leadership.term()).extracting(LeaderTerm::first).isEqualTo(true);
+		assertThat(member.keys.term().past().first()).isTrue();
 	}
 
 	@Test
 	void aTermBeginsWhenAMajorityHasSeenItAndEndsWithTheVotes() {
 		VotedMember member = established().votedBy(2);
 		member.act(0);
-		member.seenByAll();
-		member.act(1);
-		member.leadership.updateTerm(1);
-		LeaderTerm announced = member.leadership.term();
-		assertThat(announced).isEqualTo(new LeaderTerm(member.group().version(), Long.MAX_VALUE, 2500, 0, false));
-		member.seenByAll();
-		member.leadership.updateTerm(2);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 2500, 0, false));
+		assertThat(member.keys.term()).isNull();
+		member.settle(2);
+		assertThat(member.keys.term()).extracting(KeyTerm::since, KeyTerm::until, KeyTerm::renewedAt)
+			.containsExactly(2L, 2502L, 2L);
 		member.act(1000);
-		member.leadership.updateTerm(1000);
-		assertThat(member.leadership.term()).isEqualTo(new LeaderTerm(announced.number(), 2, 3500, 1000, false));
-		member.leadership.updateTerm(3500);
-		assertThat(member.leadership.term()).isNull();
+		assertThat(member.keys.term()).extracting(KeyTerm::since, KeyTerm::until, KeyTerm::renewedAt)
+			.containsExactly(2L, 3500L, 1000L);
+		member.act(3500);
+		assertThat(member.keys.term().hasEnded()).as("votes that come too late do not continue it").isTrue();
 	}
 
 	@Test

@@ -23,7 +23,7 @@ class TerminationTests {
 			new ArrayList<Output>()::add);
 
 	private final Termination end = new Termination(this.membership,
-			new Election(this.membership, new Links(this.membership, 1), PreviousIncarnation.NONE));
+			new OwnVote(this.membership, PreviousIncarnation.NONE));
 
 	@Test
 	void anUpMemberDoesNotTerminate() {

@@ -27,6 +27,8 @@ final class VotedMember {
 
 	final Leadership leadership;
 
+	final KeyAuthority keys;
+
 	private final Links links;
 
 	private final Election election;
@@ -57,7 +59,9 @@ final class VotedMember {
 		this.links = new Links(this.membership, 1);
 		this.election = new Election(this.membership, this.links, PreviousIncarnation.NONE);
 		this.missingVoters = new MissingVoters(this.membership);
-		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, listeningSince, 0);
+		this.keys = new KeyAuthority(this.membership, this.election, this.missingVoters);
+		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, this.keys, listeningSince,
+				0);
 		this.missingVoters.update(0);
 		for (MemberRecord record : members) {
 			if (!record.id().equals(this.membership.self)) {
@@ -92,10 +96,11 @@ final class VotedMember {
 		for (Output output : List.copyOf(this.outputs)) {
 			if (output instanceof Output.Send send && send.frame() instanceof Frame.VoteRequest request) {
 				Link link = this.links.get(send.link());
-				this.election.onVote(link, new Frame.Vote(request.sentAt(), this.voters.contains(number(link.peer))),
-						now);
+				this.election.votes.onVote(link.peer,
+						new Frame.Vote(request.sentAt(), this.voters.contains(number(link.peer))), now);
 			}
 		}
+		this.keys.tick(this.leadership.isFirst(), now);
 		return this.leadership.act(now);
 	}
 

@@ -32,6 +32,7 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.node.LeaseResult;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.OnRemoved;
@@ -466,8 +467,8 @@ class ClusterRuntimeTests {
 		FakeEngine engine = nextEngine();
 		List<Input.LeaseAnswered> answers = List.of(engine.next(Input.LeaseAnswered.class),
 				engine.next(Input.LeaseAnswered.class));
-		assertThat(answers).containsExactlyInAnyOrder(new Input.LeaseAnswered(free, true, ""),
-				new Input.LeaseAnswered(taken, false, ""));
+		assertThat(answers).containsExactlyInAnyOrder(new Input.LeaseAnswered(free, new LeaseResult.Held(1)),
+				new Input.LeaseAnswered(taken, new LeaseResult.Refused()));
 	}
 
 	@Test

@@ -13,12 +13,13 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +146,12 @@ final class FakeEngine implements Engine {
 	}
 
 	@Override
-	public @Nullable LeaderTerm leaderTerm() {
+	public long leadsUntil() {
+		return Validity.NEVER;
+	}
+
+	@Override
+	public @Nullable KeyTerm keyTerm() {
 		return null;
 	}
 

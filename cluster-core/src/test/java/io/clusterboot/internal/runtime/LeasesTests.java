@@ -12,6 +12,7 @@ import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.node.LeaseResult;
 import io.clusterboot.internal.node.Output;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,7 @@ class LeasesTests {
 				(name, owner, validity) -> asked
 					.add(name + " " + owner + " " + validity + " " + Thread.currentThread().getName()),
 				Duration.ofSeconds(10));
-		assertThat(answer.acquired()).isTrue();
-		assertThat(answer.detail()).isEmpty();
+		assertThat(answer.result()).isEqualTo(new LeaseResult.Held(1));
 		assertThat(asked).containsExactly("shop node:1#1 PT2M cluster-lease-7");
 	}
 
@@ -45,8 +45,7 @@ class LeasesTests {
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
 			throw new IllegalStateException("no database");
 		}, Duration.ofSeconds(10));
-		assertThat(answer.acquired()).isFalse();
-		assertThat(answer.detail()).contains("no database");
+		assertThat(failure(answer)).contains("no database");
 	}
 
 	@Test
@@ -54,8 +53,7 @@ class LeasesTests {
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
 			throw new NoClassDefFoundError("driver");
 		}, Duration.ofSeconds(10));
-		assertThat(answer.acquired()).isFalse();
-		assertThat(answer.detail()).contains("driver");
+		assertThat(failure(answer)).contains("driver");
 	}
 
 	@Test
@@ -70,15 +68,14 @@ class LeasesTests {
 			}
 			return true;
 		}, Duration.ofMillis(100));
-		assertThat(answer.acquired()).isFalse();
-		assertThat(answer.detail()).isEqualTo("no answer within 100 ms");
+		assertThat(failure(answer)).isEqualTo("no answer within 100 ms");
 		assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.answers).as("a late answer is ignored").isEmpty();
 	}
 
 	@Test
 	void aLeaseIsNotAcquiredWithoutAStore() throws Exception {
-		assertThat(ask(null, Duration.ofSeconds(10)).detail()).isEqualTo("there is no lease store");
+		assertThat(failure(ask(null, Duration.ofSeconds(10)))).isEqualTo("there is no lease store");
 	}
 
 	@Test
@@ -106,10 +103,10 @@ class LeasesTests {
 			}
 
 		}, this.answers::add);
-		leases.acquire(request(1, Duration.ofSeconds(10)));
+		leases.ask(request(1, Duration.ofSeconds(10)));
 		assertAcquired();
 		leases.release(new Output.ReleaseLease("shop", OWNER));
-		leases.acquire(request(2, Duration.ofSeconds(10)));
+		leases.ask(request(2, Duration.ofSeconds(10)));
 		assertAcquired();
 		mayRelease.countDown();
 		assertThat(released.await(10, TimeUnit.SECONDS)).isTrue();
@@ -136,19 +133,31 @@ class LeasesTests {
 			}
 
 		}, this.answers::add);
-		leases.acquire(request(1, Duration.ofSeconds(10)));
+		leases.ask(request(1, Duration.ofSeconds(10)));
 		assertAcquired();
 		leases.release(new Output.ReleaseLease("shop", OWNER));
-		leases.acquire(request(2, Duration.ofSeconds(10)));
+		leases.ask(request(2, Duration.ofSeconds(10)));
 		assertAcquired();
-		leases.acquire(request(3, Duration.ofSeconds(10)));
+		leases.ask(request(3, Duration.ofSeconds(10)));
 		assertAcquired();
 		assertThat(releases).as("a renewal releases nothing").hasValue(1);
 	}
 
+	@Test
+	void aStoreOfAnApplicationKeepsNoDeputies() throws Exception {
+		Output.ReadLease read = new Output.ReadLease(1, "shop", OWNER, Duration.ofSeconds(10));
+		new Leases(new InMemoryLeaseStore(), this.answers::add).ask(read);
+		assertThat(this.answers.poll(10, TimeUnit.SECONDS))
+			.isEqualTo(new Input.LeaseAnswered(read, new LeaseResult.Unsupported()));
+	}
+
+	private static String failure(Input.LeaseAnswered answer) {
+		return ((LeaseResult.Failed) answer.result()).reason();
+	}
+
 	private void assertAcquired() throws InterruptedException {
 		assertThat(this.answers.poll(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(Input.LeaseAnswered.class,
-				(answer) -> assertThat(answer.acquired()).isTrue());
+				(answer) -> assertThat(answer.result()).isInstanceOf(LeaseResult.Held.class));
 	}
 
 	private static void awaitUninterruptibly(CountDownLatch latch) {
@@ -166,7 +175,7 @@ class LeasesTests {
 
 	private Input.LeaseAnswered ask(@Nullable Answer answer, Duration timeout) throws InterruptedException {
 		Output.AcquireLease leaseRequest = request(7, timeout);
-		new Leases((answer != null) ? new Store(answer) : null, this.answers::add).acquire(leaseRequest);
+		new Leases((answer != null) ? new Store(answer) : null, this.answers::add).ask(leaseRequest);
 		Input answered = this.answers.poll(10, TimeUnit.SECONDS);
 		assertThat(answered).isInstanceOf(Input.LeaseAnswered.class);
 		assertThat(((Input.LeaseAnswered) answered).request()).isEqualTo(leaseRequest);

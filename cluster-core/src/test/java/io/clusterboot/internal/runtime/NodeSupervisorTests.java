@@ -35,7 +35,7 @@ class NodeSupervisorTests {
 				}
 			}), new FakeTransport(), this.publisher, new PendingCommands((input) -> {
 			}, this.publisher), new Leases(null, (input) -> {
-			}), PreviousIncarnation.NONE);
+			}), new Authority(new LeaseClock(() -> 0, () -> 0)), PreviousIncarnation.NONE);
 
 	private long now;
 

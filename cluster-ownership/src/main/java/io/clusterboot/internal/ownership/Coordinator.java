@@ -10,22 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.LongConsumer;
 
 import io.clusterboot.ClusterState;
-import io.clusterboot.GroupSettings;
-import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.QuorumMode;
-import io.clusterboot.Voter;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Grants each key to one process at a time, while this node is the leader. A new leader
- * knows nothing. It learns from the reports of all processes what they own, and only then
- * grants keys without an owner. Times are monotonic ms.
+ * knows nothing. It learns from the reports of the processes what they own, and grants
+ * other keys when its {@link Succession} allows it. Times are monotonic ms.
  */
 public final class Coordinator {
 
@@ -44,14 +40,8 @@ public final class Coordinator {
 	 */
 	private static final long OVERDUE_RENEWAL_MS = 4000;
 
-	/** How long a leader may lead after the end of a voter. */
-	private static final long VOTE_MS = 2500;
-
-	/**
-	 * How long members that a voter has forgotten may own keys that were granted with its
-	 * vote.
-	 */
-	private static final long FORGOTTEN_MS = Lease.waitFor(VOTE_MS + Lease.VALIDITY + Lease.GRACE_PERIOD);
+	/** The witness is notified whenever this many further tokens are used. */
+	private static final long TOKEN_STEP = 1L << 16;
 
 	/** The age of the last report from which on a process gets no further key. */
 	private static final long RECENT_MS = 2 * Lease.RENEWAL;
@@ -60,21 +50,18 @@ public final class Coordinator {
 
 	private final ProcessWatch watch = new ProcessWatch();
 
-	private Set<NodeId> members = Set.of();
+	private final LongConsumer tokensUsed;
 
-	/**
-	 * The voters whose memory guarantees that this node knows all members. A voter that
-	 * was restarted, or joined again, has forgotten the members that it voted with.
-	 */
-	private List<NodeAddress> voters = List.of();
+	private final Handovers handovers;
 
-	/** Whether all voters and seed nodes are on this machine, which cannot be split. */
-	private boolean local;
+	/** The present or last term. */
+	private @Nullable KeyTerm term;
 
-	/** Without the votes of so many voters, no other group can have a leader. */
-	private int exclusiveVoters;
+	/** The succession of the present term; null if there is no such term. */
+	private @Nullable Succession succession;
 
-	private @Nullable LeaderTerm term;
+	/** The token that was last passed to {@link #tokensUsed}. */
+	private long announced;
 
 	/** The first registration of this term. */
 	private long firstNumber;
@@ -90,25 +77,6 @@ public final class Coordinator {
 
 	/** Whether this node has granted a lock, in any of its terms. */
 	private boolean grantedLock;
-
-	/** Until when members of another group may own keys, if that group had a leader. */
-	private long otherGroupUntil = Long.MIN_VALUE;
-
-	/**
-	 * The end of the last term of this node; {@link Long#MAX_VALUE} if it has seen
-	 * another leader since. After a pause, the state shows only late that the term has
-	 * ended.
-	 */
-	private long ledUntil = Long.MAX_VALUE;
-
-	/**
-	 * Until when processes that are no longer members may own keys. This node may not
-	 * have known them.
-	 */
-	private long formerOwnersUntil = Long.MIN_VALUE;
-
-	/** Processes that may own keys that this leader does not know of. */
-	private final Set<NodeAddress> unheard = new LinkedHashSet<>();
 
 	/** Whether this leader knows all owners, which then remains true during its term. */
 	private boolean everyOwnerKnown;
@@ -129,70 +97,84 @@ public final class Coordinator {
 	/**
 	 * Creates the coordinator of a node.
 	 * @param output sends messages to sessions
+	 * @param tokensUsed is notified from time to time of the highest token, so that the
+	 * {@linkplain KeyTerm#tokenLimit limit} rises
 	 */
-	public Coordinator(BiConsumer<NodeId, Message> output) {
+	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed) {
 		this.output = output;
+		this.tokensUsed = tokensUsed;
+		this.handovers = new Handovers(output);
 	}
 
 	/** Handles a new state of the cluster. */
 	public void onState(ClusterState state, long now) {
-		this.members = state.members().stream().map(Member::id).collect(Collectors.toCollection(LinkedHashSet::new));
-		if (state.leader() != null && !state.self().equals(state.leader())) {
-			this.ledUntil = Long.MAX_VALUE;
-		}
-		GroupSettings settings = state.group().settings();
-		this.voters = state.group()
-			.voters()
-			.stream()
-			.map(Voter::address)
-			.filter((voter) -> !voter.isLoopback())
-			.toList();
-		boolean seedless = settings != null && settings.quorum() != QuorumMode.SEEDS && settings.seedNodes().isEmpty();
-		this.local = !seedless && this.voters.isEmpty()
-				&& (settings == null || settings.seedNodes().stream().allMatch(NodeAddress::isLoopback));
-		this.exclusiveVoters = (settings != null) ? exclusiveVoters(settings) : 0;
 		this.watch.onState(state, now);
+		this.handovers.onState(state, now);
 		if (!this.sessions.isEmpty()) {
 			this.checkAt = Math.min(this.checkAt, now);
 		}
 	}
 
-	private static int exclusiveVoters(GroupSettings settings) {
-		return switch (settings.quorum()) {
-			case SEEDS -> settings.seedNodes().size() / 2 + 1;
-			case WITNESS -> settings.seedNodes().isEmpty() ? Integer.MAX_VALUE : settings.seedNodes().size();
-			case NONE -> Integer.MAX_VALUE;
-		};
-	}
-
 	/**
-	 * Begins, prolongs or ends the term of this node as the leader.
-	 * @param present the term; null if this node does not lead
+	 * Begins, prolongs or ends a term of this node. A term that has ended is never
+	 * continued, because its handover is final.
+	 * @param term the present or last term
 	 */
-	public void onTerm(@Nullable LeaderTerm present) {
-		LeaderTerm term = (present != null && present.isAcknowledged()) ? present : null;
-		boolean begins = term != null && (this.term == null || this.term.since() != term.since());
-		this.term = term;
-		if (term == null || begins) {
-			this.sessions.clear();
-			this.keys.clear();
-			this.postponed.clear();
-			this.unsaved.clear();
-			this.unheard.clear();
-			this.everyOwnerKnown = false;
-			this.checkAt = Long.MAX_VALUE;
+	public void onTerm(KeyTerm term, long now) {
+		if (this.term == null || term.since() > this.term.since()) {
+			endTerm(now);
+			beginTerm(term, now);
 		}
-		if (term != null && begins) {
-			this.highest = Math.max(this.highest + 1, term.number());
-			this.firstNumber = this.highest;
-			this.unheard.addAll(this.watch.all());
-			if (term.since() - ProcessWatch.SUCCESSION_MS >= this.ledUntil) {
-				this.otherGroupUntil = Math.max(this.otherGroupUntil, term.since() + Lease.END);
+		if (this.succession != null) {
+			this.term = term;
+			this.succession.onRenewed(term);
+			if (term.hasEnded()) {
+				endTerm(now);
 			}
 		}
-		if (term != null) {
-			this.ledUntil = term.until();
+	}
+
+	private void beginTerm(KeyTerm term, long now) {
+		Succession succession = new Succession(term, this.watch);
+		this.handovers.onTermBegun(now).forEach(succession::onHandover);
+		this.succession = succession;
+		this.highest = Math.max(this.highest + 1, term.number());
+		this.firstNumber = this.highest;
+		this.announced = term.number();
+		this.requestAt = now;
+	}
+
+	private void endTerm(long now) {
+		List<Message.Owner> unknown = (this.succession != null) ? this.succession.unknownOwners(now) : null;
+		if (this.term != null && unknown != null) {
+			List<Message.Owner> owners = new ArrayList<>(unknown);
+			this.sessions.forEach((process, session) -> {
+				if (session.mayWork() && now < expiry(session)) {
+					owners.add(new Message.Owner(process, session.member));
+				}
+			});
+			this.handovers.onTermEnded(new Message.Handover(this.term.past().mandate().ballots(), owners), now);
 		}
+		this.succession = null;
+		this.sessions.clear();
+		this.keys.clear();
+		this.postponed.clear();
+		this.unsaved.clear();
+		this.everyOwnerKnown = false;
+		this.checkAt = Long.MAX_VALUE;
+	}
+
+	/** Handles the handover of another leader. */
+	public void onHandover(Message.Handover handover, long now) {
+		this.handovers.add(handover, now);
+		if (this.succession != null) {
+			this.succession.onHandover(handover);
+		}
+	}
+
+	/** Returns whether the last term has ended and has left no owner behind. */
+	public boolean areKeysFree() {
+		return this.handovers.areKeysFree();
 	}
 
 	private boolean leads(long now) {
@@ -200,11 +182,11 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Handles a report. Other nodes expect that the leases of a process end after it has
-	 * ceased to be a member.
+	 * Handles a report. The lease of a process ends after it has ceased to be a member.
 	 */
 	public void onReport(NodeId from, Message.Report report, long now) {
-		if (!leads(now) || !this.members.contains(from)) {
+		Succession succession = this.succession;
+		if (succession == null || !leads(now) || !this.watch.isMember(from)) {
 			return;
 		}
 		if (report.registration() < this.firstNumber) {
@@ -226,9 +208,6 @@ public final class Coordinator {
 		session.number = Math.max(session.number, report.number());
 		session.sentAt = Math.max(session.sentAt, report.sentAt());
 		session.reportedAt = now;
-		session.remembersSince = now - report.remembersFor();
-		this.formerOwnersUntil = Math.max(this.formerOwnersUntil, now + report.formerOwnersFor());
-		this.otherGroupUntil = Math.max(this.otherGroupUntil, now + report.otherGroupFor());
 		Set<Key> changed = new LinkedHashSet<>();
 		for (Message.Claim claim : report.claims()) {
 			onClaim(session, claim, known == null, changed, now);
@@ -238,7 +217,7 @@ public final class Coordinator {
 		}
 		if (report.complete()) {
 			removeMissing(session, report, changed, now);
-			this.unheard.remove(from.address());
+			succession.onReport(report.process(), from, now + report.formerOwnersFor());
 		}
 		changed.forEach((key) -> assign(key, now));
 		resume(now);
@@ -252,14 +231,8 @@ public final class Coordinator {
 		this.checkAt = Math.min(this.checkAt, nextCheck(now));
 	}
 
-	/** Adds a process, which proves that an older one at its address has ended. */
 	private RemoteSession addSession(Message.Report report, NodeId member, long now) {
 		RemoteSession session = new RemoteSession(now - report.runningFor(), member);
-		for (RemoteSession other : this.sessions.values()) {
-			if (other.member.address().equals(member.address()) && other.startedAt < session.startedAt) {
-				other.replaced = true;
-			}
-		}
 		this.sessions.put(report.process(), session);
 		return session;
 	}
@@ -329,8 +302,9 @@ public final class Coordinator {
 
 	/**
 	 * Whether the next owner of a key will know its checkpoint: all processes that can
-	 * become the owner have stored it. If one is silent, this leader may be the one that
-	 * is cut off, so the voters must have renewed its term in the meantime.
+	 * become the owner have stored it. If one is silent or unreachable, this leader may
+	 * be the one that is cut off, so the voters must have renewed its term in the
+	 * meantime.
 	 */
 	private boolean isBackedUp(Key key, long now) {
 		long renewedAt = (this.term != null) ? this.term.renewedAt() : Long.MIN_VALUE;
@@ -340,14 +314,12 @@ public final class Coordinator {
 		if (renewedAt < now - OVERDUE_RENEWAL_MS) {
 			return false;
 		}
-		boolean claimsKnown = isEveryOwnerKnown(now) || this.unheard.stream().noneMatch(this.watch::isAvailable);
-		return claimsKnown && key.waiting.stream()
-			.noneMatch((claim) -> key.checkpoint.isAfter(claim.checkpoint)
-					&& this.watch.isAvailable(claim.session.member.address()));
+		return this.succession != null && this.succession.hasCheckpoints(now)
+				&& key.waiting.stream().noneMatch((claim) -> key.checkpoint.isAfter(claim.checkpoint));
 	}
 
 	private boolean isAlive(RemoteSession session, long now) {
-		return now - session.reportedAt < RECENT_MS && this.watch.isAvailable(session.member.address());
+		return now - session.reportedAt < RECENT_MS && this.watch.isAvailable(session.member);
 	}
 
 	private void removeMissing(RemoteSession session, Message.Report report, Set<Key> changed, long now) {
@@ -400,7 +372,7 @@ public final class Coordinator {
 			this.postponed.add(key);
 			return;
 		}
-		Claim next = next(key, now);
+		Claim next = hasToken() ? next(key, now) : null;
 		if (next == null) {
 			this.postponed.add(key);
 			return;
@@ -436,44 +408,25 @@ public final class Coordinator {
 		return candidates.stream().min(order).get();
 	}
 
-	/**
-	 * Whether this leader knows all owners: each process that may own keys has reported
-	 * in this term, or the leases from former leaders have ended.
-	 */
+	/** Whether the next token is within the limit. Asks for a higher limit in time. */
+	private boolean hasToken() {
+		if (this.highest - this.announced >= TOKEN_STEP) {
+			this.announced = this.highest;
+			this.tokensUsed.accept(this.highest);
+		}
+		return this.term != null && this.highest < this.term.tokenLimit();
+	}
+
 	private boolean isEveryOwnerKnown(long now) {
-		LeaderTerm term = this.term;
-		if (term != null && !this.everyOwnerKnown) {
-			this.unheard.removeIf((address) -> now >= this.watch.mayOwnUntil(address, term.since()));
-			this.everyOwnerKnown = now >= term.since() + Lease.END
-					|| (this.unheard.isEmpty() && isEveryMemberKnown(now));
-			if (this.everyOwnerKnown && (!term.first() || this.grantedLock)) {
+		KeyTerm term = this.term;
+		if (!this.everyOwnerKnown && term != null && this.succession != null && this.succession.mayGrant(now)) {
+			this.everyOwnerKnown = true;
+			if (!term.past().first() || this.grantedLock) {
 				// locks of a former term may have been released unnoticed
 				this.freed.incompleteUntil(Math.min(now, term.since() + Lease.END));
 			}
 		}
 		return this.everyOwnerKnown;
-	}
-
-	/**
-	 * Whether this node knows all processes that may own keys under a former leader. If
-	 * its group had no leader for some time, another group may have had one.
-	 */
-	private boolean isEveryMemberKnown(long now) {
-		if (now < this.formerOwnersUntil) {
-			return false;
-		}
-		List<RemoteSession> reported = this.sessions.values()
-			.stream()
-			.filter((session) -> !session.replaced && this.voters.contains(session.member.address()))
-			.toList();
-		List<RemoteSession> remembering = reported.stream()
-			.filter((session) -> now >= session.remembersSince + FORGOTTEN_MS)
-			.toList();
-		// an unreachable voter may report from another group when a split ends
-		long here = remembering.stream().filter((session) -> this.watch.isAvailable(session.member.address())).count();
-		boolean succeeds = now >= Math.max(this.otherGroupUntil, this.watch.otherGroupUntil(now));
-		return this.local || here >= this.exclusiveVoters
-				|| (succeeds && remembering.size() >= Math.min(this.voters.size() / 2 + 1, reported.size()));
 	}
 
 	/** Does what is due. */
@@ -492,7 +445,7 @@ public final class Coordinator {
 			}
 		}
 		this.sessions.values()
-			.removeIf((session) -> now >= session.reportedAt + Lease.END && !this.members.contains(session.member));
+			.removeIf((session) -> now >= session.reportedAt + Lease.END && !this.watch.isMember(session.member));
 		changed.forEach((key) -> assign(key, now));
 		resume(now);
 		answer(now);
@@ -516,10 +469,10 @@ public final class Coordinator {
 		}
 		List.copyOf(this.postponed).forEach((key) -> assign(key, now));
 		confirmBackups(now);
-		if (!this.unheard.isEmpty() && now >= this.requestAt) {
-			this.requestAt = now + REGISTRATION_RETRY_MS;
-			for (NodeId member : this.members) {
-				if (this.unheard.contains(member.address())) {
+		if (this.succession != null && now >= this.requestAt) {
+			for (NodeId member : this.succession.unheard()) {
+				if (this.watch.isMember(member)) {
+					this.requestAt = now + REGISTRATION_RETRY_MS;
 					this.output.accept(member, new Message.Registration(++this.highest));
 				}
 			}
@@ -527,8 +480,7 @@ public final class Coordinator {
 	}
 
 	private long expiry(RemoteSession session) {
-		boolean ended = session.replaced || this.watch.hasEnded(session.member.address());
-		return session.reportedAt + Lease.waitFor(ended ? Lease.VALIDITY : Lease.VALIDITY + Lease.GRACE_PERIOD);
+		return session.reportedAt + ((this.succession != null) ? this.succession.leaseOf(session.member) : Lease.END);
 	}
 
 	private void expire(RemoteSession session, Set<Key> changed, long now) {
@@ -620,12 +572,6 @@ public final class Coordinator {
 
 		private long reportedAt;
 
-		/** Since when its node has known the members of its group. */
-		private long remembersSince;
-
-		/** Whether a newer process has its address. */
-		private boolean replaced;
-
 		private final Map<Long, Claim> claims = new LinkedHashMap<>();
 
 		private final List<Claim> grants = new ArrayList<>();
@@ -638,6 +584,11 @@ public final class Coordinator {
 		private RemoteSession(long startedAt, NodeId member) {
 			this.startedAt = startedAt;
 			this.member = member;
+		}
+
+		private boolean mayWork() {
+			return !this.revoked.isEmpty()
+					|| this.claims.values().stream().anyMatch((claim) -> claim.key.owner == claim);
 		}
 
 		private long singletons() {

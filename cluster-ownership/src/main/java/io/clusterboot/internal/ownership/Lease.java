@@ -1,5 +1,7 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.Validity;
+
 /** The durations of the lease that each owner has, in ms. */
 final class Lease {
 
@@ -21,17 +23,12 @@ final class Lease {
 	static final long GRACE_PERIOD = INTERRUPTION_DELAY + STOP_TIMEOUT;
 
 	/** How long work may run after the last renewal, by the clock of another process. */
-	static final long END = waitFor(VALIDITY + GRACE_PERIOD);
+	static final long END = Validity.withDrift(VALIDITY + GRACE_PERIOD);
+
+	/** How long a process that has provably ended counts as an owner. */
+	static final long END_AFTER_CRASH = Validity.withDrift(VALIDITY);
 
 	private Lease() {
-	}
-
-	/**
-	 * Returns how long another process must wait for the end of a duration: 2 % longer,
-	 * as the rates of two clocks may differ by 1 % each.
-	 */
-	static long waitFor(long duration) {
-		return duration + duration / 50;
 	}
 
 }

@@ -3,6 +3,8 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.Validity;
+
 /**
  * How long an attempt waits for a lock, and which grant it accepts. Times are ns from the
  * begin of the attempt.
@@ -40,7 +42,7 @@ record LockTimeout(long forHolder, long forFirstLeader, long overdue) {
 		if ((this.forFirstLeader == 0 && this.overdue == 0) || due <= this.forHolder) {
 			return Verdict.ACCEPTED;
 		}
-		if (vacancy.millis() > Lease.waitFor(TimeUnit.NANOSECONDS.toMillis(due))) {
+		if (vacancy.millis() > Validity.withDrift(TimeUnit.NANOSECONDS.toMillis(due))) {
 			return Verdict.ACCEPTED;
 		}
 		if (held || vacancy.heldBefore()) {

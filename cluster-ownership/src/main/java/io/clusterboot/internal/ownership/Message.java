@@ -3,6 +3,7 @@ package io.clusterboot.internal.ownership;
 import java.util.List;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 
 /**
  * A message between the session of a process and the coordinator at the leader. Messages
@@ -21,11 +22,13 @@ public sealed interface Message {
 	 * @param highest the highest registration or token that the process knows
 	 * @param runningFor how long the process has been running, in ms
 	 * @param remembersFor for how long its node has known the members of its group, in
-	 * ms; it forgets them when it joins again
+	 * ms; it forgets them when it joins again. Only a leader of the first release reads
+	 * it
 	 * @param formerOwnersFor for how long processes that are no longer members may own
 	 * keys, as far as this process knows, in ms
-	 * @param otherGroupFor for how long members of another group may own keys, as far as
-	 * this process knows, in ms
+	 * @param otherGroupFor for how long members of another group may own keys, in ms.
+	 * Only a leader of the first release reads it, and the safe value is
+	 * {@link Lease#END}
 	 * @param complete whether these are all claims; otherwise those that are new or
 	 * changed
 	 * @param claims the claims
@@ -76,6 +79,31 @@ public sealed interface Message {
 			keys = List.copyOf(keys);
 		}
 
+	}
+
+	/**
+	 * From a leader whose term has ended to its possible successors: only these processes
+	 * can own keys. See {@link Succession}.
+	 *
+	 * @param ballots the ballots of the term
+	 * @param owners the processes
+	 */
+	record Handover(List<Long> ballots, List<Owner> owners) implements Message {
+
+		public Handover {
+			ballots = List.copyOf(ballots);
+			owners = List.copyOf(owners);
+		}
+
+	}
+
+	/**
+	 * A process that may own keys.
+	 *
+	 * @param process the id of the process
+	 * @param member its node when it last reported
+	 */
+	record Owner(long process, NodeId member) {
 	}
 
 	/**

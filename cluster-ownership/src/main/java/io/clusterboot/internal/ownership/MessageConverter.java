@@ -1,11 +1,14 @@
 package io.clusterboot.internal.ownership;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
 import io.clusterboot.internal.ownership.v1.OwnershipClaim;
 import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipProcess;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipRelease;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
@@ -23,9 +26,34 @@ final class MessageConverter {
 		if (message instanceof Message.Answer answer) {
 			return toWire(answer);
 		}
+		if (message instanceof Message.Handover handover) {
+			return toWire(handover);
+		}
 		return OwnershipRegistration.newBuilder()
 			.setRegistration(((Message.Registration) message).registration())
 			.build();
+	}
+
+	private static OwnershipHandover toWire(Message.Handover handover) {
+		OwnershipHandover.Builder wire = OwnershipHandover.newBuilder().addAllBallots(handover.ballots());
+		for (Message.Owner owner : handover.owners()) {
+			NodeAddress address = owner.member().address();
+			wire.addOwners(OwnershipProcess.newBuilder()
+				.setProcess(owner.process())
+				.setHost(address.host())
+				.setPort(address.port())
+				.setIncarnation(owner.member().incarnation()));
+		}
+		return wire.build();
+	}
+
+	static Message.Handover fromWire(OwnershipHandover wire) {
+		return new Message.Handover(wire.getBallotsList(),
+				wire.getOwnersList()
+					.stream()
+					.map((owner) -> new Message.Owner(owner.getProcess(),
+							new NodeId(new NodeAddress(owner.getHost(), owner.getPort()), owner.getIncarnation())))
+					.toList());
 	}
 
 	private static OwnershipReport toWire(Message.Report report) {

@@ -17,8 +17,9 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
@@ -26,6 +27,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.HistoryEntryType;
+import io.clusterboot.internal.runtime.LeaseClock;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -80,15 +82,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	/** The last state that the coordinator knows. */
 	private @Nullable ClusterState state;
 
-	private @Nullable LeaderTerm term;
-
-	/**
-	 * The time for which the machine had been suspended when the term was last checked.
-	 */
-	private long suspended;
-
-	/** A term that began before the machine was suspended. */
-	private @Nullable LeaderTerm doubtfulTerm;
+	private @Nullable KeyTerm term;
 
 	private final ScheduledThreadPoolExecutor timer;
 
@@ -114,7 +108,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 		long process = ThreadLocalRandom.current().nextLong();
 		this.session = new Session(process, cluster::startedAt, this::onSessionOutput);
 		this.coordinator = new Coordinator(
-				(to, message) -> this.afterCoordinator.add(() -> send(to, MessageConverter.toWire(message))));
+				(to, message) -> this.afterCoordinator.add(() -> send(to, MessageConverter.toWire(message))),
+				cluster::onTokensUsed);
 		this.timer = new ScheduledThreadPoolExecutor(1, (task) -> {
 			Thread thread = new Thread(task, "cluster-ownership");
 			thread.setDaemon(true);
@@ -126,8 +121,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.handler = messenger
 			.handle(HandlerRegistration
 				.of(HANDLER, this::onMessage, OwnershipReport.class, OwnershipRegistration.class, OwnershipAnswer.class,
-						OwnershipQuery.class, OwnershipMove.class)
+						OwnershipHandover.class, OwnershipQuery.class, OwnershipMove.class)
 				.runningOnEventLoop());
+		cluster.setKeysFree(() -> inCoordinator((now) -> this.coordinator.areKeysFree()));
 		this.subscription = cluster.subscribe(this::onEvent);
 	}
 
@@ -325,25 +321,11 @@ public final class OwnershipRuntime implements AutoCloseable {
 		}
 	}
 
-	/** A term does not count after a suspension until the voters have renewed it. */
 	private void updateTerm() {
-		LeaderTerm present = this.cluster.leaderTerm();
-		long suspended = suspended();
-		if (suspended != this.suspended) {
-			this.suspended = suspended;
-			this.doubtfulTerm = present;
-		}
-		LeaderTerm trusted = (present == this.doubtfulTerm) ? null : present;
-		if (trusted != this.term) {
-			this.term = trusted;
-			this.coordinator.onTerm(trusted);
-		}
-	}
-
-	private long suspended() {
-		synchronized (this.sessionLock) {
-			this.clock.now();
-			return this.clock.suspended();
+		KeyTerm present = this.cluster.keyTerm();
+		if (present != null && present != this.term) {
+			this.term = present;
+			this.coordinator.onTerm(present, this.cluster.now());
 		}
 	}
 
@@ -375,6 +357,12 @@ public final class OwnershipRuntime implements AutoCloseable {
 		else if (payload instanceof OwnershipAnswer answer) {
 			inSession((now) -> {
 				this.session.onAnswer(from, MessageConverter.fromWire(answer), now);
+				return null;
+			});
+		}
+		else if (payload instanceof OwnershipHandover handover) {
+			inCoordinator((now) -> {
+				this.coordinator.onHandover(MessageConverter.fromWire(handover), now);
 				return null;
 			});
 		}

@@ -1,7 +1,8 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -9,14 +10,14 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.internal.Validity;
 
 /**
- * Tracks which processes may still own keys: the members, former members until their
- * leases have ended, and members of another group that may have had a leader. Times are
- * monotonic ms.
+ * Records what the states of the cluster show about each member, and about each former
+ * member until its lease has ended. It draws no conclusion; {@link Succession} does.
+ * Times are monotonic ms.
  */
 public final class ProcessWatch {
 
@@ -26,117 +27,81 @@ public final class ProcessWatch {
 	 */
 	public static final Map<String, String> RELEASED = Map.of("clusterboot.ownership", "released");
 
-	/** After this time without a leader, another group may have had one. */
-	static final long SUCCESSION_MS = 3500;
-
-	private static final long NEVER = Long.MIN_VALUE / 2;
-
-	private final Map<NodeAddress, Process> processes = new HashMap<>();
-
-	private boolean joined;
-
-	/**
-	 * Since when this node has been in a group without a leader; {@link Long#MAX_VALUE}
-	 * if it has one.
-	 */
-	private long leaderlessSince = NEVER;
-
-	/** When this node last found a leader after a longer time without one. */
-	private long ledAgainAt = NEVER;
+	private final Map<NodeId, Process> processes = new LinkedHashMap<>();
 
 	/** Handles a new state of the cluster. */
 	void onState(ClusterState state, long now) {
-		observeLeader(state, now);
 		Map<NodeId, Evidence> unreachable = new HashMap<>();
 		for (Unreachability report : state.unreachable()) {
 			unreachable.put(report.member(), report.evidence());
 		}
-		Set<NodeAddress> present = new HashSet<>();
+		for (Process process : this.processes.values()) {
+			process.goneAt = Math.min(process.goneAt, now);
+			process.available = false;
+		}
 		for (Member member : state.members()) {
-			present.add(member.address());
-			Process process = this.processes.computeIfAbsent(member.address(), (address) -> new Process());
+			Process process = this.processes.computeIfAbsent(member.id(), (id) -> new Process());
 			process.goneAt = Long.MAX_VALUE;
 			process.released = member.metadata().entrySet().containsAll(RELEASED.entrySet());
 			process.available = !unreachable.containsKey(member.id()) && member.status() != MemberStatus.JOINING
 					&& member.status() != MemberStatus.WEAKLY_UP;
-			process.endedAt = (unreachable.get(member.id()) == Evidence.CRASHED) ? Math.min(process.endedAt, now)
-					: Long.MAX_VALUE;
+			boolean refuses = unreachable.get(member.id()) == Evidence.CRASHED && member.address().isLoopback();
+			process.refusedAt = refuses ? Math.min(process.refusedAt, now) : Long.MAX_VALUE;
 		}
-		this.processes.forEach((address, process) -> {
-			if (!present.contains(address) && process.goneAt == Long.MAX_VALUE) {
-				process.goneAt = now;
-			}
-		});
-		this.processes.values()
-			.removeIf((process) -> process.goneAt != Long.MAX_VALUE && now >= process.mayOwnUntil(process.goneAt));
+		this.processes.values().removeIf((process) -> now - Lease.END >= process.goneAt);
 	}
 
-	/** A leader that is leaving does not count, because it has released its votes. */
-	private void observeLeader(ClusterState state, long now) {
-		boolean joins = !this.joined;
-		this.joined = state.selfMember().isPresent();
-		boolean led = this.joined && state.members()
-			.stream()
-			.anyMatch((member) -> member.status() == MemberStatus.UP && member.id().equals(state.leader()));
-		if (!led) {
-			this.leaderlessSince = joins ? NEVER : Math.min(this.leaderlessSince, now);
-			return;
-		}
-		if (lacksLeader(now) && (!joins || state.self().equals(state.leader()))) {
-			this.ledAgainAt = now;
-		}
-		this.leaderlessSince = Long.MAX_VALUE;
+	/** The members, and the former members that may still have a lease. */
+	Set<NodeId> all() {
+		return Collections.unmodifiableSet(this.processes.keySet());
 	}
 
-	private boolean lacksLeader(long now) {
-		return now - SUCCESSION_MS >= this.leaderlessSince;
+	boolean isMember(NodeId id) {
+		Process process = this.processes.get(id);
+		return process != null && process.goneAt == Long.MAX_VALUE;
 	}
 
 	/**
-	 * Returns until when members of another group may own keys, if that group had a
-	 * leader while this one had none.
+	 * Whether a member can become the owner of a key: it is reachable and has been UP.
 	 */
-	long otherGroupUntil(long now) {
-		return (lacksLeader(now) ? now : this.ledAgainAt) + Lease.END;
+	boolean isAvailable(NodeId id) {
+		Process process = this.processes.get(id);
+		return process != null && process.available;
 	}
 
-	/** The processes that may own keys under a former leader. */
-	Set<NodeAddress> all() {
-		return Set.copyOf(this.processes.keySet());
+	/** Whether a member has stated that it works under no key, and never will again. */
+	boolean hasReleased(NodeId id) {
+		Process process = this.processes.get(id);
+		return process != null && process.released;
 	}
 
-	/** Returns until when processes that are no longer members may own keys. */
+	/**
+	 * Since when a member on loopback has refused connections; {@link Long#MAX_VALUE} if
+	 * it has not.
+	 */
+	long refusedAt(NodeId id) {
+		Process process = this.processes.get(id);
+		return (process != null) ? process.refusedAt : Long.MAX_VALUE;
+	}
+
+	/** Until when a former member may own keys; {@link Long#MAX_VALUE} for a member. */
+	long mayOwnUntil(NodeId id) {
+		Process process = this.processes.get(id);
+		if (process == null) {
+			return Validity.NEVER;
+		}
+		return (process.goneAt != Long.MAX_VALUE) ? process.goneAt + Lease.END : Long.MAX_VALUE;
+	}
+
+	/** Until when processes that are no longer members may own keys. */
 	long formerOwnersUntil() {
 		return this.processes.values()
 			.stream()
-			.filter((process) -> process.goneAt != Long.MAX_VALUE)
-			.mapToLong((process) -> process.mayOwnUntil(process.goneAt))
+			.filter((process) -> process.goneAt != Long.MAX_VALUE && !process.released)
+			.mapToLong((process) -> (process.refusedAt != Long.MAX_VALUE) ? process.refusedAt + Lease.END_AFTER_CRASH
+					: process.goneAt + Lease.END)
 			.max()
-			.orElse(NEVER);
-	}
-
-	/**
-	 * Whether a process can become the owner of a key: it must be UP. Before that, other
-	 * members may not know it, and the next leader could be one of them.
-	 */
-	boolean isAvailable(NodeAddress address) {
-		Process process = this.processes.get(address);
-		return process != null && process.available && process.goneAt == Long.MAX_VALUE;
-	}
-
-	/** Whether a process has ended, as far as this node knows. */
-	boolean hasEnded(NodeAddress address) {
-		Process process = this.processes.get(address);
-		return process != null && process.endedAt != Long.MAX_VALUE;
-	}
-
-	/**
-	 * Returns until when a process may own keys that a former leader granted.
-	 * @param formerLeaderUntil until when there may have been a former leader
-	 */
-	long mayOwnUntil(NodeAddress address, long formerLeaderUntil) {
-		Process process = this.processes.get(address);
-		return (process != null) ? process.mayOwnUntil(formerLeaderUntil) : Long.MIN_VALUE;
+			.orElse(Validity.NEVER);
 	}
 
 	private static final class Process {
@@ -145,21 +110,10 @@ public final class ProcessWatch {
 
 		private boolean released;
 
-		/** When this node learned that the process has ended. */
-		private long endedAt = Long.MAX_VALUE;
+		private long refusedAt = Long.MAX_VALUE;
 
 		/** When the process ceased to be a member. */
 		private long goneAt = Long.MAX_VALUE;
-
-		private long mayOwnUntil(long lastGrant) {
-			if (this.released) {
-				return Long.MIN_VALUE;
-			}
-			if (this.endedAt != Long.MAX_VALUE) {
-				return this.endedAt + Lease.waitFor(Lease.VALIDITY);
-			}
-			return (lastGrant != Long.MAX_VALUE) ? lastGrant + Lease.END : Long.MAX_VALUE;
-		}
 
 	}
 

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,6 @@ public final class Session {
 
 	/** Pause between reports while no coordinator answers. */
 	private static final long RETRY_MS = 200;
-
-	private static final long NEVER = Long.MIN_VALUE / 2;
 
 	private final long process;
 
@@ -59,9 +58,9 @@ public final class Session {
 	/** The last report that announced a change. */
 	private long lastChange;
 
-	private long answeredAt = NEVER;
+	private long answeredAt = Validity.NEVER;
 
-	private long validUntil = NEVER;
+	private long validUntil = Validity.NEVER;
 
 	private long reportAt = Long.MAX_VALUE;
 
@@ -151,7 +150,7 @@ public final class Session {
 		NodeId before = this.leader;
 		this.leader = state.leader();
 		if (this.leader != null && !this.leader.equals(before) && !this.leader.equals(this.coordinator)) {
-			this.answeredAt = NEVER;
+			this.answeredAt = Validity.NEVER;
 			if (!isIdle()) {
 				report(true, this.claims.values(), List.of(), now);
 			}
@@ -321,7 +320,7 @@ public final class Session {
 		this.output.accept(new SessionOutput.Send(to,
 				new Message.Report(this.process, number, ++this.reports, now, this.highest, now - startedAt,
 						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						Math.max(now, this.watch.otherGroupUntil(now)) - now, complete, content, released)));
+						Lease.END, complete, content, released)));
 	}
 
 	/** A key that this process owns or waits for. */

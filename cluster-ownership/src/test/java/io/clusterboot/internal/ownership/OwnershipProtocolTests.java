@@ -3,16 +3,17 @@ package io.clusterboot.internal.ownership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.QuorumMode;
-import io.clusterboot.Voter;
-import io.clusterboot.Voter.State;
+import io.clusterboot.internal.node.KeyTerm;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,17 +84,6 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void theKeyOfACrashedProcessIsFreeWhenItsLeaseHasExpired() {
-		this.processes.get(2).claim(SINGLETON, "job");
-		long second = this.processes.get(3).claim(SINGLETON, "job");
-		this.processes.kill(2);
-		this.processes.pass(Lease.VALIDITY - Lease.RENEWAL);
-		assertThat(this.processes.get(3).token(second)).isZero();
-		this.processes.pass(Lease.RENEWAL + 100);
-		assertThat(this.processes.get(3).token(second)).isPositive();
-	}
-
-	@Test
 	void anOwnerKeepsItsKeyWhenTheLeaderChanges() {
 		long first = this.processes.get(2).claim(SINGLETON, "job");
 		long second = this.processes.get(3).claim(SINGLETON, "job");
@@ -149,14 +139,6 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aNewLeaderDoesNotWaitForAMemberThatHasReleasedEverythingAndLeft() {
-		this.processes.leave(1);
-		this.processes.lead(3);
-		long claim = this.processes.get(3).claim(LOCK, "invoice");
-		assertThat(this.processes.get(3).token(claim)).isPositive();
-	}
-
-	@Test
 	void aProcessIgnoresAGrantOfAFormerLeader() {
 		this.processes.get(2).claim(LOCK, "other");
 		this.processes.hold();
@@ -201,19 +183,6 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aProcessThatWasWronglyConsideredCrashedLosesItsKey() {
-		long first = this.processes.get(2).claim(SINGLETON, "job");
-		long second = this.processes.get(3).claim(SINGLETON, "job");
-		Processes.Process refusing = this.processes.get(2);
-		this.processes.kill(2);
-		this.processes.pass(Lease.VALIDITY + 100);
-		assertThat(this.processes.get(3).token(second)).isPositive();
-		this.processes.revive(2, refusing);
-		this.processes.pass(Lease.RENEWAL);
-		assertThat(refusing.hasLost(first)).isTrue();
-	}
-
-	@Test
 	void aProcessLosesAKeyThatASecondLeaderGrantedWithoutAQuorum() {
 		this.processes.get(2).claim(SINGLETON, "job");
 		Processes.Process process = this.processes.get(3);
@@ -255,28 +224,6 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aLeaderWaitsWhileTheVotersMayHaveForgottenAMember() {
-		Processes restarted = new Processes(1);
-		Processes.Process voter = restarted.new Process(2, restarted.now - 4000);
-		restarted.all.put(2, voter);
-		restarted.quorum(QuorumMode.SEEDS, voter(2, State.VOTES_HERE));
-		restarted.lead(2);
-		long claim = voter.claim(SINGLETON, "job");
-		restarted.pass(6000);
-		assertThat(voter.token(claim)).isZero();
-		restarted.pass(300);
-		assertThat(voter.token(claim)).isPositive();
-	}
-
-	@Test
-	void aProcessThatHasJustStartedDoesNotWaitForALeaderThatHasLedForLong() {
-		this.processes.quorum(QuorumMode.SEEDS, voter(1, State.VOTES_HERE), voter(2, State.VOTES_HERE));
-		this.processes.pass(8000);
-		this.processes.revive(2, this.processes.new Process(2, this.processes.now - 4000));
-		assertThat(this.processes.get(2).token(this.processes.get(2).claim(LOCK, "migration"))).isPositive();
-	}
-
-	@Test
 	void aLeaderThatJoinedLaterWaitsForAProcessThatWasRemovedBefore() {
 		long removed = this.processes.get(2).claim(SINGLETON, "job");
 		assertThat(this.processes.get(2).token(removed)).isPositive();
@@ -315,95 +262,6 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
-	void aLeaderWaitsIfAnotherGroupMayHaveHadALeaderBeforeIt() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.lead(0);
-		this.processes.pass(4000);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsIfTheFormerOneWasLeavingForSomeTime() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.lead(3);
-		this.processes.pass(8000);
-		this.processes.startToLeave(3);
-		this.processes.pass(4000);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsIfItsGroupHadNoLeaderShortlyBeforeItJoined() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(2, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.lead(0);
-		this.processes.pass(12_000);
-		this.processes.lead(3);
-		this.processes.revive(1, this.processes.new Process(1, this.processes.now));
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsIfTheWitnessIsTheOnlyVoter() {
-		this.processes.quorum(QuorumMode.WITNESS);
-		this.processes.lead(0);
-		this.processes.pass(4000);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsIfOnlyTheWitnessStillVotes() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(9, State.SILENT));
-		this.processes.quorum(QuorumMode.WITNESS);
-		this.processes.lead(0);
-		this.processes.pass(4000);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsEvenIfAVoterReportsFromTheOtherSideOfASplit() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(3, State.SILENT));
-		this.processes.cutOff(3);
-		this.processes.lead(0);
-		this.processes.pass(12_000);
-		this.processes.silent.remove(3);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aLeaderWaitsIfItsLastTermEndedDuringAPause() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.vote();
-		this.processes.now += 20_000;
-		this.processes.lead(0);
-		assertNewLeaderWaits();
-	}
-
-	@Test
-	void aFirstLeaderDoesNotWaitIfNoOtherGroupCouldElectOne() {
-		this.processes.quorum(QuorumMode.SEEDS, voter(1, State.VOTES_HERE), voter(2, State.VOTES_HERE),
-				voter(9, State.SILENT));
-		this.processes.get(1).claim(SINGLETON, "job");
-		this.processes.lead(0);
-		this.processes.pass(4000);
-		this.processes.lead(1);
-		long claim = this.processes.get(2).claim(LOCK, "migration");
-		this.processes.pass(500);
-		assertThat(this.processes.get(2).token(claim)).isPositive();
-	}
-
-	@Test
-	void aLeaderDoesNotWaitIfItSucceedsAnotherOne() {
-		this.processes.quorum(QuorumMode.WITNESS, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.pass(8000);
-		this.processes.lead(0);
-		this.processes.pass(3000);
-		this.processes.lead(1);
-		long claim = this.processes.get(2).claim(SINGLETON, "job");
-		this.processes.pass(100);
-		assertThat(this.processes.get(2).token(claim)).isPositive();
-	}
-
-	@Test
 	void aProcessThatJoinsAgainReportsThatItsNodeHasForgottenTheMembers() {
 		List<Message.Report> reports = new ArrayList<>();
 		Session session = new Session(1, () -> 0, (output) -> reports.add(((SessionOutput.Send) output).report()));
@@ -415,14 +273,83 @@ class OwnershipProtocolTests {
 		assertThat(reports).extracting(Message.Report::remembersFor).containsExactly(2000L, 10_000L);
 	}
 
-	/** A new leader waits until the leases of all unknown processes have ended. */
-	private void assertNewLeaderWaits() {
+	@Test
+	void aLeaderWaitsIfAnotherGroupHasHadALeaderBeforeIt() {
+		this.processes.leadElsewhere();
 		this.processes.lead(1);
 		long claim = this.processes.get(2).claim(SINGLETON, "job");
-		this.processes.pass(Lease.VALIDITY + Lease.GRACE_PERIOD);
+		this.processes.pass(Lease.END - 10);
 		assertThat(this.processes.get(2).token(claim)).isZero();
-		this.processes.pass(500);
+		this.processes.pass(100);
 		assertThat(this.processes.get(2).token(claim)).isPositive();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 7650", "true, 2550" })
+	void aRefusedConnectionShortensTheLeaseOnlyOnLoopback(boolean local, long lease) {
+		Processes processes = new Processes(3, local);
+		processes.get(2).claim(SINGLETON, "job");
+		long second = processes.get(3).claim(SINGLETON, "job");
+		processes.kill(2);
+		processes.pass(lease - 10);
+		assertThat(processes.get(3).token(second)).isZero();
+		processes.pass(100);
+		assertThat(processes.get(3).token(second)).isPositive();
+	}
+
+	@Test
+	void aTermThatHasBeenHandedOverIsNotContinued() {
+		KeyTerm term = this.processes.term();
+		this.processes.renew(term.ended());
+		this.processes.renew(term);
+		long claim = this.processes.get(2).claim(LOCK, "invoice");
+		this.processes.pass(20_000);
+		assertThat(this.processes.get(2).token(claim)).isZero();
+	}
+
+	@Test
+	void keysAreFreeOnlyAfterATermThatKnewAllOwnersAndLeavesNone() {
+		Coordinator coordinator = this.processes.get(1).coordinator;
+		assertThat(coordinator.areKeysFree()).as("the term lasts").isFalse();
+		long claim = this.processes.get(2).claim(LOCK, "invoice");
+		this.processes.lead(0);
+		assertThat(coordinator.areKeysFree()).as("a lock is held").isFalse();
+		this.processes.lead(1);
+		this.processes.get(2).release(claim);
+		this.processes.leadElsewhere();
+		assertThat(coordinator.areKeysFree()).isTrue();
+		this.processes.lead(1);
+		this.processes.lead(0);
+		assertThat(coordinator.areKeysFree()).as("the other group may have owners").isFalse();
+	}
+
+	@Test
+	void aLeaderUsesNoTokenAboveItsLimitAndAsksForMoreInTime() {
+		Processes.Process process = this.processes.get(2);
+		long limit = this.processes.term().number() + 70_000;
+		this.processes.limitTokens(limit);
+		for (int i = 0; i < 69_990; i++) {
+			process.release(process.claim(LOCK, "invoice"));
+		}
+		process.outputs.clear();
+		assertThat(this.processes.get(1).tokensUsed).singleElement().isEqualTo(this.processes.term().number() + 65_536);
+		List<Long> claims = LongStream.range(0, 20).mapToObj((i) -> process.claim(LOCK, "order-" + i)).toList();
+		assertThat(claims.stream().map(process::token)).contains(limit, 0L).allMatch((token) -> token <= limit);
+		this.processes.limitTokens(limit + 100);
+		this.processes.pass(100);
+		assertThat(claims.stream().map(process::token)).doesNotContain(0L);
+	}
+
+	@Test
+	void aLeaderThatSeesOnlyRefusalsConfirmsNoCheckpointWithoutNewVotes() {
+		long owner = this.processes.get(1).claim(SINGLETON, "job");
+		this.processes.get(2).claim(SINGLETON, "job");
+		this.processes.vote();
+		this.processes.kill(2);
+		this.processes.kill(3);
+		long checkpoint = this.processes.get(1).session.record(owner, "02:00", this.processes.now);
+		this.processes.pass(3000);
+		assertThat(this.processes.get(1).outputs).doesNotContain(new SessionOutput.BackedUp(owner, checkpoint));
 	}
 
 	private static ClusterState memberWith(long incarnation) {
@@ -432,10 +359,6 @@ class OwnershipProtocolTests {
 			.members(List.of(Member.builder(self).build()))
 			.leader(Processes.node(1))
 			.build();
-	}
-
-	private static Voter voter(int number, State state) {
-		return new Voter(Processes.node(number).address(), state, null, null);
 	}
 
 	@Test
@@ -522,7 +445,7 @@ class OwnershipProtocolTests {
 		assertThat(this.processes.get(1).outputs).contains(new SessionOutput.BackedUp(first, saved));
 		this.processes.kill(1);
 		this.processes.lead(3);
-		this.processes.pass(3000);
+		this.processes.pass(8000);
 		assertThat(this.processes.get(2).outputs).filteredOn(SessionOutput.Granted.class::isInstance)
 			.singleElement()
 			.satisfies((output) -> {
@@ -612,13 +535,6 @@ class OwnershipProtocolTests {
 		assertThat(this.processes.get(2).token(first)).isPositive();
 		assertThat(this.processes.get(2).outputs).doesNotContain(new SessionOutput.Waiting(first));
 		assertThat(this.processes.get(3).outputs).containsExactly(new SessionOutput.Waiting(second));
-	}
-
-	@Test
-	void withoutAQuorumANodeThatFormsAGroupWaitsForTheOwnersOfAFormerLeader() {
-		this.processes.quorum(QuorumMode.NONE, voter(1, State.VOTES_HERE), voter(9, State.SILENT));
-		this.processes.all.put(1, this.processes.new Process(1, this.processes.now - 5000));
-		assertNewLeaderWaits();
 	}
 
 	@Test

@@ -4,25 +4,23 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.clusterboot.Capability;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
-import io.clusterboot.Group;
-import io.clusterboot.GroupSettings;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.QuorumMode;
 import io.clusterboot.Unreachability;
-import io.clusterboot.Voter;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.node.Mandate;
 
 /**
  * Processes that exchange messages without delay, under a clock that the test moves. Node
@@ -52,12 +50,8 @@ final class Processes {
 	/** Processes that do not know yet that they are no longer members. */
 	private final Set<Integer> removed = new HashSet<>();
 
-	private List<Voter> voters = List.of();
-
-	/** All nodes that have been voters. */
-	private final Set<NodeAddress> seedNodes = new LinkedHashSet<>();
-
-	private QuorumMode mode = QuorumMode.SEEDS;
+	/** Whether all processes are on one machine. */
+	private final boolean local;
 
 	private boolean holds;
 
@@ -68,11 +62,16 @@ final class Processes {
 
 	private long terms;
 
-	private long leadsSince;
+	private KeyTerm term;
 
 	long now = 1_000_000;
 
 	Processes(int count) {
+		this(count, false);
+	}
+
+	Processes(int count, boolean local) {
+		this.local = local;
 		for (int i = 1; i <= count; i++) {
 			this.all.put(i, new Process(i, this.now - RUNNING_FOR));
 		}
@@ -80,7 +79,7 @@ final class Processes {
 	}
 
 	static NodeId node(int number) {
-		return new NodeId(new NodeAddress("host" + number, 7946), 1);
+		return new NodeId(new NodeAddress("127.0.0.1", number), 1);
 	}
 
 	Process get(int number) {
@@ -91,18 +90,32 @@ final class Processes {
 		return process;
 	}
 
-	/** Makes a process the leader; 0 for none. */
+	/**
+	 * Makes a process the leader; 0 for none. The former one hands over if it still runs.
+	 */
 	void lead(int number) {
-		this.leader = number;
-		this.first &= number <= 1;
-		this.terms++;
-		this.leadsSince = this.now;
-		this.all.values().forEach((process) -> process.coordinator.onTerm(null));
-		if (number != 0) {
-			get(number).coordinator
-				.onTerm(new LeaderTerm(this.terms << 20, this.now, Long.MAX_VALUE, Long.MAX_VALUE, this.first));
+		if (this.all.containsKey(this.leader) && this.term != null) {
+			get(this.leader).coordinator.onTerm(this.term.ended(), this.now);
 		}
+		this.leader = 0;
+		this.first &= number <= 1;
 		publish();
+		this.leader = number;
+		if (number != 0) {
+			this.terms++;
+			long since = (this.term != null) ? Math.max(this.now, this.term.since() + 1) : this.now;
+			KeyTerm.Past past = new KeyTerm.Past((this.term != null) ? this.now : Validity.NEVER,
+					Mandate.ofToken(this.terms), this.local, this.first);
+			renew(new KeyTerm(this.terms << 20, since, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, past,
+					this.local));
+			publish();
+		}
+	}
+
+	/** Lets a term pass in another group. */
+	void leadElsewhere() {
+		lead(0);
+		this.terms++;
 	}
 
 	/** Lets the voters vote for the leader now. They do not renew these votes. */
@@ -111,15 +124,22 @@ final class Processes {
 	}
 
 	void vote(long validity) {
-		get(this.leader).coordinator
-			.onTerm(new LeaderTerm(this.terms << 20, this.leadsSince, this.now + validity, this.now, this.first));
+		renew(new KeyTerm(this.term.number(), this.term.since(), this.now + validity, this.now, this.term.tokenLimit(),
+				this.term.past(), this.local));
 	}
 
-	void quorum(QuorumMode mode, Voter... voters) {
-		this.mode = mode;
-		this.voters = List.of(voters);
-		this.voters.forEach((voter) -> this.seedNodes.add(voter.address()));
-		publish();
+	void limitTokens(long limit) {
+		renew(new KeyTerm(this.term.number(), this.term.since(), this.term.until(), this.term.renewedAt(), limit,
+				this.term.past(), this.local));
+	}
+
+	void renew(KeyTerm term) {
+		this.term = term;
+		get(this.leader).coordinator.onTerm(term, this.now);
+	}
+
+	KeyTerm term() {
+		return this.term;
 	}
 
 	/** Ends a process, and lets the others notice it. */
@@ -196,20 +216,19 @@ final class Processes {
 				.status(this.statuses.getOrDefault(number, MemberStatus.UP))
 				.reachable(!this.unreachable.containsKey(number))
 				.metadata(metadata)
+				.capabilities(Set.of(Capability.SUCCESSION))
 				.build());
 		});
 		List<Unreachability> reports = this.unreachable.entrySet()
 			.stream()
 			.map((entry) -> new Unreachability(node(entry.getKey()), List.of(), entry.getValue()))
 			.toList();
-		GroupSettings settings = new GroupSettings(10, this.mode, List.copyOf(this.seedNodes));
 		this.all.forEach((number, process) -> {
 			ClusterState state = ClusterState.builder("test", node(number))
 				.clusterId(new ClusterId(1, 1))
 				.members(members)
 				.unreachable(reports)
 				.leader((this.leader != 0) ? node(this.leader) : null)
-				.group(new Group(true, this.voters, settings, Map.of()))
 				.build();
 			if (!this.silent.contains(number) && !this.removed.contains(number)) {
 				process.session.onState(state, this.now);
@@ -240,7 +259,7 @@ final class Processes {
 
 	private void send(int from, NodeId to, Message message) {
 		Runnable arrival = () -> {
-			int number = Integer.parseInt(to.address().host().substring(4));
+			int number = to.address().port();
 			Process target = this.all.get(number);
 			if (target != null && !this.silent.contains(number) && !this.silent.contains(from)) {
 				target.receive(node(from), message);
@@ -258,6 +277,8 @@ final class Processes {
 
 		final List<SessionOutput> outputs = new ArrayList<>();
 
+		final List<Long> tokensUsed = new ArrayList<>();
+
 		/** How many messages the process has sent. */
 		int sent;
 
@@ -274,7 +295,7 @@ final class Processes {
 			this.coordinator = new Coordinator((to, message) -> {
 				this.sent++;
 				send(number, to, message);
-			});
+			}, this.tokensUsed::add);
 		}
 
 		private void receive(NodeId from, Message message) {
@@ -283,6 +304,9 @@ final class Processes {
 			}
 			else if (message instanceof Message.Registration registration) {
 				this.session.onRegistration(from, registration, Processes.this.now);
+			}
+			else if (message instanceof Message.Handover handover) {
+				this.coordinator.onHandover(handover, Processes.this.now);
 			}
 			else if (message instanceof Message.Answer answer) {
 				this.session.onAnswer(from, answer, Processes.this.now);

@@ -33,10 +33,10 @@ class VacancyTests {
 	void beginsWithTheEndOfTheLeaseOfACrashedHolder() {
 		this.processes.get(2).claim(ClaimKind.LOCK, "job");
 		this.processes.kill(2);
-		this.processes.pass(5000);
+		this.processes.pass(10_000);
 		Vacancy vacancy = vacancy("job");
 		assertThat(vacancy.heldBefore()).isTrue();
-		assertThat(vacancy.millis()).isLessThanOrEqualTo(5000 - Lease.VALIDITY);
+		assertThat(vacancy.millis()).isLessThanOrEqualTo(10_000 - Lease.END);
 	}
 
 	@Test
@@ -48,6 +48,7 @@ class VacancyTests {
 
 	@Test
 	void beginsWithTheEndOfTheLeasesOfAnotherLeaderAtTheLatest() {
+		this.processes.pass(10);
 		this.processes.lead(2);
 		this.processes.pass(Lease.END + 20_000);
 		assertThat(vacancy("job")).isEqualTo(new Vacancy(20_000, false));
@@ -58,6 +59,7 @@ class VacancyTests {
 		long claim = this.processes.get(2).claim(ClaimKind.LOCK, "job");
 		this.processes.lead(0);
 		this.processes.get(2).release(claim);
+		this.processes.pass(10);
 		this.processes.lead(1);
 		assertThat(vacancy("job")).isEqualTo(new Vacancy(0, false));
 	}

@@ -2,28 +2,37 @@ package io.clusterboot.simulator.cluster;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.node.LeaseResult;
 import io.clusterboot.internal.node.Output;
 
 /**
- * The lease store that serves as the witness. All nodes reach it, regardless of the
- * network between them.
+ * Carries requests between the nodes and the store that serves as the witness. All nodes
+ * reach it, regardless of the network between them. While it is away for a node, that
+ * node gets no answer, but some of its writes take effect, late and in any order.
  */
 final class SimulatedLeases {
 
+	private static final int MAX_DELAY_MS = 50;
+
+	private static final int MAX_LATE_MS = 15_000;
+
 	private final SimulatedCluster cluster;
 
-	private final Map<String, Held> leases = new HashMap<>();
+	private final Map<String, SimulatedLease> leases = new HashMap<>();
 
 	/** The token of the lease that an owner has released last. */
 	private final Map<NodeId, Long> released = new HashMap<>();
 
-	private long lastToken;
-
 	/** The time until which requests of a node are not answered, in virtual ms. */
 	private final Map<SimulatedNode, Long> awayUntil = new HashMap<>();
+
+	/** What the process of a node has seen of a Kubernetes Lease. */
+	private final Map<SimulatedNode, Sighting> sightings = new HashMap<>();
 
 	SimulatedLeases(SimulatedCluster cluster) {
 		this.cluster = cluster;
@@ -35,66 +44,103 @@ final class SimulatedLeases {
 	}
 
 	/** Answers a request after a delay, unless the process has terminated. */
-	void ask(SimulatedNode node, Output.AcquireLease question, long delay) {
+	void ask(SimulatedNode node, Output.LeaseRequest request, SplittableRandom random) {
 		long process = node.process();
-		if (this.cluster.now() < this.awayUntil.getOrDefault(node, 0L)) {
-			this.cluster.after(question.timeout().toMillis(),
-					() -> answer(node, process, new Input.LeaseAnswered(question, false, "no answer in time")));
-			return;
-		}
-		this.cluster.after(delay, () -> {
-			boolean acquired = acquire(question);
-			this.cluster.after(delay, () -> answer(node, process, new Input.LeaseAnswered(question, acquired, "")));
-		});
-	}
-
-	/**
-	 * Releases a lease after a delay, unless the node cannot reach the store. The node
-	 * repeats the release before its next request, as a real one does.
-	 */
-	void release(SimulatedNode node, Output.ReleaseLease release, long delay) {
-		Held held = this.leases.get(release.name());
-		if (held != null && held.owner.equals(release.owner())) {
-			this.released.put(release.owner(), held.token);
-			if (this.cluster.now() >= this.awayUntil.getOrDefault(node, 0L)) {
-				this.cluster.after(delay, () -> free(release.name(), held.token));
+		Consumer<LeaseResult> answer = (result) -> {
+			if (node.process() == process) {
+				node.arrive(new Input.LeaseAnswered(request, result));
 			}
+		};
+		if (request instanceof Output.ReadLease && SimulatedStore.of(node) == SimulatedStore.PLAIN) {
+			this.cluster.after(1, () -> answer.accept(new LeaseResult.Unsupported()));
+		}
+		else if (isAway(node)) {
+			sometimesLate(random, () -> perform(node, process, request));
+			// a store that refuses connections fails at once
+			long timeout = random.nextBoolean() ? request.timeout().toMillis() : MAX_DELAY_MS;
+			this.cluster.after(timeout, () -> answer.accept(new LeaseResult.Failed("no answer in time")));
+		}
+		else {
+			// the answer of an overloaded store comes just in time
+			long back = (random.nextInt(200) == 0) ? random.nextLong(request.timeout().toMillis() / 2) : delay(random);
+			this.cluster.after(delay(random), () -> {
+				LeaseResult result = perform(node, process, request);
+				this.cluster.after(back, () -> answer.accept(result));
+			});
 		}
 	}
 
-	private void free(String name, long token) {
-		this.leases.computeIfPresent(name, (key, held) -> (held.token == token) ? null : held);
+	private LeaseResult perform(SimulatedNode node, long process, Output.LeaseRequest request) {
+		SimulatedLease lease = lease(request.name());
+		long now = this.cluster.now();
+		if (request instanceof Output.AcquireLease acquire) {
+			// the node repeats its last release, as a real one does
+			lease.release(acquire.owner(), this.released.getOrDefault(acquire.owner(), 0L), false, now);
+			return lease.acquire(acquire.owner(), acquire.validity(), now);
+		}
+		if (request instanceof Output.TakeLease take) {
+			return lease.take(take.revision(), take.entry(), now);
+		}
+		if (request instanceof Output.RenewLease renew) {
+			return lease.renew(renew.token(), renew.entry(), now);
+		}
+		if (SimulatedStore.of(node) != SimulatedStore.KUBERNETES) {
+			return lease.read(now - lease.writtenAt());
+		}
+		Sighting first = this.sightings.merge(node, new Sighting(process, lease.revision(), node.monotonicTime()),
+				(before, next) -> (before.process() == process && before.revision() == next.revision()) ? before
+						: next);
+		return lease.read(node.monotonicTime() - first.at());
 	}
 
-	private static void answer(SimulatedNode node, long process, Input.LeaseAnswered answer) {
-		if (node.process() == process) {
-			node.arrive(answer);
+	void release(SimulatedNode node, Output.ReleaseLease release, SplittableRandom random) {
+		long token = lease(release.name()).tokenOf(release.owner(), this.cluster.now());
+		if (token != 0) {
+			this.released.put(release.owner(), token);
+			send(node, random, () -> lease(release.name()).release(release.owner(), token, false, this.cluster.now()));
 		}
+	}
+
+	void release(SimulatedNode node, Output.ReturnLease release, boolean keysFree, SplittableRandom random) {
+		// after the answer to a request that is taking the lease
+		this.cluster.after(MAX_DELAY_MS, () -> send(node, random,
+				() -> lease(release.name()).release(release.owner(), release.token(), keysFree, this.cluster.now())));
+	}
+
+	private void send(SimulatedNode node, SplittableRandom random, Runnable write) {
+		if (isAway(node)) {
+			sometimesLate(random, write);
+		}
+		else {
+			this.cluster.after(delay(random), write);
+		}
+	}
+
+	private void sometimesLate(SplittableRandom random, Runnable request) {
+		if (random.nextInt(4) == 0) {
+			this.cluster.after(random.nextBoolean() ? delay(random) : random.nextInt(MAX_LATE_MS), request);
+		}
+	}
+
+	private static long delay(SplittableRandom random) {
+		return 1 + random.nextInt(MAX_DELAY_MS);
+	}
+
+	private boolean isAway(SimulatedNode node) {
+		return this.cluster.now() < this.awayUntil.getOrDefault(node, 0L);
+	}
+
+	private SimulatedLease lease(String name) {
+		return this.leases.computeIfAbsent(name, (key) -> new SimulatedLease());
 	}
 
 	/** Returns whether an owner holds a lease now. */
 	boolean isHeld(String name, NodeId owner) {
-		Held held = this.leases.get(name);
-		return held != null && held.owner.equals(owner) && this.cluster.now() < held.until;
+		return lease(name).tokenOf(owner, this.cluster.now()) != 0;
 	}
 
-	private boolean acquire(Output.AcquireLease question) {
-		free(question.name(), this.released.getOrDefault(question.owner(), 0L));
-		Held held = this.leases.get(question.name());
-		long now = this.cluster.now();
-		if (held != null && now >= held.until) {
-			held = null;
-		}
-		if (held != null && !held.owner.equals(question.owner())) {
-			return false;
-		}
-		long token = (held != null) ? held.token : ++this.lastToken;
-		this.leases.put(question.name(), new Held(question.owner(), now + question.validity().toMillis(), token));
-		return true;
-	}
-
-	/** A lease with its owner, its end and its token. */
-	private record Held(NodeId owner, long until, long token) {
+	/** When a process first read a revision, by its own clock. */
+	private record Sighting(long process, long revision, long at) {
 	}
 
 }

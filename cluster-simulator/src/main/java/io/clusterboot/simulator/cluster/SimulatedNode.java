@@ -1,17 +1,20 @@
 package io.clusterboot.simulator.cluster;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.IncarnationNumber;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
@@ -53,6 +56,11 @@ public final class SimulatedNode {
 	private int incarnationCount;
 
 	private Consumer<Runnable> beforeLeaving = Runnable::run;
+
+	private BooleanSupplier keysFree = () -> false;
+
+	/** The releases that wait until the process has seen the end of its term. */
+	private final List<Output.ReturnLease> returns = new ArrayList<>();
 
 	private boolean running;
 
@@ -207,11 +215,27 @@ public final class SimulatedNode {
 	}
 
 	/**
-	 * Returns the term of this node as the leader.
-	 * @return the term by the clock of this machine, or null if the node does not lead
+	 * Returns the present or last term in which this incarnation may grant keys.
+	 * @return the term by the clock of this machine, or null if there has been none
 	 */
-	public @Nullable LeaderTerm leaderTerm() {
-		return (this.running && this.node != null) ? this.node.leaderTerm() : null;
+	public @Nullable KeyTerm keyTerm() {
+		return (this.running && this.node != null) ? this.node.keyTerm() : null;
+	}
+
+	/**
+	 * Notifies the node of the fencing tokens that its process has used.
+	 * @param highest the highest token
+	 */
+	public void onTokensUsed(long highest) {
+		arrive(new Input.TokensUsed(highest));
+	}
+
+	/**
+	 * Sets what the node asks before it releases the witness.
+	 * @param keysFree whether its last term has left no owner behind
+	 */
+	public void setKeysFree(BooleanSupplier keysFree) {
+		this.keysFree = keysFree;
 	}
 
 	/**
@@ -296,8 +320,7 @@ public final class SimulatedNode {
 	private void stop() {
 		this.running = false;
 		this.paused = false;
-		this.previousIncarnation = PreviousIncarnation
-			.votedUntil(this.eventLoop.now() + PreviousIncarnation.VOTE_BOUND_MS);
+		this.previousIncarnation = PreviousIncarnation.votedUntil(this.eventLoop.now() + Validity.VOTE_BOUND_MS);
 		this.eventLoop.reset();
 		this.cluster.changed();
 		this.cluster.network().processEnded(this);
@@ -428,6 +451,12 @@ public final class SimulatedNode {
 		}
 		protocol.settle(now);
 		this.cluster.listeners().onSettled(this);
+		this.returns.forEach((release) -> this.cluster.leases().release(this, release, switch (release.keys()) {
+			case FREE -> true;
+			case UNKNOWN -> false;
+			case USED -> this.keysFree.getAsBoolean();
+		}, this.random));
+		this.returns.clear();
 		afterTurn(protocol);
 	}
 
@@ -462,11 +491,14 @@ public final class SimulatedNode {
 		else if (output instanceof Output.Notice notice) {
 			this.cluster.listeners().onNotice(this, notice);
 		}
-		else if (output instanceof Output.AcquireLease question) {
-			this.cluster.leases().ask(this, question, 1 + this.random.nextInt(50));
+		else if (output instanceof Output.LeaseRequest request) {
+			this.cluster.leases().ask(this, request, this.random);
+		}
+		else if (output instanceof Output.ReturnLease release) {
+			this.returns.add(release);
 		}
 		else if (output instanceof Output.ReleaseLease release) {
-			this.cluster.leases().release(this, release, 1 + this.random.nextInt(50));
+			this.cluster.leases().release(this, release, this.random);
 		}
 		else if (output instanceof Output.Terminated terminated) {
 			this.end = terminated;

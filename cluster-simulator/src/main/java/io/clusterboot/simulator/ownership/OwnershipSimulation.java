@@ -13,6 +13,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulatedStore;
 import io.clusterboot.simulator.cluster.SimulationListener;
 import io.clusterboot.simulator.invariant.InvariantViolation;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,6 @@ public final class OwnershipSimulation implements SimulationListener {
 	public static final List<String> SINGLETONS = List.of("singleton-1", "singleton-2", "singleton-3");
 
 	static final List<String> LOCKS = List.of("lock-1", "lock-2");
-
-	/** How long two leaders at the same time may lead to two owners. */
-	private static final long EXCUSE_MS = 30_000;
 
 	/** How long work in a paused process may continue after the process was resumed. */
 	private static final long PAUSE_MEMORY_MS = 10_000;
@@ -55,10 +53,13 @@ public final class OwnershipSimulation implements SimulationListener {
 
 	private long processCount;
 
-	/** When there were two leaders at the same time for the last time. */
-	private long twoLeadersAt = Long.MIN_VALUE / 2;
+	private final Exceptions exceptions = new Exceptions();
 
-	private OwnershipSimulation(SimulatedCluster cluster) {
+	/** Whether no message is lost, and singletons stay with their owners. */
+	private final boolean steady;
+
+	private OwnershipSimulation(SimulatedCluster cluster, boolean steady) {
+		this.steady = steady;
 		this.cluster = cluster;
 		this.random = new SplittableRandom(~cluster.setup().seed());
 	}
@@ -69,7 +70,22 @@ public final class OwnershipSimulation implements SimulationListener {
 	 * @return the simulation
 	 */
 	public static OwnershipSimulation watch(SimulatedCluster cluster) {
-		OwnershipSimulation simulation = new OwnershipSimulation(cluster);
+		return watch(cluster, false);
+	}
+
+	/**
+	 * Adds the claims without faults of their own, so that the effect of one fault can be
+	 * measured: no message is lost, and singletons stay with their owners.
+	 * @param cluster the cluster
+	 * @return the simulation
+	 */
+	public static OwnershipSimulation watchSteadily(SimulatedCluster cluster) {
+		return watch(cluster, true);
+	}
+
+	private static OwnershipSimulation watch(SimulatedCluster cluster, boolean steady) {
+		OwnershipSimulation simulation = new OwnershipSimulation(cluster, steady);
+		cluster.listen(simulation.exceptions);
 		cluster.listen(simulation);
 		return simulation;
 	}
@@ -100,9 +116,38 @@ public final class OwnershipSimulation implements SimulationListener {
 	/**
 	 * Moves a singleton to another node, as an operator does.
 	 * @param key the singleton
+	 * @param target the node; null for any other one
 	 */
-	public void move(String key) {
-		List.copyOf(this.processes.values()).forEach((process) -> process.move(key));
+	public void move(String key, @Nullable SimulatedNode target) {
+		List.copyOf(this.processes.values()).forEach((process) -> process.move(key, target));
+	}
+
+	/** Makes all running processes end their work for good, as before an orderly stop. */
+	public void releaseAll() {
+		this.processes.values().forEach((process) -> process.stopWork(() -> {
+		}));
+	}
+
+	boolean isSteady() {
+		return this.steady;
+	}
+
+	/**
+	 * Returns how often work of the present process of a node was interrupted because it
+	 * had lost its key.
+	 * @param node the node
+	 * @return the number
+	 */
+	public int interruptions(SimulatedNode node) {
+		return process(node).interruptions();
+	}
+
+	/**
+	 * Returns whether the run has left the cases in which one owner is promised.
+	 * @return true if the invariants no longer fail the run
+	 */
+	public boolean isExcused() {
+		return this.exceptions.apply();
 	}
 
 	private SimulatedProcess process(SimulatedNode node) {
@@ -133,18 +178,18 @@ public final class OwnershipSimulation implements SimulationListener {
 	public void onSettled(SimulatedNode node) {
 		SimulatedProcess process = process(node);
 		process.onSettled();
-		if (process.leads() && hasTwoLeaders()) {
-			this.twoLeadersAt = this.cluster.now();
-			this.tokens.replaceAll((key, token) -> 0L);
+		if (process.leads()) {
+			this.exceptions.onTerm(node);
+			for (SimulatedProcess other : this.processes.values()) {
+				if (other != process && other.leads()) {
+					fail(24, process + " and " + other + " may both grant keys");
+				}
+			}
 		}
 	}
 
-	private boolean hasTwoLeaders() {
-		return this.processes.values().stream().filter(SimulatedProcess::leads).count() > 1;
-	}
-
 	void send(SimulatedProcess from, NodeId to, Message message) {
-		switch (this.random.nextInt(100)) {
+		switch (this.steady ? -1 : this.random.nextInt(100)) {
 			case 0 -> {
 			}
 			case 1 -> transmit(from, to, message, this.random.nextInt(MAX_LATE_MS));
@@ -169,17 +214,20 @@ public final class OwnershipSimulation implements SimulationListener {
 	/** Invariants 22 and 23: the work of other owners has ended, and tokens grow. */
 	void onGranted(SimulatedProcess process, String key, long token) {
 		ClusterId clusterId = process.node().state().clusterId();
-		if (!Objects.equals(clusterId, this.clusterId)) {
+		// only a witness with deputies records a bound for tokens
+		boolean bounded = process.node().settings().seedNodes().isEmpty() && this.processes.keySet()
+			.stream()
+			.noneMatch((node) -> SimulatedStore.of(node) == SimulatedStore.PLAIN);
+		if (!bounded && !Objects.equals(clusterId, this.clusterId)) {
 			// a new cluster has forgotten the former tokens, and clocks differ
 			this.clusterId = clusterId;
 			this.tokens.replaceAll((name, highest) -> 0L);
 		}
 		long before = this.tokens.getOrDefault(key, 0L);
-		if (token <= before && !this.clocksJumped) {
+		if (token <= before && (bounded || !this.clocksJumped)) {
 			fail(23, key + " has token " + token + " at " + process + " after " + before);
 		}
-		// the tokens of two leaders are independent
-		this.tokens.put(key, hasTwoLeaders() ? 0 : Math.max(before, token));
+		this.tokens.put(key, Math.max(before, token));
 		for (SimulatedProcess other : this.processes.values()) {
 			if (other != process && other.works(key, this.cluster.now() - PAUSE_MEMORY_MS)) {
 				fail(22, process + " starts " + key + ", and work of " + other + " still runs");
@@ -204,7 +252,7 @@ public final class OwnershipSimulation implements SimulationListener {
 	}
 
 	private void fail(int invariant, String message) {
-		if (this.cluster.now() - this.twoLeadersAt > EXCUSE_MS) {
+		if (!isExcused()) {
 			throw new InvariantViolation(invariant, message);
 		}
 	}

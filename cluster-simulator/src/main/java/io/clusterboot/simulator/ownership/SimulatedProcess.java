@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.LeaderTerm;
+import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.ownership.ClaimKind;
 import io.clusterboot.internal.ownership.Coordinator;
 import io.clusterboot.internal.ownership.Message;
@@ -51,7 +51,7 @@ final class SimulatedProcess {
 
 	private final Map<Long, Work> works = new TreeMap<>();
 
-	private @Nullable LeaderTerm term;
+	private @Nullable KeyTerm term;
 
 	private long wakeAt = Long.MAX_VALUE;
 
@@ -60,6 +60,8 @@ final class SimulatedProcess {
 
 	private @Nullable Runnable leave;
 
+	private int interruptions;
+
 	SimulatedProcess(SimulatedNode node, OwnershipSimulation simulation, SplittableRandom random, long id) {
 		this.node = node;
 		this.simulation = simulation;
@@ -67,15 +69,20 @@ final class SimulatedProcess {
 		this.number = node.process();
 		long startedAt = node.monotonicTime();
 		this.session = new Session(id, () -> startedAt, this::perform);
-		this.coordinator = new Coordinator(this::send);
+		this.coordinator = new Coordinator(this::send, node::onTokensUsed);
+		node.setKeysFree(this.coordinator::areKeysFree);
 		// half of the processes are told to leave by others, and notice it too late
-		node.setBeforeLeaving(random.nextBoolean() ? Runnable::run : (leave) -> input(() -> beginToLeave(leave)));
+		node.setBeforeLeaving(random.nextBoolean() ? Runnable::run : this::stopWork);
 		OwnershipSimulation.SINGLETONS.forEach((key) -> claim(ClaimKind.SINGLETON, key));
 		OwnershipSimulation.LOCKS.forEach(this::lockLater);
 	}
 
 	SimulatedNode node() {
 		return this.node;
+	}
+
+	int interruptions() {
+		return this.interruptions;
 	}
 
 	private boolean isRunning() {
@@ -87,7 +94,7 @@ final class SimulatedProcess {
 	}
 
 	boolean leads() {
-		LeaderTerm present = this.node.leaderTerm();
+		KeyTerm present = this.node.keyTerm();
 		return isRunning() && present != null && this.node.monotonicTime() < present.until();
 	}
 
@@ -158,10 +165,10 @@ final class SimulatedProcess {
 	}
 
 	void onSettled() {
-		LeaderTerm present = this.node.leaderTerm();
-		if (present != this.term) {
+		KeyTerm present = this.node.keyTerm();
+		if (present != null && present != this.term) {
 			this.term = present;
-			this.coordinator.onTerm(present);
+			this.coordinator.onTerm(present, this.node.monotonicTime());
 		}
 	}
 
@@ -173,6 +180,9 @@ final class SimulatedProcess {
 			}
 			else if (message instanceof Message.Registration registration) {
 				this.session.onRegistration(from, registration, now);
+			}
+			else if (message instanceof Message.Handover handover) {
+				this.coordinator.onHandover(handover, now);
 			}
 			else if (message instanceof Message.Answer answer) {
 				this.session.onAnswer(from, answer, now);
@@ -216,6 +226,7 @@ final class SimulatedProcess {
 			Work work = this.works.get(lost.claim());
 			if (work != null) {
 				work.interrupted = true;
+				this.interruptions++;
 				after(this.random.nextInt(MAX_STOP_MS), () -> end(lost.claim()));
 			}
 		}
@@ -235,10 +246,13 @@ final class SimulatedProcess {
 		if (this.random.nextBoolean()) {
 			this.session.record(granted.claim(), String.valueOf(granted.token()), this.node.monotonicTime());
 		}
+		if (this.simulation.isSteady()) {
+			return;
+		}
 		boolean byOperator = this.random.nextBoolean();
 		after(this.random.nextInt(MAX_SINGLETON_MS), () -> {
 			if (byOperator) {
-				this.simulation.move(work.key);
+				this.simulation.move(work.key, null);
 			}
 			else {
 				end(granted.claim());
@@ -247,8 +261,8 @@ final class SimulatedProcess {
 	}
 
 	/** Moves a singleton, if this process is the leader. */
-	void move(String key) {
-		input(() -> this.coordinator.move(key, null, this.node.monotonicTime()));
+	void move(String key, @Nullable SimulatedNode target) {
+		input(() -> this.coordinator.move(key, (target != null) ? target.address() : null, this.node.monotonicTime()));
 	}
 
 	private void end(long claim) {
@@ -267,6 +281,10 @@ final class SimulatedProcess {
 	}
 
 	/** Releases everything, and then leaves. */
+	void stopWork(Runnable leave) {
+		input(() -> beginToLeave(leave));
+	}
+
 	private void beginToLeave(Runnable leave) {
 		this.leave = leave;
 		List.copyOf(this.works.keySet()).forEach((claim) -> after(this.random.nextInt(MAX_STOP_MS), () -> end(claim)));

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.simulator.schedule.IntervalExpectation;
 import io.clusterboot.simulator.schedule.NodeFault;
+import io.clusterboot.simulator.schedule.NodeSettings;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.Selector;
 import io.clusterboot.simulator.schedule.Spread;
@@ -30,6 +31,11 @@ public final class RandomSchedules {
 	static final String OBSERVERS = "clusterboot.failure-detector.observers";
 
 	private static final String QUORUM_MODE = "clusterboot.quorum.mode";
+
+	private static final String STORE = "clusterboot.quorum.store";
+
+	private static final List<String> STORES = List.of("database", "database", "database", "kubernetes", "kubernetes",
+			"plain");
 
 	private static final String DOWN_INDIRECTLY_CONNECTED = "clusterboot.downing.down-indirectly-connected";
 
@@ -86,7 +92,8 @@ public final class RandomSchedules {
 	 */
 	public static Schedule safety(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 1);
-		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed);
+		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed, random);
+		base = (random.nextInt(6) == 0) ? base.withSomePlainStores(random) : base;
 		// in a third of the runs the faults start immediately
 		long from = (random.nextInt(3) == 0) ? 1 : FORMATION_MS;
 		return base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis));
@@ -103,7 +110,7 @@ public final class RandomSchedules {
 	 */
 	public static Schedule seedless(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 3);
-		BaseSchedule base = base(name, random, nodes, millis).withoutSeedNodes();
+		BaseSchedule base = base(name, random, nodes, millis).withoutSeedNodes(random);
 		return base.schedule.withFaults(base.draw(random, base.nodes()).between(1, millis));
 	}
 
@@ -119,7 +126,7 @@ public final class RandomSchedules {
 	 */
 	public static Schedule liveness(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 2);
-		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed);
+		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed, random);
 		long end = Math.max(millis / 2, millis - RECOVERY_MS);
 		boolean fewFaulty = random.nextBoolean();
 		List<Integer> faulty = new ArrayList<>(base.nodes());
@@ -233,15 +240,26 @@ public final class RandomSchedules {
 	 */
 	private record BaseSchedule(Schedule schedule, List<Integer> seeds, List<Integer> reserve) {
 
-		BaseSchedule forSeed(long seed) {
-			return (seed % 2 == 0) ? withoutSeedNodes() : this;
+		BaseSchedule forSeed(long seed, Random random) {
+			return (seed % 2 == 0) ? withoutSeedNodes(random) : this;
 		}
 
-		BaseSchedule withoutSeedNodes() {
+		BaseSchedule withoutSeedNodes(Random random) {
 			Schedule seedless = this.schedule.withSeedNodes(Selector.NONE)
 				.withSettings(Map.of(QUORUM_MODE, "witness"))
-				.withSettings(Map.of("clusterboot.contact-points.enabled", "true"));
+				.withSettings(Map.of("clusterboot.contact-points.enabled", "true"))
+				.withSettings(Map.of(STORE, STORES.get(random.nextInt(STORES.size()))));
 			return new BaseSchedule(seedless, List.of(), this.reserve);
+		}
+
+		/** Some nodes use the witness as the first release does. */
+		BaseSchedule withSomePlainStores(Random random) {
+			List<Integer> some = nodes().stream().filter((node) -> random.nextBoolean()).toList();
+			return (some.isEmpty() || !this.seeds.isEmpty()) ? this
+					: new BaseSchedule(
+							this.schedule.withNodeSettings(
+									List.of(new NodeSettings(Selector.of(some), null, Map.of(STORE, "plain")))),
+							this.seeds, this.reserve);
 		}
 
 		List<Integer> nodes() {

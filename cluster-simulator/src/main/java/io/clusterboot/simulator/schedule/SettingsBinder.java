@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.simulator.cluster.SimulatedStore;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -64,6 +64,8 @@ public final class SettingsBinder {
 				builder.contactPoints(List.of(List::of));
 			}
 		});
+		bind("clusterboot.quorum.store", Bindable.of(SimulatedStore.class),
+				(store) -> builder.metadata(Map.of(SimulatedStore.METADATA_KEY, String.valueOf(store))));
 		if (!this.unbound.isEmpty()) {
 			throw new InvalidSettingException(this.unbound.keySet().iterator().next(),
 					"the simulator has no such setting, supported are " + this.known);

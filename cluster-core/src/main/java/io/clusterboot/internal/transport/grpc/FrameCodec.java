@@ -87,17 +87,22 @@ final class FrameCodec implements Frame.Visitor<Wire.Frame.Builder> {
 
 	@Override
 	public void visit(Frame.VoteRequest request, Wire.Frame.Builder wire) {
-		wire.setVoteRequest(Wire.VoteRequest.newBuilder().setSentAt(request.sentAt()));
+		wire.setVoteRequest(VoteCodec.write(request));
 	}
 
 	@Override
 	public void visit(Frame.Vote vote, Wire.Frame.Builder wire) {
-		wire.setVote(Wire.Vote.newBuilder().setSentAt(vote.sentAt()).setGranted(vote.granted()));
+		wire.setVote(VoteCodec.write(vote));
 	}
 
 	@Override
 	public void visit(Frame.VoteRelease release, Wire.Frame.Builder wire) {
 		wire.setVoteRelease(Wire.VoteRelease.getDefaultInstance());
+	}
+
+	@Override
+	public void visit(Frame.TakeOver takeOver, Wire.Frame.Builder wire) {
+		wire.setTakeOver(Wire.TakeOver.getDefaultInstance());
 	}
 
 	@Override
@@ -182,9 +187,10 @@ final class FrameCodec implements Frame.Visitor<Wire.Frame.Builder> {
 			case RECONCILE_RECORDS -> reconcileRecords(wire.getReconcileRecords());
 			case DISSOLVE -> new Frame.Dissolve(ValueCodec.read(wire.getDissolve().getInto()),
 					ValueCodec.read(wire.getDissolve().getContact()));
-			case VOTE_REQUEST -> new Frame.VoteRequest(time(wire.getVoteRequest().getSentAt()));
-			case VOTE -> new Frame.Vote(time(wire.getVote().getSentAt()), wire.getVote().getGranted());
+			case VOTE_REQUEST -> VoteCodec.read(wire.getVoteRequest());
+			case VOTE -> VoteCodec.read(wire.getVote());
 			case VOTE_RELEASE -> new Frame.VoteRelease();
+			case TAKE_OVER -> new Frame.TakeOver();
 			case BYE, KIND_NOT_SET -> throw new MalformedFrameException("Unknown kind of frame");
 		};
 	}
@@ -247,10 +253,6 @@ final class FrameCodec implements Frame.Visitor<Wire.Frame.Builder> {
 
 	private static long sequence(long value) throws MalformedFrameException {
 		return DecodingLimits.natural(value, "A sequence number");
-	}
-
-	private static long time(long value) throws MalformedFrameException {
-		return DecodingLimits.natural(value, "A time");
 	}
 
 	private static void powerOfTwo(int buckets) throws MalformedFrameException {

@@ -82,14 +82,14 @@ final class ValueCodec {
 				wire.hasFormerVoters() ? read(wire.getFormerVoters()) : null, read(wire.getSettings()));
 	}
 
-	private static Wire.VoterSet write(VoterSet voters) {
+	static Wire.VoterSet write(VoterSet voters) {
 		return Wire.VoterSet.newBuilder()
 			.setMode(Wire.QuorumMode.valueOf(voters.mode().name()))
 			.addAllAddresses(voters.addresses().stream().map(ValueCodec::write).toList())
 			.build();
 	}
 
-	private static VoterSet read(Wire.VoterSet wire) throws MalformedFrameException {
+	static VoterSet read(Wire.VoterSet wire) throws MalformedFrameException {
 		return new VoterSet(DecodingLimits.constant(QuorumMode.class, wire.getMode()),
 				addresses(wire.getAddressesList()));
 	}

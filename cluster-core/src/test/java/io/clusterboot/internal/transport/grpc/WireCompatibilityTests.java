@@ -24,6 +24,7 @@ import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.GroupState;
+import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.state.Some;
@@ -69,7 +70,8 @@ class WireCompatibilityTests {
 			new Frame.IndirectProbeReply(6, Some.node(3), Frame.IndirectProbeOutcome.REACHED),
 			new Frame.ReconcileSums(7, List.of(FINGERPRINT)),
 			new Frame.ReconcileHashes(7, 1, List.of(0), List.of(new Frame.NodeHash(8, FINGERPRINT))),
-			new Frame.ReconcileRecords(7, STATE, List.of(8L), true), new Frame.Dissolve(CLUSTER, Some.address(1)));
+			new Frame.ReconcileRecords(7, STATE, List.of(8L), true), new Frame.Dissolve(CLUSTER, Some.address(1)),
+			new Frame.TakeOver());
 
 	private static final List<Request> REQUESTS = List.of(
 			new Request.Query(GREETING, new GroupSummary(CLUSTER, true, true, 3, Some.node(1))),
@@ -107,6 +109,16 @@ class WireCompatibilityTests {
 		}
 		for (Response response : RESPONSES) {
 			assertThat(CallCodec.decodeResponse(recorded.get(name(response)))).isEqualTo(response);
+		}
+	}
+
+	@Test
+	void votesCarryTheKeyVotersInFieldsThatTheFirstReleaseIgnores() throws Exception {
+		KeyVoters voters = KeyVoters.takenOver(7, GROUP.settings(), List.of(Some.node(1)))
+			.next(8, GROUP.settings(), Some.nodes(1, 2), List.of(Some.address(3)), false);
+		for (Frame frame : List.of(new Frame.VoteRequest(5, 2, 3, 8, voters),
+				new Frame.Vote(5, true, 4, -9, 8, voters))) {
+			assertThat(new FrameCodec().decode(FrameCodec.parse(new FrameCodec().encode(frame)))).isEqualTo(frame);
 		}
 	}
 

@@ -15,15 +15,16 @@ import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
 import io.clusterboot.internal.ownership.v1.OwnershipClaim;
 import io.clusterboot.internal.ownership.v1.OwnershipGrant;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
+import io.clusterboot.internal.ownership.v1.OwnershipProcess;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipRelease;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -37,10 +38,11 @@ import org.springframework.util.ClassUtils;
 public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<Class<?>> MESSAGES = List.of(OwnershipAnswer.class, OwnershipCheckpoint.class,
-			OwnershipClaim.class, OwnershipGrant.class, OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class,
-			OwnershipQuery.class, OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class,
-			JobUpdates.class, JobUpdate.class, JobCheckpoint.class, JobDescription.class, JobStanding.class,
-			JobRunState.class, JobCommandRequest.class, JobCommandResponse.class);
+			OwnershipClaim.class, OwnershipGrant.class, OwnershipHandover.class, OwnershipProcess.class,
+			OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class, OwnershipQuery.class,
+			OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class, JobUpdates.class,
+			JobUpdate.class, JobCheckpoint.class, JobDescription.class, JobStanding.class, JobRunState.class,
+			JobCommandRequest.class, JobCommandResponse.class);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

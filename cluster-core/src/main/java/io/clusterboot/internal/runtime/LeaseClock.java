@@ -1,4 +1,4 @@
-package io.clusterboot.internal.ownership;
+package io.clusterboot.internal.runtime;
 
 import java.util.function.LongSupplier;
 
@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * suspended. It notices this from the time of day. If that is set forward, a lease ends
  * too early, which does no harm. Times are in ms. Not safe for use by several threads.
  */
-final class LeaseClock {
+public final class LeaseClock {
 
 	/** Smaller differences are corrections of the time of day. */
 	private static final long TOLERANCE_MS = 1000;
@@ -20,13 +20,15 @@ final class LeaseClock {
 
 	private long suspended;
 
-	LeaseClock(LongSupplier monotonic, LongSupplier timeOfDay) {
+	/** Creates a clock from the two clocks of the machine. */
+	public LeaseClock(LongSupplier monotonic, LongSupplier timeOfDay) {
 		this.monotonic = monotonic;
 		this.timeOfDay = timeOfDay;
 		this.offset = timeOfDay.getAsLong() - monotonic.getAsLong();
 	}
 
-	long now() {
+	/** Returns the monotonic time plus that of all suspensions. */
+	public long now() {
 		long time = this.monotonic.getAsLong();
 		long offset = this.timeOfDay.getAsLong() - time;
 		if (offset - this.offset > TOLERANCE_MS) {
@@ -37,7 +39,7 @@ final class LeaseClock {
 	}
 
 	/** Returns for how long the machine has been suspended. */
-	long suspended() {
+	public long suspended() {
 		return this.suspended;
 	}
 

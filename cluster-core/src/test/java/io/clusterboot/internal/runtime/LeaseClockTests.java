@@ -1,4 +1,4 @@
-package io.clusterboot.internal.ownership;
+package io.clusterboot.internal.runtime;
 
 import org.junit.jupiter.api.Test;
 

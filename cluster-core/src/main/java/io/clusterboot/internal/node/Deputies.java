@@ -1,0 +1,98 @@
+package io.clusterboot.internal.node;
+
+import java.util.List;
+
+import io.clusterboot.Capability;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.detection.Verdict;
+import io.clusterboot.internal.state.MemberRecord;
+import io.clusterboot.internal.state.Tables;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the deputies of the holder of the two leases, and reads their promises. A
+ * promise is the {@linkplain Votes vote} of the deputy. Times are monotonic ms.
+ */
+final class Deputies {
+
+	/** More deputies make it more likely that one fails while the store is away. */
+	private static final int MOST = 5;
+
+	private final Membership membership;
+
+	private final Votes votes;
+
+	private @Nullable Tables lastTables;
+
+	private Verdict lastVerdict = Verdict.ALL_REACHABLE;
+
+	private List<NodeId> eligible = List.of();
+
+	/** Votes for earlier requests are no promises, as these named no lease. */
+	private long countFrom;
+
+	Deputies(Membership membership, Votes votes) {
+		this.membership = membership;
+		this.votes = votes;
+	}
+
+	void onLeaseTaken(long now) {
+		this.countFrom = now + 1;
+	}
+
+	/** The members that are asked for a promise. The next candidate is among them. */
+	List<NodeId> eligible() {
+		Tables tables = this.membership.tables();
+		if (tables != this.lastTables || this.membership.judge.verdict() != this.lastVerdict) {
+			this.lastTables = tables;
+			this.lastVerdict = this.membership.judge.verdict();
+			this.eligible = this.membership.live()
+				.stream()
+				.filter((record) -> record.status() == MemberStatus.UP)
+				.map(MemberRecord::id)
+				.filter((id) -> !id.equals(this.membership.self) && !this.membership.isUnreachable(id)
+						&& this.membership.supports(id, Capability.SUCCESSION))
+				.limit(MOST)
+				.toList();
+		}
+		return this.eligible;
+	}
+
+	/**
+	 * The deputies for the next write: the eligible members that have promised. A holder
+	 * that may be cut off keeps its deputies, so that they can succeed it.
+	 */
+	List<NodeId> next(List<NodeId> present, long now) {
+		return areMostOverdue(present, now) ? present
+				: eligible().stream().filter((deputy) -> now < promisedUntil(deputy)).toList();
+	}
+
+	/** Whether most of the holder and its deputies no longer support it. */
+	boolean areMostLost(List<NodeId> present, long now) {
+		return areMostOverdue(present, now) && present.stream().anyMatch((deputy) -> now >= promisedUntil(deputy));
+	}
+
+	private boolean areMostOverdue(List<NodeId> present, long now) {
+		long overdue = present.stream()
+			.filter((deputy) -> this.membership.isStaying(deputy) && now - promisedAt(deputy) >= Votes.OVERDUE_MS)
+			.count();
+		return 2 * overdue > present.size() + 1;
+	}
+
+	/** When most of the holder and its deputies last supported it. There must be one. */
+	long supportedAt(List<NodeId> present) {
+		return present.stream().mapToLong(this::promisedAt).sorted().toArray()[present.size() / 2];
+	}
+
+	long promisedUntil(NodeId deputy) {
+		return promisedAt(deputy) + Validity.VOTE_MS;
+	}
+
+	private long promisedAt(NodeId deputy) {
+		long grantedAt = this.votes.grantedAt(deputy);
+		return (grantedAt >= this.countFrom) ? grantedAt : Validity.NEVER;
+	}
+
+}

@@ -1,0 +1,104 @@
+package io.clusterboot.internal.node;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+
+import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+
+/**
+ * What the holder of the two leases may rely on. A write that is not confirmed may have
+ * taken effect, or may still do so. Therefore all writes from the last confirmed one on
+ * count against the holder, and only that one counts in its favour. Times are monotonic
+ * ms.
+ */
+final class HeldLease {
+
+	private final Deque<Write> writes = new ArrayDeque<>();
+
+	/** Creates the lease from the confirmed write that has taken it. */
+	HeldLease(Write taken) {
+		this.writes.add(taken);
+	}
+
+	void onSent(Write write) {
+		this.writes.add(write);
+	}
+
+	/** The latest write is confirmed. The store refuses all earlier ones from now on. */
+	void onConfirmed() {
+		Write latest = latest();
+		this.writes.clear();
+		this.writes.add(latest);
+	}
+
+	Write confirmed() {
+		return this.writes.getFirst();
+	}
+
+	Write latest() {
+		return this.writes.getLast();
+	}
+
+	/** The members that the store may list as deputies. */
+	Set<NodeId> deputies() {
+		Set<NodeId> deputies = new TreeSet<>();
+		this.writes.forEach((write) -> deputies.addAll(write.deputies()));
+		return deputies;
+	}
+
+	/** No node takes the lease before this time. */
+	long shortUntil() {
+		return confirmed().sentAt() + Validity.VOTE_MS;
+	}
+
+	/** Only a deputy takes the lease before this time. */
+	long longUntil() {
+		long until = Long.MAX_VALUE;
+		for (Write write : this.writes) {
+			until = Math.min(until, write.sentAt() + write.longLease());
+		}
+		return until;
+	}
+
+	/**
+	 * Until when no other node takes the lease: while the short lease is valid, or while
+	 * the long one is valid and all deputies have promised.
+	 * @param promisedUntil the end of the promise of a deputy
+	 */
+	long validUntil(ToLongFunction<NodeId> promisedUntil) {
+		long until = longUntil();
+		for (Write write : this.writes) {
+			for (NodeId deputy : write.deputies()) {
+				until = Math.min(until, promisedUntil.applyAsLong(deputy));
+			}
+		}
+		return Math.max(shortUntil(), until);
+	}
+
+	/**
+	 * A write of the holder.
+	 *
+	 * @param version its version
+	 * @param sentAt when it was sent
+	 * @param deputies the deputies
+	 * @param longLease for how long the holder relies on the long lease
+	 * @param tokenBound the bound for fencing tokens
+	 */
+	record Write(long version, long sentAt, List<NodeId> deputies, long longLease, long tokenBound) {
+
+		DeputyLeaseStore.Entry toEntry(NodeId holder) {
+			return new DeputyLeaseStore.Entry(holder, this.version,
+					this.deputies.stream().map(NodeId::toString).toList(), Duration.ofMillis(Validity.VOTE_BOUND_MS),
+					Duration.ofMillis(Validity.withDrift(this.longLease)), this.tokenBound);
+		}
+
+	}
+
+}

@@ -1,0 +1,147 @@
+package io.clusterboot.internal.node;
+
+import java.util.List;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.state.Hashes;
+import io.clusterboot.internal.state.KeyVoters;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The vote of this node, which it gives to one candidate at a time. The vote of a deputy
+ * is its promise not to take the lease of the witness. Times are monotonic ms.
+ */
+final class OwnVote {
+
+	/** No wait of a leader is longer, so a longer time need not be stated. */
+	private static final long LONGEST_FREE_MS = 60_000;
+
+	private final Membership membership;
+
+	private @Nullable NodeId votedFor;
+
+	private long votedUntil;
+
+	/** The term of the candidate that the vote is for. */
+	private long term;
+
+	/** See {@link Mandate}. The numbers of different incarnations are far apart. */
+	private long ballot;
+
+	/** Until when earlier ballots may be counted. */
+	private long earlierUntil;
+
+	private @Nullable KeyVoters keyVoters;
+
+	/** When this node last promised as a deputy; {@link Long#MAX_VALUE} if it is none. */
+	private long promisedAt = Long.MAX_VALUE;
+
+	/** The highest version of the lease that this node has tried to take. */
+	private long attempted;
+
+	OwnVote(Membership membership, PreviousIncarnation previous) {
+		this.membership = membership;
+		this.votedFor = previous.votedFor();
+		this.votedUntil = previous.votedUntil();
+		this.earlierUntil = previous.votedUntil();
+		this.ballot = (Hashes.key(membership.self) >>> 2) + 1;
+	}
+
+	/**
+	 * Answers a request.
+	 * @param accepted whether this node wants the candidate as its leader
+	 */
+	Frame.Vote answer(NodeId candidate, Frame.VoteRequest request, boolean accepted, long now) {
+		// an attempt to take the lease may still arrive, or may have succeeded unnoticed
+		boolean inDoubt = request.leaseVersion() != 0 && request.leaseVersion() <= this.attempted;
+		boolean granted = accepted && !inDoubt && isFreeFor(candidate, now);
+		if (granted) {
+			grant(candidate, request, now);
+		}
+		long version = (this.keyVoters != null) ? this.keyVoters.version() : 0;
+		return new Frame.Vote(request.sentAt(), granted, this.ballot,
+				Math.min(now - this.earlierUntil, LONGEST_FREE_MS), version,
+				(version > request.keyVersion()) ? this.keyVoters : null);
+	}
+
+	/**
+	 * A restart of the former leader frees the vote early. That is a guess, so the vote
+	 * counts for keys only from {@link #earlierUntil} on.
+	 */
+	private boolean isFreeFor(NodeId candidate, long now) {
+		NodeId before = this.votedFor;
+		return now >= this.votedUntil || candidate.equals(before) || (before != null
+				&& this.membership.tables().members().highestIncarnation(before.address()) > before.incarnation());
+	}
+
+	private void grant(NodeId candidate, Frame.VoteRequest request, long now) {
+		boolean same = candidate.equals(this.votedFor);
+		if (!same || request.term() > this.term) {
+			// a candidate has ended its term before it asks for the next one
+			this.earlierUntil = Math.max(this.earlierUntil, same ? Math.min(now, this.votedUntil) : this.votedUntil);
+			this.term = request.term();
+			this.ballot++;
+		}
+		this.votedFor = candidate;
+		this.votedUntil = now + Validity.VOTE_BOUND_MS;
+		this.promisedAt = (request.leaseVersion() != 0) ? now : Long.MAX_VALUE;
+		learn(request.keyVoters());
+	}
+
+	/** A candidate no longer needs the vote. */
+	void onRelease(NodeId candidate, long now) {
+		if (candidate.equals(this.votedFor)) {
+			this.votedUntil = Math.min(this.votedUntil, now);
+		}
+	}
+
+	/** From when on no other member counts on this vote. */
+	long freeFrom() {
+		return Math.max(this.earlierUntil,
+				this.membership.self.equals(this.votedFor) ? Validity.NEVER : this.votedUntil);
+	}
+
+	/** When this node last promised as a deputy; {@link Long#MAX_VALUE} if it is none. */
+	long promisedAt() {
+		return this.promisedAt;
+	}
+
+	void onNoDeputy() {
+		this.promisedAt = Long.MAX_VALUE;
+	}
+
+	/** This node is about to take the lease, which has a version. */
+	void onAttempt(long version) {
+		this.attempted = Math.max(this.attempted, version);
+	}
+
+	/** The latest key voters that this node knows. */
+	KeyVoters keyVoters() {
+		return (this.keyVoters != null) ? this.keyVoters : KeyVoters.unrecorded(this.membership.group().settings());
+	}
+
+	/** Keeps key voters if they are newer than the known ones. */
+	void learn(@Nullable KeyVoters voters) {
+		if (voters != null && voters.version() > ((this.keyVoters != null) ? this.keyVoters.version() : 0)) {
+			this.keyVoters = voters;
+		}
+	}
+
+	/** A member that does not vote is not notified of changes, so it has to ask again. */
+	void forgetKeyVotersUnlessVoter() {
+		NodeId self = this.membership.self;
+		if (!this.membership.group().settings().seedNodes().contains(self.address())
+				&& !keyVoters().current().core().contains(self)) {
+			this.keyVoters = null;
+		}
+	}
+
+	/** The commitments that the next incarnation in this process has to keep. */
+	PreviousIncarnation remember(List<NodeAddress> contacts) {
+		return new PreviousIncarnation(contacts, this.votedFor, Math.max(this.votedUntil, this.earlierUntil));
+	}
+
+}

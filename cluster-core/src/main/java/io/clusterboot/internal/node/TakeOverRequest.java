@@ -1,0 +1,72 @@
+package io.clusterboot.internal.node;
+
+import io.clusterboot.Capability;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.agreement.Leader;
+
+/**
+ * Carries the take-over command of an operator to the candidate, which is the member that
+ * changes the key voters. Times are monotonic ms.
+ */
+final class TakeOverRequest {
+
+	private static final long TIMEOUT_MS = 5000;
+
+	private static final long RETRY_MS = 100;
+
+	private final Membership membership;
+
+	private final Links links;
+
+	private final KeyAuthority keys;
+
+	private long sendAt = Long.MAX_VALUE;
+
+	private long sendUntil;
+
+	TakeOverRequest(Membership membership, Links links, KeyAuthority keys) {
+		this.membership = membership;
+		this.links = links;
+		this.keys = keys;
+	}
+
+	void start(long now) {
+		this.sendAt = now;
+		this.sendUntil = now + TIMEOUT_MS;
+	}
+
+	void tick(long now) {
+		if (now < this.sendAt) {
+			return;
+		}
+		this.sendAt = Long.MAX_VALUE;
+		NodeId candidate = Leader.candidate(this.membership.tables().members(),
+				this.membership.judge.verdict().unreachable());
+		if (this.membership.self.equals(candidate)) {
+			this.keys.takeOver(now);
+		}
+		else if (candidate != null && this.membership.supports(candidate, Capability.SUCCESSION)) {
+			send(candidate, now);
+		}
+	}
+
+	private void send(NodeId candidate, long now) {
+		this.links.dial(candidate, this.sendUntil, now);
+		Link link = this.links.openTo(candidate);
+		if (link != null) {
+			this.links.send(link, new Frame.TakeOver());
+		}
+		else if (now < this.sendUntil) {
+			this.sendAt = now + RETRY_MS;
+		}
+		else {
+			this.membership.notice(Output.Severity.WARN, "take-over", "The take-over has not reached "
+					+ candidate.address() + ", so singletons and locks still wait. Repeat the command at that member");
+		}
+	}
+
+	long deadline() {
+		return this.sendAt;
+	}
+
+}

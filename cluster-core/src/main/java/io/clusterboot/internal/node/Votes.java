@@ -1,0 +1,283 @@
+package io.clusterboot.internal.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.state.KeyVoters;
+import io.clusterboot.internal.state.MemberRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests and renews the votes of other members and of this node, while this node stands
+ * for election. Times are monotonic ms.
+ */
+final class Votes {
+
+	static final long RENEWAL_MS = 800;
+
+	/**
+	 * Pause after a rejected request or without a link: the obstacle may be short-lived.
+	 */
+	private static final long RETRY_MS = 100;
+
+	/** Age at which the renewal of a vote is overdue. */
+	static final long OVERDUE_MS = RENEWAL_MS + RETRY_MS;
+
+	private final Membership membership;
+
+	private final Links links;
+
+	private final OwnVote own;
+
+	private final Map<NodeId, Vote> votes = new TreeMap<>();
+
+	private Set<NodeId> asked = Set.of();
+
+	/** Answers to requests up to this time do not count. */
+	private long discardedAt = Validity.NEVER;
+
+	/** The number of the present or next {@link KeyTerm} of this incarnation. */
+	private long term = 1;
+
+	/** Requests from this time on are for {@link #term}. */
+	private long termFrom = Validity.NEVER + 1;
+
+	private long askFrom = Validity.NEVER;
+
+	private long changes;
+
+	Votes(Membership membership, Links links, OwnVote own) {
+		this.membership = membership;
+		this.links = links;
+		this.own = own;
+	}
+
+	/**
+	 * Requests the votes that are due. Those of other members no longer count for the
+	 * election. They still bind their voters, so they count for keys until they expire.
+	 * @param leaseVersion see {@link Frame.VoteRequest#leaseVersion}
+	 */
+	void request(Set<NodeId> voters, long leaseVersion, long now) {
+		if (!voters.equals(this.asked)) {
+			this.asked = voters;
+			this.changes++;
+		}
+		this.votes.entrySet()
+			.removeIf((entry) -> !voters.contains(entry.getKey())
+					&& now - entry.getValue().grantedAt >= Validity.VOTE_MS);
+		for (NodeId voter : voters) {
+			Vote vote = this.votes.computeIfAbsent(voter, (id) -> new Vote(this.askFrom));
+			if (now >= vote.askAt) {
+				request(voter, vote, leaseVersion, now);
+			}
+		}
+	}
+
+	private void request(NodeId voter, Vote vote, long leaseVersion, long now) {
+		KeyVoters keyVoters = this.own.keyVoters();
+		Frame.VoteRequest request = new Frame.VoteRequest(now, this.term, leaseVersion, keyVoters.version(),
+				(vote.keyVersion < keyVoters.version()) ? keyVoters : null);
+		vote.askAt = now + RENEWAL_MS;
+		if (voter.equals(this.membership.self)) {
+			onVote(voter, this.own.answer(voter, request, true, now), now);
+			return;
+		}
+		if (now >= vote.dialAt) {
+			vote.dialAt = now + RENEWAL_MS;
+			this.links.dial(voter, now + Validity.VOTE_MS, now);
+		}
+		Link link = this.links.openTo(voter);
+		if (link != null) {
+			this.links.send(link, request);
+		}
+		else {
+			vote.askAt = now + RETRY_MS;
+		}
+	}
+
+	/** A voter has answered. */
+	void onVote(NodeId voter, Frame.Vote answer, long now) {
+		Vote vote = this.votes.get(voter);
+		if (vote == null || answer.sentAt() <= this.discardedAt) {
+			return;
+		}
+		this.changes++;
+		this.own.learn(answer.keyVoters());
+		long sentAt = Math.min(now, answer.sentAt());
+		vote.answeredAt = Math.max(vote.answeredAt, sentAt);
+		if (!answer.granted()) {
+			vote.grantedAt = Validity.NEVER;
+			vote.askAt = Math.min(vote.askAt, now + RETRY_MS);
+		}
+		else if (sentAt >= vote.grantedAt) {
+			// a node of the first release has no ballots, and keeps no key voters
+			boolean released = answer.ballot() == 0;
+			boolean continues = answer.ballot() == vote.ballot && vote.grantedAt >= this.termFrom;
+			long freeSince = Validity.latest(now, -answer.freeFor());
+			vote.freeSince = continues ? Math.min(vote.freeSince, freeSince) : freeSince;
+			vote.ballot = answer.ballot();
+			vote.keyVersion = released ? Long.MAX_VALUE : answer.keyVersion();
+			vote.grantedAt = sentAt;
+		}
+	}
+
+	/** Requests all votes again at a time, and none before. */
+	void askFrom(long time) {
+		this.askFrom = Math.max(this.askFrom, time);
+		this.votes.values().forEach((vote) -> vote.askAt = this.askFrom);
+	}
+
+	/**
+	 * The present votes no longer count for keys, so that each term has its own ballots.
+	 */
+	void beginNextTerm(long now) {
+		this.term++;
+		this.termFrom = now + 1;
+		this.changes++;
+		askFrom(this.termFrom);
+	}
+
+	/** Releases all votes, so that the voters can vote for another leader at once. */
+	void release(long now) {
+		if (this.votes.isEmpty()) {
+			return;
+		}
+		for (NodeId voter : this.votes.keySet()) {
+			Link link = this.links.openTo(voter);
+			if (link != null) {
+				this.links.send(link, new Frame.VoteRelease());
+			}
+		}
+		this.own.onRelease(this.membership.self, now);
+		discard(now);
+		this.votes.clear();
+		this.asked = Set.of();
+	}
+
+	/** Forgets the votes of other members, whose age is unknown. */
+	void discard(long now) {
+		this.discardedAt = now;
+		this.changes++;
+		this.votes.keySet().retainAll(Set.of(this.membership.self));
+		askFrom(now + 1);
+	}
+
+	/** Rises whenever a vote changes. */
+	long changes() {
+		return this.changes;
+	}
+
+	/** The members that are asked. */
+	Set<NodeId> asked() {
+		return this.asked;
+	}
+
+	/** When the last request that a member granted was sent. */
+	long grantedAt(NodeId voter) {
+		Vote vote = this.votes.get(voter);
+		return (vote != null) ? vote.grantedAt : Validity.NEVER;
+	}
+
+	boolean isAsked(NodeAddress voter) {
+		return voteAt(voter) != null;
+	}
+
+	boolean isValid(NodeAddress voter, long now) {
+		Vote vote = voteAt(voter);
+		return vote != null && now - vote.grantedAt < Validity.VOTE_MS;
+	}
+
+	boolean isRecent(NodeAddress voter, long now) {
+		Vote vote = voteAt(voter);
+		return vote != null && now - vote.grantedAt < OVERDUE_MS;
+	}
+
+	/** Whether a voter that is considered reachable does not answer. */
+	boolean isSilent(NodeAddress voter, long now) {
+		Vote vote = voteAt(voter);
+		return vote != null && now - vote.answeredAt >= OVERDUE_MS;
+	}
+
+	private @Nullable Vote voteAt(NodeAddress voter) {
+		MemberRecord record = this.membership.tables().members().at(voter);
+		return (record != null && this.asked.contains(record.id())) ? this.votes.get(record.id()) : null;
+	}
+
+	/** The valid votes for the present or next {@link KeyTerm}. */
+	List<KeyVote> forKeys(long now) {
+		List<KeyVote> valid = new ArrayList<>();
+		this.votes.forEach((voter, vote) -> {
+			if (vote.grantedAt >= this.termFrom && now - vote.grantedAt < Validity.VOTE_MS && vote.freeSince <= now) {
+				valid.add(new KeyVote(voter, vote.grantedAt + Validity.VOTE_MS, vote.ballot, vote.freeSince,
+						vote.keyVersion));
+			}
+		});
+		return valid;
+	}
+
+	/**
+	 * When the next vote is to be requested, becomes overdue or expires.
+	 * @param overdue whether overdue votes matter
+	 */
+	long deadline(boolean overdue, long now) {
+		long deadline = Long.MAX_VALUE;
+		for (NodeId voter : this.asked) {
+			Vote vote = this.votes.get(voter);
+			if (vote == null) {
+				return now + 1;
+			}
+			deadline = Math.min(deadline, vote.askAt);
+			long age = now - vote.grantedAt;
+			if (age < Validity.VOTE_MS) {
+				long next = (overdue && age < OVERDUE_MS) ? OVERDUE_MS : Validity.VOTE_MS;
+				deadline = Math.min(deadline, vote.grantedAt + next);
+				deadline = (vote.freeSince > now) ? Math.min(deadline, vote.freeSince) : deadline;
+			}
+		}
+		return deadline;
+	}
+
+	/**
+	 * A vote that counts for keys.
+	 *
+	 * @param voter the voter
+	 * @param until when the vote expires
+	 * @param ballot see {@link Mandate}; 0 for a node of the first release
+	 * @param freeSince no other term has had the vote since then
+	 * @param keyVersion the version of the key voters that the voter has acknowledged
+	 */
+	record KeyVote(NodeId voter, long until, long ballot, long freeSince, long keyVersion) {
+	}
+
+	/** The vote of a voter for this node. */
+	private static final class Vote {
+
+		private long askAt;
+
+		private long dialAt = Validity.NEVER;
+
+		/** When the last request that the voter granted was sent. */
+		private long grantedAt = Validity.NEVER;
+
+		/** When the last request that the voter answered was sent. */
+		private long answeredAt = Validity.NEVER;
+
+		private long ballot;
+
+		private long freeSince;
+
+		private long keyVersion;
+
+		private Vote(long askAt) {
+			this.askAt = askAt;
+		}
+
+	}
+
+}

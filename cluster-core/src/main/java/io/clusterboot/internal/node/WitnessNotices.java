@@ -1,0 +1,33 @@
+package io.clusterboot.internal.node;
+
+import io.clusterboot.DeputyLeaseStore;
+
+/** The log lines about a witness that is the only voter. */
+final class WitnessNotices {
+
+	static final String ELSEWHERE = "The witness votes for another group. "
+			+ "This group has no leader until the groups merge or the other one stops";
+
+	static final String BACK = "The witness answers again";
+
+	private WitnessNotices() {
+	}
+
+	static String silent(LeaseResult.Failed failure) {
+		return "The witness does not answer: " + failure.reason()
+				+ ". There is no leader until it is back or you use the take-over operation";
+	}
+
+	static String bridged(LeaseResult.Failed failure, long millis) {
+		return "The leader cannot renew its lease at the witness: " + failure.reason() + ". It continues for up to "
+				+ millis / 1000 + " s, unless one of its deputies fails";
+	}
+
+	static String abandoned(DeputyLeaseStore.Reading reading) {
+		return "The witness still votes for the former leader " + reading.holder() + ", which no longer renews its "
+				+ "lease. This group gets a leader within " + (reading.longLeft().toSeconds() + 1)
+				+ " s. If that leader and its deputies " + reading.deputies()
+				+ " have ended, the take-over operation ends the wait";
+	}
+
+}

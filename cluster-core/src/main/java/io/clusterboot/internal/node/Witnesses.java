@@ -1,0 +1,100 @@
+package io.clusterboot.internal.node;
+
+import java.util.Set;
+
+import io.clusterboot.GroupSettings;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.state.MemberRecord;
+
+/**
+ * Chooses the {@link Witness} that fits the settings in force and the store. Times are
+ * monotonic ms.
+ */
+final class Witnesses {
+
+	private final Membership membership;
+
+	private final TieBreaker tieBreaker;
+
+	private final SoleWitness soleWitness;
+
+	private final TwoLeases twoLeases;
+
+	private Witness current;
+
+	Witnesses(Membership membership, Votes votes, OwnVote own) {
+		this.membership = membership;
+		PlainLease lease = new PlainLease(membership);
+		this.tieBreaker = new TieBreaker(membership, votes, lease);
+		this.soleWitness = new SoleWitness(membership, lease);
+		this.twoLeases = new TwoLeases(membership, votes, own);
+		this.current = this.tieBreaker;
+	}
+
+	Witness current() {
+		return this.current;
+	}
+
+	/**
+	 * Changes to the way for some settings. A cluster that gets seed nodes keeps its
+	 * lease for as long as it needs it.
+	 */
+	void choose(GroupSettings settings, boolean needed, long now) {
+		Witness next = this.tieBreaker;
+		if (settings.seedNodes().isEmpty()) {
+			next = this.twoLeases.isSupported() ? this.twoLeases : this.soleWitness;
+		}
+		boolean keeps = next == this.tieBreaker && needed && now < this.current.validUntil();
+		if (next != this.current && !keeps) {
+			this.current.release(now);
+			this.current = next;
+		}
+	}
+
+	void onAnswer(Input.LeaseAnswered answer, long now) {
+		if (answer.request().owner().equals(this.membership.self)) {
+			this.current.onAnswer(answer.request(), answer.result(), now);
+		}
+	}
+
+	boolean hasLargestGroup(long now) {
+		return this.tieBreaker.hasLargestGroup(now);
+	}
+
+	/**
+	 * From when on this node stands for election as a deputy. It does not if the lease
+	 * would not make it the leader.
+	 */
+	long contendsFrom() {
+		long from = this.twoLeases.contendsFrom();
+		if (from == Long.MAX_VALUE || !this.twoLeases.isSupported()) {
+			return Long.MAX_VALUE;
+		}
+		MemberRecord own = this.membership.own();
+		boolean mayLead = own != null && own.status() == MemberStatus.UP
+				&& this.membership.group().allVoters().isEmpty();
+		return mayLead ? from : Long.MAX_VALUE;
+	}
+
+	/** See {@link TwoLeases#deputies}. */
+	Set<NodeId> deputies() {
+		return this.twoLeases.deputies();
+	}
+
+	/** See {@link TwoLeases#version}. */
+	long leaseVersion() {
+		return this.twoLeases.version();
+	}
+
+	/** See {@link TwoLeases#firstToken}. */
+	long firstToken() {
+		return this.twoLeases.firstToken();
+	}
+
+	/** See {@link TwoLeases#onTokensUsed}. */
+	void onTokensUsed(long highest) {
+		this.twoLeases.onTokensUsed(highest);
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+import io.clusterboot.Capability;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@linkplain Message.Handover handovers} that a later term of this node may
+ * follow, and sends the one of its own last term to the members that may succeed it. A
+ * handover that is lost only makes the next leader wait. Times are monotonic ms.
+ */
+final class Handovers {
+
+	/** The next leader is usually the first member that stays. */
+	private static final int LIKELY_SUCCESSORS = 3;
+
+	private final BiConsumer<NodeId, Message> output;
+
+	private final Deque<Received> received = new ArrayDeque<>();
+
+	/** The handover of the last term; null if it has none or has not ended. */
+	private Message.@Nullable Handover own;
+
+	private long ownUntil;
+
+	private @Nullable NodeId lastLeader;
+
+	private @Nullable ClusterState state;
+
+	Handovers(BiConsumer<NodeId, Message> output) {
+		this.output = output;
+	}
+
+	void onState(ClusterState state, long now) {
+		this.state = state;
+		NodeId leader = state.leader();
+		if (leader != null && !leader.equals(this.lastLeader) && now < this.ownUntil) {
+			state.member(leader).ifPresent(this::send);
+		}
+		this.lastLeader = leader;
+	}
+
+	/** A handover is of no use when the leases that it lists have ended. */
+	void add(Message.Handover handover, long now) {
+		this.received.removeIf((earlier) -> now >= earlier.at() + Lease.END);
+		this.received.add(new Received(handover, now));
+	}
+
+	/** A term begins. Returns the handovers that it may follow. */
+	List<Message.Handover> onTermBegun(long now) {
+		this.own = null;
+		return this.received.stream().filter((entry) -> now < entry.at() + Lease.END).map(Received::handover).toList();
+	}
+
+	void onTermEnded(Message.Handover handover, long now) {
+		this.own = handover;
+		this.ownUntil = now + Lease.END;
+		add(handover, now);
+		ClusterState state = this.state;
+		if (state != null) {
+			state.members()
+				.stream()
+				.filter((member) -> member.reachable() && !member.id().equals(state.self()))
+				.sorted(Comparator.comparing((Member member) -> !member.id().equals(state.leader()))
+					.thenComparing((member) -> member.status() != MemberStatus.UP))
+				.limit(LIKELY_SUCCESSORS)
+				.forEach(this::send);
+		}
+	}
+
+	private void send(Member member) {
+		if (this.own != null && member.supports(Capability.SUCCESSION)) {
+			this.output.accept(member.id(), this.own);
+		}
+	}
+
+	/** Whether the last term has ended and has left no owner behind. */
+	boolean areKeysFree() {
+		return this.own != null && this.own.owners().isEmpty();
+	}
+
+	private record Received(Message.Handover handover, long at) {
+	}
+
+}

@@ -1,0 +1,38 @@
+package io.clusterboot.simulator.cluster;
+
+import java.util.Locale;
+
+/**
+ * The kind of store that the application of a node uses as the witness. The node carries
+ * it in its metadata.
+ */
+public enum SimulatedStore {
+
+	/** A database, whose clock ends the leases. The default. */
+	DATABASE,
+
+	/**
+	 * A Kubernetes Lease, which has expired when a process has seen it unchanged for long
+	 * enough.
+	 */
+	KUBERNETES,
+
+	/**
+	 * The same lease without deputies, as the first release and stores of applications
+	 * use it.
+	 */
+	PLAIN;
+
+	/** The key in the metadata. */
+	public static final String METADATA_KEY = "store";
+
+	/**
+	 * Returns the store of a node.
+	 * @param node the node
+	 * @return its store
+	 */
+	public static SimulatedStore of(SimulatedNode node) {
+		return valueOf(node.settings().metadata().getOrDefault(METADATA_KEY, "database").toUpperCase(Locale.ROOT));
+	}
+
+}
