@@ -61,6 +61,17 @@
 			<version>${japicmp.version}</version>
 			<scope>test</scope>
 		</dependency>
+		<!-- For Replica. With the starter for JDBC, each sample in a test would need a database. -->
+		<dependency>
+			<groupId>com.zaxxer</groupId>
+			<artifactId>HikariCP</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-jdbc</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<dependency>
 			<groupId>org.postgresql</groupId>
 			<artifactId>postgresql</artifactId>

@@ -48,7 +48,7 @@ enum Application {
 		Path archive = directory.resolve("classes.jsa");
 		if (!this.isExtracted) {
 			extractTo(directory);
-			archiveClasses(jar, archive);
+			runOnce(new ClusterProcess("archive-" + this.module, jar, List.of("-XX:ArchiveClassesAtExit=" + archive)));
 			this.isExtracted = true;
 		}
 		return new ClusterProcess(name, jar, List.of(this.heap, "-XX:SharedArchiveFile=" + archive));
@@ -66,9 +66,7 @@ enum Application {
 	}
 
 	/** Runs a cluster of one node, which writes the classes that it used when it ends. */
-	private void archiveClasses(Path jar, Path archive) {
-		ClusterProcess node = new ClusterProcess("archive-" + this.module, jar,
-				List.of("-XX:ArchiveClassesAtExit=" + archive));
+	static void runOnce(ClusterProcess node) {
 		try (Fleet fleet = new Fleet(List.of(node))) {
 			node.withSeeds(fleet.nodes()).with("--clusterboot.shutdown-delay=0s");
 			fleet.startAndAgree();

@@ -157,6 +157,19 @@ public final class ClusterProcess implements AutoCloseable {
 		return advertisedHost() + ":" + this.clusterPort;
 	}
 
+	String name() {
+		return this.name;
+	}
+
+	int clusterPort() {
+		return this.clusterPort;
+	}
+
+	/** Returns the id of the process of the last start. */
+	long pid() {
+		return this.process.pid();
+	}
+
 	/** Returns the address that the node would have on another host. */
 	public String addressOn(Host other) {
 		return other + ":" + this.clusterPort;

@@ -45,6 +45,8 @@ public final class Network implements AutoCloseable {
 
 	private final Thread cleaner = new Thread(this::delete, "network-cleaner");
 
+	private String subnet = "";
+
 	private Network() {
 	}
 
@@ -52,7 +54,7 @@ public final class Network implements AutoCloseable {
 	 * Creates a network of up to 99 hosts. Skips the test if this needs rights or
 	 * commands that are missing.
 	 */
-	public static Network create(int hosts) {
+	public static synchronized Network create(int hosts) {
 		Network network = new Network();
 		try {
 			run("tc", "-Version");
@@ -73,13 +75,13 @@ public final class Network implements AutoCloseable {
 	}
 
 	private void build(int size) {
-		String subnet = freeSubnet();
+		this.subnet = freeSubnet();
 		run("ip", "link", "add", this.name, "type", "bridge");
-		run("ip", "address", "add", subnet + "1/24", "dev", this.name);
+		run("ip", "address", "add", machine() + "/24", "dev", this.name);
 		run("ip", "link", "set", this.name, "up");
 		for (int i = 0; i < size; i++) {
 			String device = device(i);
-			String address = subnet + (101 + i);
+			String address = this.subnet + (101 + i);
 			run("ip", "netns", "add", device);
 			run("ip", "link", "add", device, "type", "veth", "peer", "name", "eth0", "netns", device);
 			run("ip", "link", "set", device, "master", this.name, "up");
@@ -105,6 +107,11 @@ public final class Network implements AutoCloseable {
 
 	private String device(int index) {
 		return this.name + "-" + index;
+	}
+
+	/** Returns this machine, with the address under which the hosts reach it. */
+	public Host machine() {
+		return new Host(this.subnet + 1, List.of());
 	}
 
 	public int size() {

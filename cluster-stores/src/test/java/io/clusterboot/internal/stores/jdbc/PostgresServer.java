@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,11 +27,16 @@ public final class PostgresServer implements AutoCloseable {
 
 	private final Path directory;
 
+	private final String address;
+
 	private final int port;
 
-	private PostgresServer(Path programs, Path directory, int port) {
+	private boolean running;
+
+	private PostgresServer(Path programs, Path directory, String address, int port) {
 		this.programs = programs;
 		this.directory = directory;
+		this.address = address;
 		this.port = port;
 	}
 
@@ -39,6 +45,15 @@ public final class PostgresServer implements AutoCloseable {
 	 * @return the server; empty if PostgreSQL is not installed
 	 */
 	public static Optional<PostgresServer> start() throws IOException, InterruptedException {
+		return start("127.0.0.1");
+	}
+
+	/**
+	 * Starts a server for the clients in the subnet of an address of this machine.
+	 * @param address the IPv4 address on which it listens
+	 * @return the server; empty if PostgreSQL is not installed
+	 */
+	public static Optional<PostgresServer> start(String address) throws IOException, InterruptedException {
 		Optional<Path> programs = findPrograms();
 		if (programs.isEmpty()) {
 			return Optional.empty();
@@ -48,12 +63,27 @@ public final class PostgresServer implements AutoCloseable {
 			Files.setOwner(directory,
 					directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
 		}
-		PostgresServer server = new PostgresServer(programs.get(), directory, freePort());
+		PostgresServer server = new PostgresServer(programs.get(), directory, address, freePort());
 		server.run("initdb", "-D", server.data(), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync");
-		server.run("pg_ctl", "-D", server.data(), "-w", "-t", String.valueOf(TIMEOUT_SECONDS), "-l",
-				directory.resolve("log").toString(), "-o",
-				"-p " + server.port + " -c listen_addresses=127.0.0.1 -c fsync=off -k " + directory, "start");
+		Files.writeString(Path.of(server.data(), "pg_hba.conf"), "host all all " + address + "/24 trust\n",
+				StandardOpenOption.APPEND);
+		server.resume();
 		return Optional.of(server);
+	}
+
+	/** Starts the server with its data and its port. */
+	public void resume() throws IOException, InterruptedException {
+		run("pg_ctl", "-D", data(), "-w", "-t", String.valueOf(TIMEOUT_SECONDS), "-l",
+				this.directory.resolve("log").toString(), "-o",
+				"-p %d -c listen_addresses=%s -c fsync=off -k %s".formatted(this.port, this.address, this.directory),
+				"start");
+		this.running = true;
+	}
+
+	/** Ends the server like a crash. It keeps what it has committed. */
+	public void stop() throws IOException, InterruptedException {
+		run("pg_ctl", "-D", data(), "-m", "immediate", "-w", "stop");
+		this.running = false;
 	}
 
 	/** On Debian, the programs of the server are not on the search path. */
@@ -115,12 +145,14 @@ public final class PostgresServer implements AutoCloseable {
 	 * @return the URL, which requires no password
 	 */
 	public String url() {
-		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres";
+		return "jdbc:postgresql://" + this.address + ":" + this.port + "/postgres";
 	}
 
 	@Override
 	public void close() throws IOException, InterruptedException {
-		run("pg_ctl", "-D", data(), "-m", "immediate", "-w", "stop");
+		if (this.running) {
+			stop();
+		}
 		FileSystemUtils.deleteRecursively(this.directory);
 	}
 

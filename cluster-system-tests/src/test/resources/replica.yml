@@ -1,0 +1,9 @@
+# The configuration of Replica.
+spring:
+  application.name: replica
+  task.scheduling.pool.size: 2
+management:
+  endpoints.web.exposure.include: health, cluster
+  endpoint.health:
+    show-details: always
+    group.readiness.include: readinessState, cluster
