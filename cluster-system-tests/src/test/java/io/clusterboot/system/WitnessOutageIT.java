@@ -1,0 +1,124 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import io.clusterboot.system.Deployment.Topology;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Measures how long locks are unavailable if PostgreSQL is the witness and there are no
+ * seed nodes.
+ */
+@Tag("network")
+@Tag("long")
+class WitnessOutageIT {
+
+	private static final Duration LONG_LEASE = Duration.ofSeconds(60);
+
+	private static final Duration DATABASE_OUTAGE = Duration.ofSeconds(20);
+
+	private static final Duration POOL_OUTAGE = Duration.ofSeconds(30);
+
+	@Test
+	@Tag("turn-13")
+	void workContinuesWithoutTheDatabase() {
+		Concurrently.run(List.of(WitnessOutageIT::threeReplicas, WitnessOutageIT::oneReplica));
+	}
+
+	@Test
+	@Tag("turn-14")
+	void workResumesAfterSeveralFailuresAtOnce() {
+		Concurrently.run(List.of(WitnessOutageIT::failuresWithoutTheDatabase, WitnessOutageIT::allCrash));
+	}
+
+	private static void threeReplicas() throws Exception {
+		try (Deployment deployment = new Deployment("three", Topology.WITNESS, 3)) {
+			Outage outage = new Outage(deployment);
+			outage.unnoticed("the database is away for 20 s", deployment::stopDatabase, DATABASE_OUTAGE);
+			outage.unnoticed("all pools are exhausted for 30 s", deployment::exhaustPools, POOL_OUTAGE);
+			outage.unnoticed("the leader loses the database for 45 s",
+					() -> deployment.cutFromDatabase(deployment.leader()), Duration.ofSeconds(45));
+		}
+	}
+
+	private static void oneReplica() throws Exception {
+		try (Deployment deployment = new Deployment("one", Topology.WITNESS, 1)) {
+			Outage outage = new Outage(deployment);
+			outage.unnoticed("the pool is exhausted for 30 s", deployment::exhaustPools, POOL_OUTAGE);
+			ClusterProcess node = deployment.nodes().get(0);
+			node.signal("TERM");
+			assertThat(node.awaitExit(Deployment.TIMEOUT)).contains(143);
+			Instant stopped = Instant.now();
+			node.start();
+			Fleet.until(node::isReady, Deployment.TIMEOUT, () -> node + " is ready");
+			Instant ready = Instant.now();
+			outage.print("start after an orderly stop, from ready until the first lock",
+					Duration.between(ready, deployment.awaitWork(Workload.TILL, stopped)), Duration.ofMillis(500));
+			deployment.recover();
+		}
+	}
+
+	private static void failuresWithoutTheDatabase() throws Exception {
+		try (Deployment deployment = new Deployment("double", Topology.WITNESS, 3)) {
+			Outage outage = new Outage(deployment);
+			killWithoutTheDatabase(deployment, outage, "a deputy", deployment.follower());
+			killWithoutTheDatabase(deployment, outage, "the leader", deployment.leader());
+		}
+	}
+
+	private static void killWithoutTheDatabase(Deployment deployment, Outage outage, String role,
+			ClusterProcess victim) {
+		outage.settle();
+		Fault database = deployment.stopDatabase();
+		Instant killed = outage.settle();
+		Fault dead = deployment.kill(victim);
+		Deployment.waitUntil(killed.plusSeconds(15));
+		Instant returning = Instant.now();
+		assertThat(deployment.history().idleSince(killed.plusSeconds(5), List.of(Workload.TILL)))
+			.as("keys that wait for the database")
+			.isNotEmpty();
+		database.end();
+		Instant returned = Instant.now();
+		// A new leader does not know what the dead replica has owned.
+		outage.print(role + " is killed while the database is away, from its return until the first lock",
+				Duration.between(returned, deployment.awaitWork(Workload.TILL, returning)), Outage.LEADER);
+		dead.end();
+		deployment.recover();
+	}
+
+	private static void allCrash() throws Exception {
+		try (Deployment deployment = new Deployment("all", Topology.WITNESS, 2)) {
+			Outage outage = new Outage(deployment);
+			Instant killed = killAndStartAll(deployment, outage);
+			outage.print("all replicas are killed and start again, until the first lock",
+					Duration.between(killed, deployment.awaitWork(Workload.TILL, killed)),
+					LONG_LEASE.plus(Outage.OWNER));
+			deployment.recover();
+
+			killed = killAndStartAll(deployment, outage);
+			ClusterProcess node = deployment.nodes().get(0);
+			Fleet.until(() -> node.report().filter((report) -> report.size() == 2).isPresent(), Deployment.TIMEOUT,
+					() -> node + " is in a group");
+			Instant command = Instant.now();
+			Deployment.send(node, "POST", "/actuator/cluster", "{\"operation\":\"take-over\"}");
+			outage.print("all replicas are killed and start again, from take-over until the first lock",
+					Duration.between(command, deployment.awaitWork(Workload.TILL, killed)), Outage.LEADER);
+			deployment.recover();
+		}
+	}
+
+	private static Instant killAndStartAll(Deployment deployment, Outage outage) {
+		outage.settle();
+		ClusterProcess.signal("KILL", deployment.nodes());
+		deployment.nodes().forEach((node) -> assertThat(node.awaitExit(Deployment.TIMEOUT)).isPresent());
+		Instant killed = Instant.now();
+		deployment.nodes().forEach(ClusterProcess::start);
+		return killed;
+	}
+
+}
