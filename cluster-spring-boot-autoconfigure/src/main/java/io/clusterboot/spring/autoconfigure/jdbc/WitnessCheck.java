@@ -11,7 +11,6 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.stores.jdbc.UnsupportedDatabaseException;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -21,7 +20,7 @@ import org.springframework.dao.DataAccessException;
 /**
  * Checks the {@link JdbcLeaseStore} once the application is ready. The cluster uses the
  * store only while a seed node is missing, so a misconfiguration would otherwise stay
- * unnoticed until then. Also recommends a witness for clusters with two seed nodes.
+ * unnoticed until then.
  * <p>
  * Without seed nodes, a database that can never be a witness fails the start.
  */
@@ -42,7 +41,7 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.settings.ifAvailable((settings) -> {
-			if (settings.quorum().mode() == QuorumMode.WITNESS && settings.seedNodes().isEmpty()) {
+			if (settings.quorum().mode() == QuorumMode.WITNESS && settings.groupSettings().seedNodes().isEmpty()) {
 				this.leases.ifAvailable(WitnessCheck::requireSupportedDatabase);
 			}
 		});
@@ -75,19 +74,12 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.settings.ifAvailable((settings) -> check(settings.quorum().mode(), settings.seedNodes().size()));
-	}
-
-	private void check(QuorumMode mode, int seedNodes) {
-		if (mode == QuorumMode.WITNESS) {
-			start(() -> this.leases.ifAvailable((leases) -> verify(leases, seedNodes)));
-		}
-		else if (mode == QuorumMode.SEEDS && seedNodes == 2) {
-			Loggers.MEMBERSHIP
-				.info("With two seed nodes, clusterboot.quorum.mode=witness is recommended if they share a "
-						+ "database. Without a witness, if the machine of the first seed node is lost, the other node has "
-						+ "no leader until clusterboot.quorum.expire-after has passed");
-		}
+		this.settings.ifAvailable((settings) -> {
+			if (settings.quorum().mode() == QuorumMode.WITNESS) {
+				int seedNodes = settings.groupSettings().seedNodes().size();
+				start(() -> this.leases.ifAvailable((leases) -> verify(leases, seedNodes)));
+			}
+		});
 	}
 
 	private static void verify(JdbcLeaseStore leases, int seedNodes) {

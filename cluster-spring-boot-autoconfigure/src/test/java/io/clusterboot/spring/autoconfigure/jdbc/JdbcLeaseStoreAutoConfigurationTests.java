@@ -3,8 +3,6 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-import javax.sql.DataSource;
-
 import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
@@ -12,6 +10,7 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
-
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -184,20 +182,6 @@ class JdbcLeaseStoreAutoConfigurationTests {
 
 	private static void assertUsesTheWitnessDataSource(JdbcLeaseStore store) {
 		assertThatIllegalStateException().isThrownBy(() -> store.read("shop")).withMessageContaining("mem:witness");
-	}
-
-	@Test
-	void recommendsAWitnessForTwoSeedNodes(CapturedOutput output) {
-		start("--clusterboot.seed-nodes=127.0.0.1:7946,127.0.0.1:7947").close();
-		assertThat(output).containsOnlyOnce("With two seed nodes, clusterboot.quorum.mode=witness is recommended");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "--clusterboot.seed-nodes=127.0.0.1:7946,127.0.0.1:7947,127.0.0.1:7948",
-			"--clusterboot.quorum.mode=none" })
-	void doesNotRecommendAWitnessOtherwise(String argument, CapturedOutput output) {
-		start(argument).close();
-		assertThat(output).doesNotContain("is recommended");
 	}
 
 	private static ConfigurableApplicationContext start(String... arguments) {
