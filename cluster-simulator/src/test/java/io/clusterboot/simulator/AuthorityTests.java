@@ -54,20 +54,24 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "THREE_SEEDS, CRASH", "THREE_SEEDS, REFUSAL", "TWO_SEEDS_AND_WITNESS, CRASH",
-			"THREE_SEEDS_AND_WITNESS, FREEZE", "DATABASE, CRASH", "DATABASE, FREEZE", "DATABASE, REFUSAL" })
+			"TWO_SEEDS_AND_WITNESS, FREEZE", "THREE_SEEDS_AND_WITNESS, FREEZE", "DATABASE, CRASH", "DATABASE, FREEZE",
+			"DATABASE, REFUSAL" })
 	void theOthersKeepWorkingAndTakeOverWhenAnotherMemberFails(Topology topology, Failure failure) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode owner = others(leader()).get(0);
 			List<SimulatedNode> others = others(owner);
 			moveSingletonsTo(owner, others.get(1));
 			inject(failure, owner);
-			await("owned", 9500, () -> ownsAll(others));
+			// one of two seed nodes asks the witness only when the other one is
+			// unreachable
+			await("owned", (topology == Topology.TWO_SEEDS_AND_WITNESS && failure == Failure.FREEZE) ? 13_000 : 8500,
+					() -> ownsAll(others));
 			assertNotInterrupted(others);
 		});
 	}
 
 	@ParameterizedTest
-	@EnumSource(Topology.class)
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_SEED")
 	void aLeaderThatLeavesHandsOverWithoutAWait(Topology topology) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode leader = leader();
@@ -202,6 +206,29 @@ class AuthorityTests {
 		});
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "ONE_SEED", "TWO_SEEDS_AND_WITNESS" })
+	void newSeedNodesGetTheKeysIfTheOldOnesLeaveInOrder(Topology topology) {
+		forSeeds(topology, 6, () -> {
+			List<SimulatedNode> next = this.cluster.nodes().subList(3, 6);
+			for (SimulatedNode node : next) {
+				node.crash();
+				node.configure(node.settings()
+					.toBuilder()
+					.seedNodes(next.stream().map(SimulatedNode::address).toList())
+					.build());
+				node.start();
+				this.cluster.runFor(20_000);
+			}
+			for (SimulatedNode node : this.cluster.nodes().subList(0, 3)) {
+				node.leave();
+				this.cluster.runFor(5000);
+			}
+			this.cluster.runFor(15_000);
+			await("owned", 45_000, () -> ownsAll(next));
+		});
+	}
+
 	@Test
 	void aSeedNodeThatRestartsBehindACutDoesNotWinTheTie() {
 		forSeeds(Topology.TWO_SEEDS, 2, () -> {
@@ -287,7 +314,7 @@ class AuthorityTests {
 
 	enum Topology {
 
-		TWO_SEEDS(2, QuorumMode.SEEDS, SimulatedStore.DATABASE),
+		ONE_SEED(1, QuorumMode.SEEDS, SimulatedStore.DATABASE), TWO_SEEDS(2, QuorumMode.SEEDS, SimulatedStore.DATABASE),
 		THREE_SEEDS(3, QuorumMode.SEEDS, SimulatedStore.DATABASE),
 		TWO_SEEDS_AND_WITNESS(2, QuorumMode.WITNESS, SimulatedStore.DATABASE),
 		THREE_SEEDS_AND_WITNESS(3, QuorumMode.WITNESS, SimulatedStore.DATABASE),

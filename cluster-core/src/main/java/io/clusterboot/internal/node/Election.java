@@ -176,7 +176,9 @@ final class Election {
 			this.stands = true;
 			this.own.forgetKeyVotersUnlessVoter();
 		}
-		this.votes.request(votersToAsk(), this.witnesses.leaseVersion(), now);
+		// a deputy keeps its vote for the leader until it has the lease
+		this.votes.request((isCandidate() || this.challenges) ? votersToAsk() : Set.of(), this.witnesses.leaseVersion(),
+				now);
 		boolean needed = needsWitness(now);
 		this.witnesses.choose(((this.awaited != null) ? this.awaited : this.membership.group()).settings(), needed,
 				now);
@@ -203,9 +205,10 @@ final class Election {
 	private Set<NodeId> votersToAsk() {
 		MemberTable members = this.membership.tables().members();
 		Set<NodeAddress> addresses = this.own.keyVoters().addresses();
+		addresses.add(this.membership.self.address());
 		addresses.addAll(members.group().allVoters());
 		addresses.addAll(members.group().settings().seedNodes());
-		addresses.addAll(this.membership.settings.seedNodes());
+		addresses.addAll(this.membership.wanted.seedNodes());
 		Set<NodeId> voters = new TreeSet<>(this.witnesses.deputies());
 		for (NodeAddress address : addresses) {
 			MemberRecord record = members.at(address);

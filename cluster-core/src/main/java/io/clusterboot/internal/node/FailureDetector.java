@@ -223,7 +223,7 @@ final class FailureDetector {
 		}
 	}
 
-	/** A peer is certainly gone; see {@link SubjectState#proof}. */
+	/** A peer is considered gone without a wait; see {@link SubjectState#proof}. */
 	void onProof(NodeId peer, Evidence proof, long now) {
 		SubjectState subject = this.subjects.get(peer);
 		if (subject != null && (subject.proof == null || subject.proof.compareTo(proof) < 0)) {

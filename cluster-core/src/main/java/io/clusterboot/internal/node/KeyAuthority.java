@@ -47,10 +47,21 @@ final class KeyAuthority {
 	/** The first vote of each voter in the term, even if it has left since. */
 	private final Map<NodeAddress, Votes.KeyVote> firstVotes = new TreeMap<>();
 
-	/** The token of the witness that an earlier term has had as its ballot. */
+	/**
+	 * A token of the witness that proves nothing, mostly as an earlier term has had it.
+	 */
 	private long usedToken;
 
 	private long lastToken;
+
+	/** Whether the witness was released in order to get an unused token. */
+	private boolean askedForToken;
+
+	/**
+	 * When the group last had voters. Without seed nodes, that is after a take-over,
+	 * whose terms the witness does not know.
+	 */
+	private long hadVotersAt = Validity.NEVER;
 
 	/**
 	 * Since when the leader has lacked key voters; {@link Long#MAX_VALUE} if it does not.
@@ -85,7 +96,11 @@ final class KeyAuthority {
 
 	/** Whether a change of the key voters still needs the votes of leaving members. */
 	boolean isChanging() {
-		return running() != null && this.election.own.keyVoters().former() != null;
+		if (running() == null) {
+			return false;
+		}
+		KeyVoters known = this.election.own.keyVoters();
+		return known.former() != null && known.mayCommit(this.election.votes.asked(), true);
 	}
 
 	/** An operator has stated that the missing voters have ended. */
@@ -99,6 +114,9 @@ final class KeyAuthority {
 	 */
 	void tick(boolean first, long now) {
 		this.tickedAt = now;
+		if (!this.membership.group().voters().addresses().isEmpty()) {
+			this.hadVotersAt = now;
+		}
 		boolean leads = this.membership.isRecordedAsLeader() && this.election.hasMajority(now);
 		KeyTerm running = running();
 		if (running != null && (now >= running.until() || !this.election.isCandidate())) {
@@ -153,12 +171,22 @@ final class KeyAuthority {
 				|| !hasQuorum(voters(votes, (vote) -> this.membership.hasSeen(vote.voter())), now)) {
 			return;
 		}
+		if (tenure != null && tenure.token() == this.usedToken && !this.askedForToken) {
+			// the handover of the last term must not count for the one after this
+			this.askedForToken = true;
+			this.election.witnesses.current().release(now);
+			return;
+		}
+		this.askedForToken = false;
+		this.usedToken = (tenure != null && this.hadVotersAt > tenure.vacantSince()) ? tenure.token() : this.usedToken;
 		this.electors = this.election.own.keyVoters();
 		this.firstVotes.clear();
 		this.takeOverUntil = Validity.NEVER;
 		long number = Math.max(this.membership.group().version(), this.election.witnesses.firstToken());
-		long vacantSince = (tenure != null && tenure.token() != this.usedToken) ? tenure.vacantSince()
-				: vacantSince(votes, now);
+		long vacantSince = vacantSince(votes, now);
+		if (tenure != null) {
+			vacantSince = (tenure.token() != this.usedToken) ? tenure.vacantSince() : now;
+		}
 		this.election.witnesses.onTokensUsed(number);
 		renew(new KeyTerm(number, now, now, now, 0, new KeyTerm.Past(vacantSince, Mandate.NONE, false, first), false),
 				true, now);
@@ -263,12 +291,16 @@ final class KeyAuthority {
 		long version = Math.max(known.version() + 1, term.number());
 		KeyVoters next = known;
 		if (known.former() != null) {
-			if (!known.holds(voters(votes, (vote) -> vote.keyVersion() >= known.version()), witness)) {
+			if (!known.mayCommit(voters(votes, (vote) -> vote.keyVersion() >= known.version()), witness)) {
 				return;
 			}
 			next = known.committed(version);
 		}
-		next = next.next(version, this.membership.group().settings(), staying(votes, known), leaving(votes), witness);
+		List<NodeId> staying = staying(votes, known);
+		next = next.next(version, this.membership.group().settings(), staying, leaving(votes), witness);
+		if (next.isTakenOver() || !next.areThoseOf(this.membership.wanted)) {
+			next = next.passedOn(version, staying, this.membership.self, witness);
+		}
 		if (next != known) {
 			this.election.own.learn(next);
 			this.election.votes.askFrom(now);

@@ -166,7 +166,7 @@ final class Leadership {
 
 	private boolean mayLead(long now) {
 		boolean isNew = this.membership.tables().members().group().isNew()
-				&& !this.membership.settings.seedNodes().isEmpty();
+				&& !this.membership.wanted.seedNodes().isEmpty();
 		return this.election.mayAct(now) && (!isNew || now >= this.mayLeadFrom);
 	}
 
@@ -271,9 +271,9 @@ final class Leadership {
 			.withLeader(this.membership.self, this.membership.wallClock(now), this.election.witnesses.firstToken());
 	}
 
-	/** A seed node that leaves votes until the key voters can do without it. */
+	/** A key voter that leaves votes until the others can do without it. */
 	private List<NodeId> withoutLeavingVoters(List<NodeId> removed) {
-		List<NodeAddress> seeds = this.membership.group().settings().seedNodes();
+		Set<NodeAddress> seeds = this.election.own.keyVoters().addresses();
 		return removed.stream().filter((id) -> {
 			MemberRecord record = this.membership.get(id);
 			return record == null || record.status() != MemberStatus.EXITING || this.membership.isUnreachable(id)

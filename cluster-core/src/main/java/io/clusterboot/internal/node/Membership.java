@@ -45,6 +45,9 @@ final class Membership {
 
 	final ClusterSettings settings;
 
+	/** The settings of the group that this node is configured with. */
+	final GroupSettings wanted;
+
 	final NodeId self;
 
 	final ClusterId clusterId;
@@ -89,6 +92,7 @@ final class Membership {
 			Consumer<Output> output, ChangeListener changeListener, ProtocolListener listener, ValueInterner interner,
 			long clockOffset) {
 		this.settings = settings;
+		this.wanted = settings.groupSettings();
 		this.self = self;
 		this.clusterId = clusterId;
 		this.random = random;
@@ -372,8 +376,7 @@ final class Membership {
 	 * ones.
 	 */
 	void announceWantedSettings() {
-		GroupSettings wanted = this.settings.groupSettings();
-		GroupSettings announced = wanted.equals(this.tables.members().group().settings()) ? null : wanted;
+		GroupSettings announced = this.wanted.equals(group().settings()) ? null : this.wanted;
 		if (!Objects.equals(announced, ownData().wanted())) {
 			updateData(ownData().withWanted(announced));
 		}

@@ -87,7 +87,8 @@ final class OwnVote {
 		}
 		this.votedFor = candidate;
 		this.votedUntil = now + Validity.VOTE_BOUND_MS;
-		this.promisedAt = (request.leaseVersion() != 0) ? now : Long.MAX_VALUE;
+		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self)) ? now
+				: Long.MAX_VALUE;
 		learn(request.keyVoters());
 	}
 

@@ -181,9 +181,6 @@ final class TwoLeases implements Witness {
 	}
 
 	private void renew(HeldLease held, long now) {
-		if (this.membership.isRecordedAsLeader()) {
-			this.own.onNoDeputy();
-		}
 		HeldLease.Write latest = held.latest();
 		List<NodeId> next = this.deputies.next(latest.deputies(), now);
 		boolean urgent = !next.equals(latest.deputies()) || this.highestToken > latest.tokenBound() - TOKENS / 2;
@@ -247,7 +244,7 @@ final class TwoLeases implements Witness {
 		if (now >= held.shortUntil() && this.state != Voter.State.SILENT) {
 			this.state = Voter.State.SILENT;
 			this.membership.notice(Output.Severity.WARN, "witness-renewal",
-					WitnessNotices.bridged(failure, Math.max(0, held.longUntil() - now)));
+					WitnessNotices.bridged(failure, Math.max(0, held.longUntil() - now), !held.deputies().isEmpty()));
 		}
 	}
 
@@ -337,6 +334,10 @@ final class TwoLeases implements Witness {
 		if (!reading.revision().equals(this.lastRevision)) {
 			this.lastRevision = reading.revision();
 			this.revisedAt = now;
+		}
+		if (this.membership.live().stream().noneMatch((member) -> member.id().toString().equals(reading.holder()))) {
+			// jobs must know at once that another group may run them
+			this.state = Voter.State.VOTES_ELSEWHERE;
 		}
 		if (now - this.neededSince >= SUCCESSION_MS) {
 			boolean abandoned = now - this.revisedAt > PlainLease.RENEWAL_MS + LAST_PAUSE_MS;

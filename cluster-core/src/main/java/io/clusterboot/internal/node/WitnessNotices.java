@@ -15,12 +15,13 @@ final class WitnessNotices {
 
 	static String silent(LeaseResult.Failed failure) {
 		return "The witness does not answer: " + failure.reason()
-				+ ". There is no leader until it is back or you use the take-over operation";
+				+ ". This group has no leader until it is back. Another group may still have one, so use the take-over "
+				+ "operation only if all nodes outside this group have ended";
 	}
 
-	static String bridged(LeaseResult.Failed failure, long millis) {
+	static String bridged(LeaseResult.Failed failure, long millis, boolean hasDeputies) {
 		return "The leader cannot renew its lease at the witness: " + failure.reason() + ". It continues for up to "
-				+ millis / 1000 + " s, unless one of its deputies fails";
+				+ millis / 1000 + (hasDeputies ? " s, unless one of its deputies fails" : " s");
 	}
 
 	static String abandoned(DeputyLeaseStore.Reading reading) {

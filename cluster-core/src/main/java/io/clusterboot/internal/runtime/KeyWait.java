@@ -26,8 +26,11 @@ public final class KeyWait {
 			.sorted()
 			.map(String::valueOf)
 			.toList();
-		return "Jobs and locks wait: the leader owes its majority to expired votes, and "
-				+ (absent.isEmpty() ? "the missing seed nodes" : String.join(", ", absent))
+		if (absent.isEmpty()) {
+			return "Jobs and locks wait: former seed nodes have not confirmed the present list, and may run the same "
+					+ "work in another group. If they have certainly ended, use take-over";
+		}
+		return "Jobs and locks wait: the leader owes its majority to expired votes, and " + String.join(", ", absent)
 				+ " may run the same work in another group. " + REMEDY;
 	}
 

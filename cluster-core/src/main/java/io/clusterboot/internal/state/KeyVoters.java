@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
@@ -80,6 +81,21 @@ public record KeyVoters(long version, KeyQuorum current, @Nullable KeyQuorum for
 		return addresses;
 	}
 
+	/**
+	 * Returns whether the last change may be committed. The witness does not keep key
+	 * voters. So where one seed node and the witness were a quorum, each of these seed
+	 * nodes has to know of the change, unless it has left.
+	 * @param acknowledged the members that have acknowledged the change
+	 * @param witness whether the witness votes
+	 */
+	public boolean mayCommit(Collection<NodeId> acknowledged, boolean witness) {
+		VoterSet before = (this.former != null) ? this.former.seeds() : this.current.seeds();
+		boolean replacesWitnessed = before.mode() == QuorumMode.WITNESS && !before.equals(this.current.seeds());
+		return holds(acknowledged, witness) && (!replacesWitnessed || before.addresses()
+			.stream()
+			.allMatch((seed) -> this.left.contains(seed) || hasAddress(acknowledged, seed)));
+	}
+
 	/** Returns these voters after both quorums have acknowledged the last change. */
 	public KeyVoters committed(long version) {
 		return new KeyVoters(version, this.current, null, this.left);
@@ -102,16 +118,54 @@ public record KeyVoters(long version, KeyQuorum current, @Nullable KeyQuorum for
 		VoterSet wanted = seedsOf(settings);
 		VoterSet seeds = KeyQuorum.of(wanted).holds(staying, witness) ? wanted : this.current.seeds();
 		List<NodeId> here = staying.stream().filter((voter) -> seeds.addresses().contains(voter.address())).toList();
-		List<NodeAddress> left = seeds.addresses()
-			.stream()
-			.filter((seed) -> (this.left.contains(seed) || leaving.contains(seed)) && !hasAddress(here, seed))
+		List<NodeAddress> left = Stream.concat(this.current.seeds().addresses().stream(), seeds.addresses().stream())
+			.distinct()
+			.filter((seed) -> (this.left.contains(seed) || leaving.contains(seed)) && !hasAddress(staying, seed))
 			.toList();
-		KeyQuorum quorum = quorum(seeds, here, left.size(), witness);
+		KeyQuorum quorum = quorum(seeds, here, (int) left.stream().filter(seeds.addresses()::contains).count(),
+				witness);
 		boolean same = quorum.equals(this.current);
 		if (same && left.equals(this.left) && this.version != 0) {
 			return this;
 		}
 		return new KeyVoters(version, quorum, same ? null : this.current, left);
+	}
+
+	/**
+	 * Returns the key voters with a new core, if the last members that they depend on are
+	 * leaving and no other seed node is merely missing. Use this only where the seed
+	 * nodes are not expected back: after a take-over, or while their list is being
+	 * replaced.
+	 * @param staying the members that vote and are not leaving
+	 * @param leader the one of them that becomes the core if none is a seed node
+	 * @return the same object if nothing changes
+	 */
+	public KeyVoters passedOn(long version, List<NodeId> staying, NodeId leader, boolean witness) {
+		VoterSet seeds = this.current.seeds();
+		if (this.former != null || !staying.contains(leader) || holds(staying, witness)
+				|| !seeds.addresses()
+					.stream()
+					.allMatch((seed) -> this.left.contains(seed) || hasAddress(staying, seed))) {
+			return this;
+		}
+		List<NodeId> here = staying.stream().filter((voter) -> seeds.addresses().contains(voter.address())).toList();
+		List<NodeId> core = here.isEmpty() ? List.of(leader) : here;
+		return new KeyVoters(version, new KeyQuorum(seeds, core, core.size()), this.current, this.left);
+	}
+
+	/**
+	 * Returns whether the core is one that only a take-over or {@link #passedOn} creates.
+	 */
+	public boolean isTakenOver() {
+		List<NodeId> core = this.current.core();
+		VoterSet seeds = this.current.seeds();
+		return !core.isEmpty()
+				&& (seeds.mode() == QuorumMode.WITNESS || !seeds.addresses().contains(core.get(0).address()));
+	}
+
+	/** Returns whether these are the voters of some settings. */
+	public boolean areThoseOf(GroupSettings settings) {
+		return this.current.seeds().equals(seedsOf(settings));
 	}
 
 	private KeyQuorum quorum(VoterSet seeds, List<NodeId> here, int left, boolean witness) {
@@ -132,7 +186,7 @@ public record KeyVoters(long version, KeyQuorum current, @Nullable KeyQuorum for
 		return this.current;
 	}
 
-	private static boolean hasAddress(List<NodeId> members, NodeAddress address) {
+	private static boolean hasAddress(Collection<NodeId> members, NodeAddress address) {
 		return members.stream().anyMatch((member) -> member.address().equals(address));
 	}
 

@@ -95,6 +95,26 @@ class ElectionTests {
 	}
 
 	@Test
+	void aVoterVotesForTheChallengerOnlyWhileTheLeaderIsSilent() {
+		start(3, Some.group(1, 1, 2, 3), PreviousIncarnation.NONE);
+		assertThat(grants(2, 0)).as("it has not heard from the leader yet").isFalse();
+		assertThat(grants(1, 1000)).isTrue();
+		assertThat(grants(2, 1000 + BOUND - 1)).isFalse();
+		assertThat(grants(2, 1000 + BOUND)).isTrue();
+	}
+
+	@Test
+	void theVotesOfOthersDoNotOutlastASuspension() {
+		candidate(Some.group(1, 1, 2, 3));
+		this.election.tick(0);
+		answer(2, 0, true, 1);
+		this.election.onResumed(2);
+		this.election.tick(2);
+		answer(3, 0, true, 3);
+		assertThat(this.election.hasMajority(3)).isFalse();
+	}
+
+	@Test
 	void aCandidateVotesForItselfAndRequestsTheVotesOfTheOthers() {
 		candidate(Some.group(1, 1, 2, 3));
 		this.election.tick(0);
