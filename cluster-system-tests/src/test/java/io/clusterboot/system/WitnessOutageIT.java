@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 import io.clusterboot.system.Deployment.Topology;
@@ -94,16 +95,17 @@ class WitnessOutageIT {
 	private static void allCrash() throws Exception {
 		try (Deployment deployment = new Deployment("all", Topology.WITNESS, 2)) {
 			Outage outage = new Outage(deployment);
+			// Only take-over can end the wait after the second crash in time.
+			deployment.nodes().forEach((node) -> node.with("--clusterboot.quorum.long-lease=10m"));
 			Instant killed = killAndStartAll(deployment, outage);
+			// On a busy machine, the start can take longer than the lease.
+			Duration wait = Collections.max(List.of(LONG_LEASE, Duration.between(killed, Instant.now())));
 			outage.print("all replicas are killed and start again, until the first lock",
-					Duration.between(killed, deployment.awaitWork(Workload.TILL, killed)),
-					LONG_LEASE.plus(Outage.OWNER));
+					Duration.between(killed, deployment.awaitWork(Workload.TILL, killed)), wait.plus(Outage.OWNER));
 			deployment.recover();
 
 			killed = killAndStartAll(deployment, outage);
 			ClusterProcess node = deployment.nodes().get(0);
-			Fleet.until(() -> node.report().filter((report) -> report.size() == 2).isPresent(), Deployment.TIMEOUT,
-					() -> node + " is in a group");
 			Instant command = Instant.now();
 			Deployment.send(node, "POST", "/actuator/cluster", "{\"operation\":\"take-over\"}");
 			outage.print("all replicas are killed and start again, from take-over until the first lock",
@@ -118,6 +120,11 @@ class WitnessOutageIT {
 		deployment.nodes().forEach((node) -> assertThat(node.awaitExit(Deployment.TIMEOUT)).isPresent());
 		Instant killed = Instant.now();
 		deployment.nodes().forEach(ClusterProcess::start);
+		Fleet.until(
+				() -> deployment.nodes()
+					.stream()
+					.allMatch((node) -> node.report().filter((report) -> report.size() == 2).isPresent()),
+				Deployment.TIMEOUT, () -> "the replicas are one group");
 		return killed;
 	}
 
