@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Updates three nodes from the release to the present build, one after the other, and
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
+ * {@link UpdateWithoutSeedNodes} runs at the same time.
  */
 class ReleasedUpdateIT {
 
@@ -61,7 +63,13 @@ class ReleasedUpdateIT {
 	private List<ClusterProcess> seeds;
 
 	@Test
-	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws Exception {
+	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException {
+		UpdateWithoutSeedNodes seedless = new UpdateWithoutSeedNodes(
+				Files.createDirectory(directory.resolve("seedless")));
+		Concurrently.run(List.of(() -> updateWithSeedNodes(directory), seedless::run));
+	}
+
+	private void updateWithSeedNodes(Path directory) throws Exception {
 		this.shop = new Shop(directory);
 		Instant ended;
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
@@ -261,7 +269,7 @@ class ReleasedUpdateIT {
 		assertThat(runs.get(runs.size() - 1).start()).as("last run with a fixed delay").isAfter(ended.minus(longest));
 	}
 
-	private static void checkLock(List<Work> uses) {
+	static void checkLock(List<Work> uses) {
 		IntStream.range(1, uses.size()).forEach((i) -> {
 			Work before = uses.get(i - 1);
 			Work use = uses.get(i);
