@@ -65,18 +65,22 @@ final class Deputies {
 	 * that may be cut off keeps its deputies, so that they can succeed it.
 	 */
 	List<NodeId> next(List<NodeId> present, long now) {
-		return areMostOverdue(present, now) ? present
+		return areMostSilentFor(Votes.OVERDUE_MS, present, now) ? present
 				: eligible().stream().filter((deputy) -> now < promisedUntil(deputy)).toList();
 	}
 
-	/** Whether most of the holder and its deputies no longer support it. */
+	/**
+	 * Whether most of the holder and its deputies no longer support it. After a cut,
+	 * their promises end up to one renewal apart.
+	 */
 	boolean areMostLost(List<NodeId> present, long now) {
-		return areMostOverdue(present, now) && present.stream().anyMatch((deputy) -> now >= promisedUntil(deputy));
+		return areMostSilentFor(Validity.VOTE_MS - Votes.RENEWAL_MS, present, now)
+				&& present.stream().anyMatch((deputy) -> now >= promisedUntil(deputy));
 	}
 
-	private boolean areMostOverdue(List<NodeId> present, long now) {
+	private boolean areMostSilentFor(long millis, List<NodeId> present, long now) {
 		long overdue = present.stream()
-			.filter((deputy) -> this.membership.isStaying(deputy) && now - promisedAt(deputy) >= Votes.OVERDUE_MS)
+			.filter((deputy) -> this.membership.isStaying(deputy) && now - promisedAt(deputy) >= millis)
 			.count();
 		return 2 * overdue > present.size() + 1;
 	}

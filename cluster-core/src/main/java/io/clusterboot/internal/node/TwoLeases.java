@@ -147,9 +147,12 @@ final class TwoLeases implements Witness {
 		this.minority = this.membership.isMinority();
 		HeldLease held = this.held;
 		if (held != null && now >= validUntil()) {
-			lose(now);
+			lose(WitnessNotices.lapsed(
+					held.deputies().stream().filter((deputy) -> now >= this.deputies.promisedUntil(deputy)).toList()),
+					now);
 		}
 		else if (held != null && now < held.shortUntil() && hasLostMembers(held, wasMinority, now)) {
+			this.membership.notice(Output.Severity.WARN, "witness-lease", WitnessNotices.STEPPED_ASIDE);
 			release(now);
 			this.votes.release(now);
 			this.steppedAsideAt = now;
@@ -174,7 +177,8 @@ final class TwoLeases implements Witness {
 	}
 
 	/** Frees the deputies, one of which may reach the store. */
-	private void lose(long now) {
+	private void lose(String reason, long now) {
+		this.membership.notice(Output.Severity.WARN, "witness-lease", reason);
 		discard(now);
 		this.votes.release(now);
 		this.neededSince = now;
@@ -225,8 +229,7 @@ final class TwoLeases implements Witness {
 			onWritten(attempt, written.token(), now);
 		}
 		else if (this.held != null) {
-			// it has another holder, or was deleted
-			lose(now);
+			lose(WitnessNotices.REFUSED, now);
 		}
 		else {
 			pause(LAST_PAUSE_MS, now);

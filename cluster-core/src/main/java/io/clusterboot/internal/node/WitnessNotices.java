@@ -1,6 +1,9 @@
 package io.clusterboot.internal.node;
 
+import java.util.List;
+
 import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.NodeId;
 
 /** The log lines about a witness that is the only voter. */
 final class WitnessNotices {
@@ -10,7 +13,20 @@ final class WitnessNotices {
 
 	static final String BACK = "The witness answers again";
 
+	static final String STEPPED_ASIDE = "This node no longer holds the lease at the witness: it has released it, "
+			+ "because it does not reach most members. It takes the lease again unless they do";
+
+	static final String REFUSED = "This node no longer holds the lease at the witness: the lease has another "
+			+ "holder, or was deleted";
+
 	private WitnessNotices() {
+	}
+
+	static String lapsed(List<NodeId> silentDeputies) {
+		return "This node no longer holds the lease at the witness: it was not renewed in time"
+				+ (silentDeputies.isEmpty() ? ""
+						: ", and the deputies " + silentDeputies + " have not confirmed this leader")
+				+ ". Jobs and locks wait until a member takes the lease";
 	}
 
 	static String silent(LeaseResult.Failed failure) {

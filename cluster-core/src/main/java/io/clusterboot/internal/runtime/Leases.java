@@ -86,10 +86,17 @@ final class Leases {
 		}
 		catch (Throwable ex) {
 			// Includes errors of the application. The node reports the message.
-			if (answer.complete(new LeaseResult.Failed(ex.toString()))) {
+			if (answer.complete(new LeaseResult.Failed(describe(ex)))) {
 				Loggers.MEMBERSHIP.debug("A request for the lease {} has failed", request.name(), ex);
 			}
 		}
+	}
+
+	/** Returns the message of a failure as a part of a sentence. */
+	private static String describe(Throwable failure) {
+		String message = failure.getMessage();
+		return (message == null || failure instanceof Error) ? failure.toString()
+				: message.strip().replaceFirst("\\.$", "");
 	}
 
 	private LeaseResult perform(Output.LeaseRequest request) {

@@ -297,7 +297,7 @@ final class PrimaryGroupLog {
 	private String presentVoters() {
 		int all = this.group.voters().size();
 		if (all == 0) {
-			return "the witness is the only voter";
+			return "the leader needs the lease at the witness";
 		}
 		int present = all - this.group.missingVoters().size();
 		return present + " of " + all + " seed nodes " + ((present == 1) ? "is" : "are") + " in this group";

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
-import javax.sql.DataSource;
-
 import io.clusterboot.internal.logging.Loggers;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
@@ -66,8 +64,9 @@ final class Connections {
 					: callBorrowed(work, "its DataSource changes the user, the catalog or the schema of the pool");
 		}
 		catch (SQLException ex) {
-			DataAccessException known = new SQLExceptionSubclassTranslator().translate("Witness", null, ex);
-			throw (known != null) ? known : new UncategorizedSQLException("Witness", null, ex);
+			DataAccessException known = new SQLExceptionSubclassTranslator().translate("Accessing the witness", null,
+					ex);
+			throw (known != null) ? known : new UncategorizedSQLException("Accessing the witness", null, ex);
 		}
 	}
 
