@@ -29,8 +29,13 @@ public final class LeaseClock {
 
 	/** Returns the monotonic time plus that of all suspensions. */
 	public long now() {
+		long timeOfDay = this.timeOfDay.getAsLong();
 		long time = this.monotonic.getAsLong();
-		long offset = this.timeOfDay.getAsLong() - time;
+		long offset = timeOfDay - time;
+		if (this.offset - offset > TOLERANCE_MS) {
+			// the thread may have been paused between the two readings
+			offset = this.timeOfDay.getAsLong() - time;
+		}
 		if (offset - this.offset > TOLERANCE_MS) {
 			this.suspended += offset - this.offset;
 		}

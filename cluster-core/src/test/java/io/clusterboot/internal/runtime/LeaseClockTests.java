@@ -1,5 +1,9 @@
 package io.clusterboot.internal.runtime;
 
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +36,23 @@ class LeaseClockTests {
 		assertThat(this.clock.now()).isEqualTo(1100);
 		pass(100, -60_000);
 		assertThat(this.clock.now()).isEqualTo(1200);
+	}
+
+	@Test
+	void aPauseBetweenTheReadingsOfTheTwoClocksIsNoSuspension() {
+		AtomicLong pause = new AtomicLong();
+		LongSupplier paused = () -> {
+			long time = this.monotonic;
+			pass(pause.get(), pause.getAndSet(0));
+			return time;
+		};
+		for (LeaseClock clock : List.of(new LeaseClock(paused, () -> this.monotonic),
+				new LeaseClock(() -> this.monotonic, paused))) {
+			pause.set(5000);
+			clock.now();
+			clock.now();
+			assertThat(clock.suspended()).isZero();
+		}
 	}
 
 	private void pass(long monotonic, long timeOfDay) {
