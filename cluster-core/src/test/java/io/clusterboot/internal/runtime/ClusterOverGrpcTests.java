@@ -17,11 +17,7 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterId;
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberEvent;
-import io.clusterboot.MemberExitingEvent;
-import io.clusterboot.MemberLeavingEvent;
-import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
@@ -52,6 +48,7 @@ class ClusterOverGrpcTests {
 	@Test
 	void fiveNodesFormOneClusterWithOneLeader() {
 		this.cluster.form(5);
+		this.cluster.await("a leader", () -> this.cluster.nodes().stream().anyMatch(ClusterRuntime::isLeader));
 		assertThat(this.cluster.nodes()).filteredOn(ClusterRuntime::isLeader).hasSize(1);
 		assertThat(this.cluster.node(0).state().members()).extracting((member) -> member.upNumber())
 			.doesNotHaveDuplicates();
@@ -130,6 +127,7 @@ class ClusterOverGrpcTests {
 		this.cluster.form(3);
 		ClusterRuntime downed = this.cluster.node(2);
 		NodeId before = downed.self();
+		this.cluster.await("primary", () -> this.cluster.node(0).state().isPrimary());
 		assertThat(this.cluster.node(0).down(before.address())).succeedsWithin(Duration.ofSeconds(5));
 		this.cluster.await("a new incarnation", () -> downed.self().incarnation() > before.incarnation());
 		this.cluster.awaitAgreement(3);
