@@ -3,8 +3,13 @@ package io.clusterboot.benchmarks.ownership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
@@ -17,6 +22,8 @@ final class ClusterBootLocks implements LockSystem {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+	private static final String ECHO = "echo";
+
 	private final List<ClusterNode> nodes = new ArrayList<>();
 
 	private final List<ClusterNode> clients = new ArrayList<>();
@@ -26,6 +33,8 @@ final class ClusterBootLocks implements LockSystem {
 		for (int i = 0; i < 3; i++) {
 			ClusterNode node = ClusterNode
 				.start(ClusterSettings.builder().address(new NodeAddress("127.0.0.1", 0)).seedNodes(seeds).build());
+			node.messenger()
+				.handle(HandlerRegistration.of(ECHO, IncomingMessage::payload, String.class).runningOnEventLoop());
 			this.nodes.add(node);
 			while (node.cluster().state().members().size() <= i) {
 				Thread.onSpinWait();
@@ -46,6 +55,13 @@ final class ClusterBootLocks implements LockSystem {
 			throw new IllegalStateException("No lock after " + TIMEOUT);
 		}
 		return lock::close;
+	}
+
+	/** Asks the leader and waits for its answer, which is the least that a lock needs. */
+	void ask(int client, String text) throws InterruptedException {
+		ClusterNode node = this.clients.get(client);
+		NodeId leader = Objects.requireNonNull(node.cluster().state().leader());
+		node.messenger().call(leader, ECHO, text, Map.of(), String.class, TIMEOUT);
 	}
 
 	@Override

@@ -34,13 +34,18 @@ final class LockMeasures {
 	 * @throws Exception if a lock cannot be acquired
 	 */
 	double free(int threads, int seconds, Histogram times) throws Exception {
+		return repeat(threads, seconds, times, (client, name) -> this.system.lock(client, name).run());
+	}
+
+	/** Repeats an operation as {@link #free} repeats a lock. */
+	static double repeat(int threads, int seconds, Histogram times, Operation operation) throws Exception {
 		long start = System.nanoTime();
 		long end = start + TimeUnit.SECONDS.toNanos(seconds);
 		List<Callable<Histogram>> tasks = new ArrayList<>();
 		for (int i = 0; i < threads; i++) {
 			String name = "free-" + i;
 			int client = i % 2;
-			tasks.add(() -> lockUntil(end, client, name));
+			tasks.add(() -> repeatUntil(end, client, name, operation));
 		}
 		for (Histogram result : runAll(tasks)) {
 			times.add(result);
@@ -48,12 +53,12 @@ final class LockMeasures {
 		return times.getTotalCount() * 1e9 / (System.nanoTime() - start);
 	}
 
-	private Histogram lockUntil(long end, int client, String name) throws Exception {
+	private static Histogram repeatUntil(long end, int client, String name, Operation operation) throws Exception {
 		Histogram times = new Histogram(3);
 		long now = System.nanoTime();
 		while (now < end) {
 			long before = now;
-			this.system.lock(client, name).run();
+			operation.run(client, name);
 			now = System.nanoTime();
 			times.recordValue(now - before);
 		}
@@ -109,6 +114,13 @@ final class LockMeasures {
 		finally {
 			executor.shutdownNow();
 		}
+	}
+
+	/** What a thread repeats. */
+	interface Operation {
+
+		void run(int client, String name) throws Exception;
+
 	}
 
 	/** Lets two clients wait for the lock in turn. */

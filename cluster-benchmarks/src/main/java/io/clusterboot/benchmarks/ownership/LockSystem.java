@@ -1,5 +1,8 @@
 package io.clusterboot.benchmarks.ownership;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * A measured system with two clients that acquire the same locks.
  */
@@ -13,6 +16,20 @@ interface LockSystem extends AutoCloseable {
 	 * @throws Exception if the lock cannot be acquired
 	 */
 	Runnable lock(int client, String name) throws Exception;
+
+	/**
+	 * Acquires locks that stay held during a measure.
+	 * @param names their names
+	 * @return releases them, in the same thread
+	 * @throws Exception if a lock cannot be acquired
+	 */
+	default Runnable hold(List<String> names) throws Exception {
+		List<Runnable> releases = new ArrayList<>();
+		for (String name : names) {
+			releases.add(lock(releases.size() % 2, name));
+		}
+		return () -> releases.forEach(Runnable::run);
+	}
 
 	@Override
 	void close();

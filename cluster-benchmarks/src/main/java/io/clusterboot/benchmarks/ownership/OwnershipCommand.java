@@ -1,10 +1,13 @@
 package io.clusterboot.benchmarks.ownership;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -26,13 +29,23 @@ public final class OwnershipCommand implements Callable<Integer> {
 
 	static final int THREADS = 16;
 
+	/** How many other locks are held during the second measure with many threads. */
+	private static final int HELD = 4096;
+
+	private static final String MANY = "lock_" + THREADS;
+
+	private static final String MANY_WHILE_HELD = MANY + "_held";
+
+	private final Map<System, Map<String, Result>> results = new LinkedHashMap<>();
+
 	private final JsonMapper mapper = JsonMapper.builder().build();
 
 	@Spec
 	private @Nullable CommandSpec spec;
 
-	@Option(names = "--system", required = true, description = "The system: ${COMPLETION-CANDIDATES}.")
-	private System system = System.clusterboot;
+	@Option(names = "--system", required = true, split = ",",
+			description = "The systems: ${COMPLETION-CANDIDATES}. With clusterboot and others, the ratios follow.")
+	private List<System> systems = new ArrayList<>();
 
 	@Option(names = "--seconds", defaultValue = "5",
 			description = "The duration of each measure of locks. Defaults to ${DEFAULT-VALUE}.")
@@ -63,24 +76,34 @@ public final class OwnershipCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws Exception {
-		if (this.system != System.pekko) {
-			try (LockSystem locks = startLocks()) {
-				measureLocks(new LockMeasures(locks));
-			}
+		for (System system : this.systems) {
+			measure(system);
 		}
-		if (this.system.hasSingletons() && this.leaves + this.crashes > 0) {
-			try (SingletonMeasures singletons = new SingletonMeasures(this.system)) {
-				Histogram pauses = new Histogram(3);
-				print("singleton_leave", null, singletons.leave(this.leaves, pauses));
-				print("singleton_pause", null, pauses);
-				print("singleton_crash", null, singletons.crash(this.crashes));
-			}
+		Map<String, Result> own = this.results.remove(System.clusterboot);
+		if (own != null && !this.results.isEmpty()) {
+			printRatios(own);
 		}
 		return 0;
 	}
 
-	private LockSystem startLocks() throws InterruptedException {
-		return switch (this.system) {
+	private void measure(System system) throws Exception {
+		if (system != System.pekko) {
+			try (LockSystem locks = startLocks(system)) {
+				measureLocks(system, locks);
+			}
+		}
+		if (system.hasSingletons() && this.leaves + this.crashes > 0) {
+			try (SingletonMeasures singletons = new SingletonMeasures(system)) {
+				Histogram pauses = new Histogram(3);
+				print(system, "singleton_leave", null, singletons.leave(this.leaves, pauses));
+				print(system, "singleton_pause", null, pauses);
+				print(system, "singleton_crash", null, singletons.crash(this.crashes));
+			}
+		}
+	}
+
+	private LockSystem startLocks(System system) throws InterruptedException {
+		return switch (system) {
 			case clusterboot -> new ClusterBootLocks();
 			case redis -> new RedisLocks("127.0.0.1", this.redisPort);
 			case postgresql -> new PostgreSqlLocks(dataSource());
@@ -93,26 +116,69 @@ public final class OwnershipCommand implements Callable<Integer> {
 	private HikariDataSource dataSource() {
 		HikariConfig config = new HikariConfig();
 		config.setJdbcUrl(this.postgresql);
-		config.setMaximumPoolSize(THREADS);
+		config.setMaximumPoolSize(THREADS + 1);
 		return new HikariDataSource(config);
 	}
 
-	private void measureLocks(LockMeasures measures) throws Exception {
-		measures.free(1, this.warmup, new Histogram(3));
-		Histogram one = new Histogram(3);
-		print("lock_1", measures.free(1, this.seconds, one), one);
-		measures.free(THREADS, this.warmup, new Histogram(3));
-		Histogram many = new Histogram(3);
-		print("lock_" + THREADS, measures.free(THREADS, this.seconds, many), many);
+	private void measureLocks(System system, LockSystem locks) throws Exception {
+		LockMeasures measures = new LockMeasures(locks);
+		take(system, "lock_1", (seconds, times) -> measures.free(1, seconds, times));
+		if (locks instanceof ClusterBootLocks cluster) {
+			take(system, "ask_1", (seconds, times) -> LockMeasures.repeat(1, seconds, times, cluster::ask));
+		}
+		take(system, MANY, (seconds, times) -> measures.free(THREADS, seconds, times));
+		Runnable release = locks.hold(IntStream.range(0, HELD).mapToObj((i) -> "held-" + i).toList());
+		try {
+			take(system, MANY_WHILE_HELD, (seconds, times) -> measures.free(THREADS, seconds, times));
+		}
+		finally {
+			release.run();
+		}
 		measures.handOver(this.warmup, new Histogram(3));
 		Histogram handOver = new Histogram(3);
 		measures.handOver(this.seconds, handOver);
-		print("lock_handover", null, handOver);
+		print(system, "lock_handover", null, handOver);
 	}
 
-	private void print(String measure, @Nullable Double perSecond, Histogram times) {
+	private void take(System system, String name, Measure measure) throws Exception {
+		measure.take(this.warmup, new Histogram(3));
+		Histogram times = new Histogram(3);
+		double perSecond = measure.take(this.seconds, times);
+		this.results.computeIfAbsent(system, (key) -> new LinkedHashMap<>())
+			.put(name, new Result(perSecond, times.getValueAtPercentile(50)));
+		print(system, name, perSecond, times);
+	}
+
+	/**
+	 * Divides the rates by those of the other systems, and the median time by that of an
+	 * ask.
+	 */
+	private void printRatios(Map<String, Result> own) {
+		this.results.forEach((system, other) -> {
+			for (String measure : List.of(MANY, MANY_WHILE_HELD)) {
+				printRatio(measure, system.name(),
+						result(own, measure).perSecond() / result(other, measure).perSecond());
+			}
+		});
+		printRatio("lock_1", "ask_1",
+				(double) result(own, "lock_1").medianNanos() / result(own, "ask_1").medianNanos());
+	}
+
+	private static Result result(Map<String, Result> results, String measure) {
+		return Objects.requireNonNull(results.get(measure));
+	}
+
+	private void printRatio(String measure, String against, double ratio) {
 		Map<String, Object> line = new LinkedHashMap<>();
-		line.put("system", this.system.name());
+		line.put("measure", measure);
+		line.put("against", against);
+		line.put("ratio", Math.round(ratio * 100) / 100.0);
+		print(line);
+	}
+
+	private void print(System system, String measure, @Nullable Double perSecond, Histogram times) {
+		Map<String, Object> line = new LinkedHashMap<>();
+		line.put("system", system.name());
 		line.put("measure", measure);
 		if (perSecond != null) {
 			line.put("perSecond", Math.round(perSecond));
@@ -121,9 +187,23 @@ public final class OwnershipCommand implements Callable<Integer> {
 		line.put("p50Micros", times.getValueAtPercentile(50) / 1000.0);
 		line.put("p99Micros", times.getValueAtPercentile(99) / 1000.0);
 		line.put("maxMicros", times.getMaxValue() / 1000.0);
+		print(line);
+	}
+
+	private void print(Map<String, Object> line) {
 		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
 		out.println(this.mapper.writeValueAsString(line));
 		out.flush();
+	}
+
+	/** Takes a measure for some seconds, and returns its rate per second. */
+	private interface Measure {
+
+		double take(int seconds, Histogram times) throws Exception;
+
+	}
+
+	private record Result(double perSecond, long medianNanos) {
 	}
 
 	/** The measured systems. */

@@ -3,6 +3,7 @@ package io.clusterboot.benchmarks.ownership;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 
 import com.zaxxer.hikari.HikariDataSource;
 
@@ -25,6 +26,24 @@ final class PostgreSqlLocks implements LockSystem {
 		return () -> {
 			try (connection) {
 				execute(connection, "select pg_advisory_unlock(hashtext(?))", name);
+			}
+			catch (SQLException ex) {
+				throw new IllegalStateException(ex);
+			}
+		};
+	}
+
+	/** Uses one connection for all locks, as a pool has too few. */
+	@Override
+	public Runnable hold(List<String> names) throws SQLException {
+		Connection connection = this.dataSource.getConnection();
+		for (String name : names) {
+			execute(connection, "select pg_advisory_lock(hashtext(?))", name);
+		}
+		return () -> {
+			try (connection;
+					PreparedStatement statement = connection.prepareStatement("select pg_advisory_unlock_all()")) {
+				statement.execute();
 			}
 			catch (SQLException ex) {
 				throw new IllegalStateException(ex);

@@ -7,8 +7,6 @@ import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,21 +20,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class OwnershipCommandTests {
 
-	@ParameterizedTest
-	@ValueSource(strings = { "clusterboot", "hazelcast" })
-	void measuresLocks(String system) {
-		List<JsonNode> lines = run("--system", system, "--leaves", "0", "--crashes", "0");
-		assertThat(lines).extracting((line) -> line.path("measure").asString())
-			.containsExactly("lock_1", "lock_16", "lock_handover");
-		assertThat(lines).allSatisfy((line) -> assertThat(line.path("count").asLong()).isPositive());
+	@Test
+	void measuresLocksAndComparesThem() {
+		List<JsonNode> lines = run("--system", "clusterboot,hazelcast", "--leaves", "0", "--crashes", "0");
+		assertThat(lines.subList(0, 9)).allSatisfy((line) -> assertThat(line.path("count").asLong()).isPositive())
+			.extracting((line) -> line.path("measure").asString())
+			.containsExactly("lock_1", "ask_1", "lock_16", "lock_16_held", "lock_handover", "lock_1", "lock_16",
+					"lock_16_held", "lock_handover");
+		assertThat(lines.subList(9, lines.size()))
+			.allSatisfy((line) -> assertThat(line.path("ratio").asDouble()).isPositive())
+			.extracting((line) -> line.path("against").asString())
+			.containsExactly("hazelcast", "hazelcast", "ask_1");
 	}
 
 	@Test
 	void measuresHowFastASingletonContinues() {
 		List<JsonNode> lines = run("--system", "clusterboot", "--leaves", "1", "--crashes", "1");
-		assertThat(lines.subList(3, 6)).extracting((line) -> line.path("measure").asString())
+		assertThat(lines.subList(5, 8)).extracting((line) -> line.path("measure").asString())
 			.containsExactly("singleton_leave", "singleton_pause", "singleton_crash");
-		assertThat(lines.subList(3, 6)).allSatisfy((line) -> assertThat(line.path("count").asLong()).isOne());
+		assertThat(lines.subList(5, 8)).allSatisfy((line) -> assertThat(line.path("count").asLong()).isOne());
 	}
 
 	private static List<JsonNode> run(String... arguments) {
