@@ -48,7 +48,13 @@ public final class LockNotAcquiredException extends ClusterException {
 		NOT_STARTED,
 
 		/** This node leaves its cluster or has stopped. It gets no further locks. */
-		STOPPED
+		STOPPED,
+
+		/**
+		 * This member holds or waits for as many locks as it can. It keeps them, and gets
+		 * further ones when it has released some.
+		 */
+		TOO_MANY
 
 	}
 

@@ -8,9 +8,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.TrustManager;
-
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
@@ -34,6 +31,8 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +77,9 @@ public final class ClusterNode implements AutoCloseable {
 				new Codecs(from.codecs), this.executor);
 		this.shutdown = new ShutdownSequence(this.cluster, from.settings.shutdownTimeout());
 		this.messagingServices = new MessagingServices(this.cluster, this.messenger, this.shutdown);
-		this.ownershipServices = new OwnershipServices(this.cluster, this.messenger, this.shutdown, (event) -> {
-		});
+		this.ownershipServices = new OwnershipServices(this.cluster, this.messenger, from.messaging.maxPayloadBytes(),
+				this.shutdown, (event) -> {
+				});
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
@@ -28,12 +29,13 @@ public final class OwnershipServices implements AutoCloseable {
 	 * Starts the services.
 	 * @param cluster the membership
 	 * @param messenger the messaging
+	 * @param maxPayloadBytes the size of its largest payload
 	 * @param shutdown receives the steps that end the services
 	 * @param events receives the events of ownership, on the thread of the owner
 	 */
-	public OwnershipServices(ClusterRuntime cluster, Messenger messenger, ShutdownSequence shutdown,
-			Consumer<Object> events) {
-		this.runtime = new OwnershipRuntime(cluster, messenger);
+	public OwnershipServices(ClusterRuntime cluster, Messenger messenger, int maxPayloadBytes,
+			ShutdownSequence shutdown, Consumer<Object> events) {
+		this.runtime = new OwnershipRuntime(cluster, messenger, new Capacity(maxPayloadBytes));
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
 		this.locks = new DefaultClusterLocks(this.runtime);
 		shutdown.add(ShutdownStage.WORK, this.ownership::stop, (failure) -> {

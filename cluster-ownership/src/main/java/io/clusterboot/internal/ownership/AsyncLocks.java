@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,20 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** The locks of a node that belong to handles. An attempt that waits uses no thread. */
 final class AsyncLocks {
 
-	private static final long IDLE_SECONDS = 10;
-
 	private final LockAttempts attempts;
 
-	/**
-	 * Completes the futures. It has no limit, so that a callback that blocks does not
-	 * delay the news that a lock is lost. Its threads end when they are idle.
-	 */
-	private final Executor callbacks = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
-			new SynchronousQueue<>(), (task) -> {
-				Thread thread = new Thread(task, "cluster-lock");
-				thread.setDaemon(true);
-				return thread;
-			});
+	/** Completes the attempts. */
+	private final Executor callbacks = new CallbackThreads();
+
+	/** Reports lost locks. That news must not wait behind a burst of attempts. */
+	private final Executor losses = new CallbackThreads();
 
 	private final AtomicInteger held = new AtomicInteger();
 
@@ -102,7 +93,7 @@ final class AsyncLocks {
 					AsyncLocks.this.callbacks.execute(() -> complete(result));
 				}
 			}
-			if (this.claim.isLost() && !this.closed.get()) {
+			if (this.claim.isLost() && this.claim.token() != 0 && !this.closed.get()) {
 				reportLoss();
 			}
 		}
@@ -127,7 +118,7 @@ final class AsyncLocks {
 		}
 
 		private void reportLoss() {
-			AsyncLocks.this.callbacks.execute(() -> this.lost.complete(null));
+			AsyncLocks.this.losses.execute(() -> this.lost.complete(null));
 		}
 
 		private void close() {

@@ -4,7 +4,7 @@ package io.clusterboot.internal.ownership;
  * Is notified of what happens to a claim, in order. The methods must return at once, as
  * they delay all claims of the process.
  */
-interface ClaimListener {
+public interface ClaimListener {
 
 	/** Whether work runs under the key, which must end before this process leaves. */
 	default boolean isWorking() {
@@ -28,6 +28,11 @@ interface ClaimListener {
 
 	/** See {@link SessionOutput.Lost}. */
 	void onLost();
+
+	/** The process has no room for the lock. See also {@link SessionOutput.Refused}. */
+	default void onRefused() {
+		onLost();
+	}
 
 	/**
 	 * This node stops. The claim gets no key from now on, and work that still runs must

@@ -2,6 +2,7 @@ package io.clusterboot.internal.ownership;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,16 +86,23 @@ public final class DefaultOwnership implements Ownership {
 
 	@Override
 	public CompletableFuture<List<OwnedKey>> owners() {
-		return askLeader(OwnershipQuery.getDefaultInstance(), OwnershipOwners.class).thenApply((answer) -> {
-			if (answer == null || !answer.getKnown()) {
+		return owners(OwnershipQuery.newBuilder().setPaged(true).build(), new ArrayList<>());
+	}
+
+	/** Adds one page of keys to those before it, and asks for the next one. */
+	private CompletableFuture<List<OwnedKey>> owners(OwnershipQuery query, List<OwnedKey> keys) {
+		return askLeader(query, OwnershipOwners.class).thenCompose((page) -> {
+			if (page == null || !page.getKnown()) {
 				throw new NotPrimaryException("The leader does not know all owners yet");
 			}
 			Instant now = Instant.now();
-			return answer.getKeysList()
-				.stream()
-				.map((key) -> toOwnedKey(key, now))
-				.sorted(Comparator.comparing(OwnedKey::key))
-				.toList();
+			page.getKeysList().forEach((key) -> keys.add(toOwnedKey(key, now)));
+			if (page.getMore()) {
+				OwnershipKey last = page.getKeys(page.getKeysCount() - 1);
+				return owners(query.toBuilder().setAfter(last).build(), keys);
+			}
+			return CompletableFuture
+				.completedFuture(keys.stream().sorted(Comparator.comparing(OwnedKey::key)).toList());
 		});
 	}
 
@@ -109,9 +117,10 @@ public final class DefaultOwnership implements Ownership {
 		if (member != null) {
 			move.setHost(member.host()).setPort(member.port());
 		}
-		return askLeader(move.build(), String.class).thenAccept((problem) -> {
-			if (problem != null && !problem.isEmpty()) {
-				throw new IllegalArgumentException(problem);
+		return askLeader(move.build(), String.class).thenAccept((answer) -> {
+			String refusal = MessageConverter.refusalFromWire(answer);
+			if (refusal != null) {
+				throw new IllegalArgumentException(refusal);
 			}
 		});
 	}

@@ -38,6 +38,8 @@ public final class LockClaim implements ClaimListener {
 
 	private volatile boolean stopped;
 
+	private volatile boolean refused;
+
 	private boolean released;
 
 	/**
@@ -83,6 +85,9 @@ public final class LockClaim implements ClaimListener {
 		if (this.stopped) {
 			return LockRefusal.STOPPED;
 		}
+		if (this.refused) {
+			return LockRefusal.TOO_MANY;
+		}
 		if (this.token != 0 && !this.lost) {
 			return switch (this.verdict) {
 				case ACCEPTED -> null;
@@ -124,10 +129,26 @@ public final class LockClaim implements ClaimListener {
 			Loggers.OWNERSHIP
 				.warn("Lock '{}' is lost, because its lease has expired. The leader of the cluster did not "
 						+ "answer in time, or this process was paused", this.name);
-			if (this.working && this.thread != null) {
-				this.thread.interrupt();
-			}
+			interruptWork();
 			this.runtime.afterSession(this.onChange);
+		}
+	}
+
+	@Override
+	public synchronized void onRefused() {
+		this.refused = true;
+		this.lost = true;
+		if (this.token != 0 && !this.released) {
+			Loggers.OWNERSHIP.warn("Lock '{}' is lost, because the new leader runs the first release, "
+					+ "which cannot learn as many locks as this member holds. The older locks stay", this.name);
+			interruptWork();
+		}
+		this.runtime.afterSession(this.onChange);
+	}
+
+	private void interruptWork() {
+		if (this.working && this.thread != null) {
+			this.thread.interrupt();
 		}
 	}
 

@@ -34,6 +34,10 @@ enum LockRefusal {
 					+ "are initialized and the web server runs. Acquire the lock in an ApplicationRunner, or in a "
 					+ "listener for the ApplicationReadyEvent"),
 
+	TOO_MANY(Reason.TOO_MANY, Level.WARN, "this member has reached its limit of locks: " + Capacity.MAX_LOCKS
+			+ " that it holds or waits for, and "
+			+ "fewer with a small clusterboot.messaging.max-payload-size or under a leader of the first release"),
+
 	STOPPED(Reason.STOPPED, Level.INFO, "this member leaves the cluster");
 
 	private final Reason reason;

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message between the session of a process and the coordinator at the leader. Messages
@@ -33,26 +34,34 @@ public sealed interface Message {
 	 * changed
 	 * @param claims the claims
 	 * @param released the claims that have ended, unless the report is complete
+	 * @param position null unless the registration asks for batches, in which case no
+	 * report is {@code complete}
 	 */
 	record Report(long process, long registration, long number, long sentAt, long highest, long runningFor,
 			long remembersFor, long formerOwnersFor, long otherGroupFor, boolean complete, List<Claim> claims,
-			List<Release> released) implements Message {
+			List<Release> released, @Nullable Position position) implements Message {
 
 		public Report {
 			claims = List.copyOf(claims);
 			released = List.copyOf(released);
 		}
 
+		boolean hasChanges() {
+			return !this.claims.isEmpty() || !this.released.isEmpty();
+		}
+
 	}
 
 	/**
-	 * From the coordinator: asks the session for a complete report under a new number. A
+	 * From the coordinator: asks the session to report all claims under a new number. A
 	 * session accepts only a number that is higher than all that it knows, and then
 	 * ignores all coordinators that it reported to before.
 	 *
 	 * @param registration the number
+	 * @param batches whether the coordinator reads batches of changes; one of the first
+	 * release needs complete reports
 	 */
-	record Registration(long registration) implements Message {
+	record Registration(long registration, boolean batches) implements Message {
 	}
 
 	/**
@@ -67,9 +76,11 @@ public sealed interface Message {
 	 * @param recalled the claims whose keys the session must release
 	 * @param waiting the claims whose keys have another owner
 	 * @param keys the state of keys that the session claims
+	 * @param position null unless the session reports in batches
 	 */
 	record Answer(long registration, long number, long sentAt, long highest, List<Grant> grants, List<Long> revoked,
-			List<Long> recalled, List<Long> waiting, List<KeyState> keys) implements Message {
+			List<Long> recalled, List<Long> waiting, List<KeyState> keys,
+			@Nullable Position position) implements Message {
 
 		public Answer {
 			grants = List.copyOf(grants);
@@ -79,6 +90,34 @@ public sealed interface Message {
 			keys = List.copyOf(keys);
 		}
 
+		/**
+		 * Whether the coordinator counts each key of the session that it does not revoke.
+		 */
+		boolean renews() {
+			return this.position == null || this.position.whole();
+		}
+
+		boolean hasChanges() {
+			return !this.grants.isEmpty() || !this.recalled.isEmpty() || !this.waiting.isEmpty()
+					|| !this.keys.isEmpty();
+		}
+
+	}
+
+	/**
+	 * How far the batches of one registration have come. Each side numbers its messages
+	 * that have changes, from 1, and keeps them until the other side has received them.
+	 * So a renewal needs no content.
+	 *
+	 * @param sent the number of this batch; in a message without changes, that of the
+	 * last batch
+	 * @param received the last batch of the other side that has arrived, with all before
+	 * it
+	 * @param whole in a report, whether the batches up to {@code sent} have all claims
+	 * that the session had when it registered. In an answer, whether the coordinator has
+	 * these batches and lists all revoked claims; only then is the lease renewed
+	 */
+	record Position(long sent, long received, boolean whole) {
 	}
 
 	/**

@@ -8,10 +8,12 @@ import io.clusterboot.internal.ownership.v1.OwnershipClaim;
 import io.clusterboot.internal.ownership.v1.OwnershipGrant;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipPosition;
 import io.clusterboot.internal.ownership.v1.OwnershipProcess;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipRelease;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
+import org.jspecify.annotations.Nullable;
 
 /** Converts messages to and from protobuf. */
 final class MessageConverter {
@@ -29,9 +31,36 @@ final class MessageConverter {
 		if (message instanceof Message.Handover handover) {
 			return toWire(handover);
 		}
+		Message.Registration request = (Message.Registration) message;
 		return OwnershipRegistration.newBuilder()
-			.setRegistration(((Message.Registration) message).registration())
+			.setRegistration(request.registration())
+			.setBatches(request.batches())
 			.build();
+	}
+
+	static Message.Registration fromWire(OwnershipRegistration wire) {
+		return new Message.Registration(wire.getRegistration(), wire.getBatches());
+	}
+
+	private static OwnershipPosition toWire(Message.Position position) {
+		return OwnershipPosition.newBuilder()
+			.setSent(position.sent())
+			.setReceived(position.received())
+			.setWhole(position.whole())
+			.build();
+	}
+
+	private static Message.Position fromWire(OwnershipPosition wire) {
+		return new Message.Position(wire.getSent(), wire.getReceived(), wire.getWhole());
+	}
+
+	/** The answer to a move, which the first release has defined as a string. */
+	static String refusalToWire(@Nullable String refusal) {
+		return (refusal != null) ? refusal : "";
+	}
+
+	static @Nullable String refusalFromWire(@Nullable String wire) {
+		return (wire == null || wire.isEmpty()) ? null : wire;
 	}
 
 	private static OwnershipHandover toWire(Message.Handover handover) {
@@ -68,6 +97,9 @@ final class MessageConverter {
 			.setFormerOwnersFor(report.formerOwnersFor())
 			.setOtherGroupFor(report.otherGroupFor())
 			.setComplete(report.complete());
+		if (report.position() != null) {
+			wire.setPosition(toWire(report.position()));
+		}
 		for (Message.Claim claim : report.claims()) {
 			wire.addClaims(OwnershipClaim.newBuilder()
 				.setNumber(claim.number())
@@ -95,6 +127,9 @@ final class MessageConverter {
 			.addAllRevoked(answer.revoked())
 			.addAllRecalled(answer.recalled())
 			.addAllWaiting(answer.waiting());
+		if (answer.position() != null) {
+			wire.setPosition(toWire(answer.position()));
+		}
 		for (Message.Grant grant : answer.grants()) {
 			wire.addGrants(OwnershipGrant.newBuilder()
 				.setNumber(grant.number())
@@ -142,7 +177,8 @@ final class MessageConverter {
 				wire.getReleasedList()
 					.stream()
 					.map((release) -> new Message.Release(release.getNumber(), fromWire(release.getCheckpoint())))
-					.toList());
+					.toList(),
+				wire.hasPosition() ? fromWire(wire.getPosition()) : null);
 	}
 
 	static Message.Answer fromWire(OwnershipAnswer wire) {
@@ -152,7 +188,8 @@ final class MessageConverter {
 			.map((grant) -> new Message.Grant(grant.getNumber(), grant.getToken(), fromWire(grant.getCheckpoint()),
 					grant.getReleased(), new Vacancy(grant.getVacantFor(), grant.getHeldBefore())))
 			.toList(), wire.getRevokedList(), wire.getRecalledList(), wire.getWaitingList(),
-				wire.getKeysList().stream().map(MessageConverter::fromWire).toList());
+				wire.getKeysList().stream().map(MessageConverter::fromWire).toList(),
+				wire.hasPosition() ? fromWire(wire.getPosition()) : null);
 	}
 
 	static Message.KeyState fromWire(OwnershipKey wire) {
@@ -165,7 +202,7 @@ final class MessageConverter {
 				: new Checkpoint(wire.getToken(), wire.getNumber(), wire.getText());
 	}
 
-	private static ClaimKind kind(boolean lock) {
+	static ClaimKind kind(boolean lock) {
 		return lock ? ClaimKind.LOCK : ClaimKind.SINGLETON;
 	}
 

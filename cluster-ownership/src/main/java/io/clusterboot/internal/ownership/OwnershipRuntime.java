@@ -1,14 +1,16 @@
 package io.clusterboot.internal.ownership;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 import io.clusterboot.Cluster;
@@ -17,11 +19,9 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
-import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
@@ -30,26 +30,24 @@ import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.LeaseClock;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.Messenger;
-import io.clusterboot.messaging.UndeliveredException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the {@link Session} and the {@link Coordinator} of a process with messages,
- * the clock and the state of the cluster. Has a thread only while the process claims keys
- * or coordinates others. Safe for use by many threads.
+ * Connects the {@link Session} of a process with messages, the clock and the state of the
+ * cluster, and passes the messages for the leader to the {@link CoordinatorRuntime}. Has
+ * a thread only while the process claims keys or coordinates others. Safe for use by many
+ * threads.
  */
 public final class OwnershipRuntime implements AutoCloseable {
 
 	/** The handler of all messages about ownership. */
 	static final String HANDLER = "clusterboot.ownership";
 
-	/** How long the thread waits for further work. */
-	private static final long IDLE_SECONDS = 10;
-
 	private final ClusterRuntime cluster;
 
-	private final Messenger messenger;
+	private final Capacity capacity;
 
 	/** Guards the session, its clock and the listeners. */
 	private final Object sessionLock = new Object();
@@ -71,26 +69,14 @@ public final class OwnershipRuntime implements AutoCloseable {
 	/** What to do outside of the lock. */
 	private final List<Runnable> afterSession = new ArrayList<>();
 
-	/** Guards the coordinator. */
-	private final Object coordinatorLock = new Object();
+	private final Outbox outbox;
 
-	private final Coordinator coordinator;
+	private final Alarm alarm;
 
-	/** What to do outside of the lock. */
-	private final List<Runnable> afterCoordinator = new ArrayList<>();
+	private final CoordinatorRuntime coordinator;
 
-	/** The last state that the coordinator knows. */
-	private @Nullable ClusterState state;
-
-	private @Nullable KeyTerm term;
-
-	private final ScheduledThreadPoolExecutor timer;
-
-	private final Object timerLock = new Object();
-
-	private @Nullable ScheduledFuture<?> wakeUp;
-
-	private long wakeUpAt = Long.MAX_VALUE;
+	/** Handles each type of message, and returns the answer, if it has one. */
+	private final Map<Class<?>, MessageHandler> routes = new LinkedHashMap<>();
 
 	private final Runnable handler;
 
@@ -100,40 +86,59 @@ public final class OwnershipRuntime implements AutoCloseable {
 	 * Creates the runtime of a node, before the node joins its cluster.
 	 * @param cluster the membership of the node
 	 * @param messenger its messaging
+	 * @param capacity what fits into its messages
 	 */
-	public OwnershipRuntime(ClusterRuntime cluster, Messenger messenger) {
+	public OwnershipRuntime(ClusterRuntime cluster, Messenger messenger, Capacity capacity) {
 		this.cluster = cluster;
-		this.messenger = messenger;
+		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
-		long process = ThreadLocalRandom.current().nextLong();
-		this.session = new Session(process, cluster::startedAt, this::onSessionOutput);
-		this.coordinator = new Coordinator(
-				(to, message) -> this.afterCoordinator.add(() -> send(to, MessageConverter.toWire(message))),
-				cluster::onTokensUsed);
-		this.timer = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "cluster-ownership");
-			thread.setDaemon(true);
-			return thread;
-		});
-		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-		this.timer.allowCoreThreadTimeOut(true);
-		this.timer.setRemoveOnCancelPolicy(true);
+		this.outbox = new Outbox(messenger);
+		this.alarm = new Alarm(cluster::now, this::tick);
+		SessionOutput.Receiver receiver = new Receiver();
+		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
+				(output) -> output.passTo(receiver));
+		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
+		onTell(OwnershipRegistration.class, this::onRegistration);
+		onTell(OwnershipAnswer.class, this::onAnswer);
+		onTell(OwnershipReport.class, this.coordinator::onReport);
+		onTell(OwnershipHandover.class, (from, handover) -> this.coordinator.onHandover(handover));
+		onAsk(OwnershipQuery.class, this.coordinator::onQuery);
+		onAsk(OwnershipMove.class, this.coordinator::onMove);
 		this.handler = messenger
-			.handle(HandlerRegistration
-				.of(HANDLER, this::onMessage, OwnershipReport.class, OwnershipRegistration.class, OwnershipAnswer.class,
-						OwnershipHandover.class, OwnershipQuery.class, OwnershipMove.class)
+			.handle(HandlerRegistration.of(HANDLER, this::onMessage, this.routes.keySet().toArray(Class<?>[]::new))
 				.runningOnEventLoop());
-		cluster.setKeysFree(() -> inCoordinator((now) -> this.coordinator.areKeysFree()));
+		cluster.setKeysFree(this.coordinator::areKeysFree);
 		this.subscription = cluster.subscribe(this::onEvent);
+	}
+
+	private <M> void onTell(Class<M> type, BiConsumer<NodeId, M> handler) {
+		this.routes.put(type, (message) -> {
+			handler.accept(message.sender(), type.cast(message.payload()));
+			return null;
+		});
+	}
+
+	private <M> void onAsk(Class<M> type, Function<M, Object> handler) {
+		this.routes.put(type, (message) -> handler.apply(type.cast(message.payload())));
+	}
+
+	private @Nullable Object onMessage(IncomingMessage message) throws Exception {
+		return Objects.requireNonNull(this.routes.get(message.payload().getClass())).handle(message);
+	}
+
+	private void onRegistration(NodeId from, OwnershipRegistration wire) {
+		run((now) -> this.session.onRegistration(from, MessageConverter.fromWire(wire), now));
+	}
+
+	private void onAnswer(NodeId from, OwnershipAnswer wire) {
+		Message.Answer answer = MessageConverter.fromWire(wire);
+		run((now) -> this.session.onAnswer(from, answer, now));
 	}
 
 	private void onEvent(ClusterEvent event) {
 		ClusterState state = this.cluster.state();
-		inSession((now) -> {
-			this.session.onState(state, now);
-			return null;
-		});
-		inCoordinator((now) -> null);
+		run((now) -> this.session.onState(state, now));
+		this.coordinator.update();
 		if (event instanceof MemberLeavingEvent leave && leave.member().id().equals(event.state().self())) {
 			this.leaving.complete(null);
 		}
@@ -167,6 +172,10 @@ public final class OwnershipRuntime implements AutoCloseable {
 				listener.onStopped();
 				return 0L;
 			}
+			if (kind == ClaimKind.LOCK && !this.session.hasRoomFor(key)) {
+				listener.onRefused();
+				return 0L;
+			}
 			long claim = this.session.claim(kind, key, inherited, now);
 			this.listeners.put(claim, listener);
 			return claim;
@@ -175,10 +184,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	/** See {@link Session#release}. */
 	void release(long claim, @Nullable String checkpoint) {
-		inSession((now) -> {
+		run((now) -> {
 			this.session.release(claim, checkpoint, now);
 			this.listeners.remove(claim);
-			return null;
 		});
 		finishUnlessWorking();
 	}
@@ -204,13 +212,12 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	private boolean canFinish(long now) {
-		if (this.finished || this.session.owned().stream().anyMatch((claim) -> listener(claim).isWorking())) {
+		if (this.finished || this.session.ownsAny((claim) -> listener(claim).isWorking())) {
 			return false;
 		}
 		this.finished = true;
-		List<Long> owned = this.session.owned();
 		this.listeners.forEach((claim, listener) -> {
-			if (!owned.contains(claim)) {
+			if (!this.session.owns(claim)) {
 				this.session.release(claim, null, now);
 				listener.onStopped();
 			}
@@ -221,6 +228,17 @@ public final class OwnershipRuntime implements AutoCloseable {
 	/** See {@link Session#record}. */
 	long record(long claim, String checkpoint) {
 		return inSession((now) -> this.session.record(claim, checkpoint, now));
+	}
+
+	/**
+	 * Checks a checkpoint before it is recorded.
+	 * @throws IllegalArgumentException if no message can hold it
+	 */
+	void checkFits(String key, String checkpoint) {
+		if (!this.capacity.fits(key, checkpoint)) {
+			throw new IllegalArgumentException("The checkpoint of '" + key
+					+ "' does not fit into a message. Raise clusterboot.messaging.max-payload-size on all nodes");
+		}
 	}
 
 	ClusterState state() {
@@ -239,6 +257,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 		}
 	}
 
+	private void run(LongConsumer action) {
+		inSession((now) -> {
+			action.accept(now);
+			return null;
+		});
+	}
+
 	private <T extends @Nullable Object> T inSession(LongFunction<T> action) {
 		T result;
 		List<Runnable> afterwards;
@@ -249,8 +274,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 			this.afterSession.clear();
 			deadline = this.session.deadline() - this.clock.suspended();
 		}
+		this.alarm.setFor(deadline);
+		this.outbox.flush();
 		afterwards.forEach(Runnable::run);
-		wakeUpAt(deadline);
 		return result;
 	}
 
@@ -262,31 +288,6 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.afterSession.add(action);
 	}
 
-	/** Runs inside the lock, so that a listener is notified in order. */
-	private void onSessionOutput(SessionOutput output) {
-		if (output instanceof SessionOutput.Send send) {
-			// this node may be the coordinator, which has a lock of its own
-			this.afterSession.add(() -> send(send.to(), MessageConverter.toWire(send.report())));
-		}
-		else if (output instanceof SessionOutput.Granted granted) {
-			ClaimListener listener = listener(granted.claim());
-			listener.onVacancy(granted.vacancy());
-			listener.onGranted(granted.token(), granted.checkpoint(), granted.released());
-		}
-		else if (output instanceof SessionOutput.Waiting waiting) {
-			listener(waiting.claim()).onWaiting();
-		}
-		else if (output instanceof SessionOutput.Recalled recalled) {
-			listener(recalled.claim()).onRecalled();
-		}
-		else if (output instanceof SessionOutput.Lost lost) {
-			listener(lost.claim()).onLost();
-		}
-		else if (output instanceof SessionOutput.BackedUp backedUp) {
-			listener(backedUp.claim()).onBackedUp(backedUp.checkpoint());
-		}
-	}
-
 	private ClaimListener listener(long claim) {
 		ClaimListener listener = this.listeners.get(claim);
 		if (listener == null) {
@@ -295,124 +296,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 		return listener;
 	}
 
-	private <T extends @Nullable Object> T inCoordinator(LongFunction<T> action) {
-		T result;
-		List<Runnable> afterwards;
-		long deadline;
-		synchronized (this.coordinatorLock) {
-			updateState();
-			updateTerm();
-			result = action.apply(this.cluster.now());
-			afterwards = List.copyOf(this.afterCoordinator);
-			this.afterCoordinator.clear();
-			deadline = this.coordinator.deadline();
-		}
-		afterwards.forEach(Runnable::run);
-		wakeUpAt(deadline);
-		return result;
-	}
-
-	/** A message may arrive before the event about the state that it depends on. */
-	private void updateState() {
-		ClusterState present = this.cluster.state();
-		if (present != this.state) {
-			this.state = present;
-			this.coordinator.onState(present, this.cluster.now());
-		}
-	}
-
-	private void updateTerm() {
-		KeyTerm present = this.cluster.keyTerm();
-		if (present != null && present != this.term) {
-			this.term = present;
-			this.coordinator.onTerm(present, this.cluster.now());
-		}
-	}
-
-	private void send(NodeId to, Object message) {
-		try {
-			// Lost messages are repeated, so the application need not know of them.
-			this.messenger.tell(to, HANDLER, message, Map.of(), false, (failure) -> true);
-		}
-		catch (UndeliveredException ex) {
-			// As above: for example, the member was removed.
-		}
-	}
-
-	private @Nullable Object onMessage(IncomingMessage message) {
-		Object payload = message.payload();
-		NodeId from = message.sender();
-		if (payload instanceof OwnershipReport report) {
-			inCoordinator((now) -> {
-				this.coordinator.onReport(from, MessageConverter.fromWire(report), now);
-				return null;
-			});
-		}
-		else if (payload instanceof OwnershipRegistration registration) {
-			inSession((now) -> {
-				this.session.onRegistration(from, new Message.Registration(registration.getRegistration()), now);
-				return null;
-			});
-		}
-		else if (payload instanceof OwnershipAnswer answer) {
-			inSession((now) -> {
-				this.session.onAnswer(from, MessageConverter.fromWire(answer), now);
-				return null;
-			});
-		}
-		else if (payload instanceof OwnershipHandover handover) {
-			inCoordinator((now) -> {
-				this.coordinator.onHandover(MessageConverter.fromWire(handover), now);
-				return null;
-			});
-		}
-		else if (payload instanceof OwnershipQuery) {
-			return owners();
-		}
-		else if (payload instanceof OwnershipMove move) {
-			NodeAddress target = move.getHost().isEmpty() ? null : new NodeAddress(move.getHost(), move.getPort());
-			String problem = inCoordinator((now) -> this.coordinator.move(move.getKey(), target, now));
-			return (problem != null) ? problem : "";
-		}
-		return null;
-	}
-
-	private OwnershipOwners owners() {
-		List<Message.KeyState> owners = inCoordinator(this.coordinator::owners);
-		OwnershipOwners.Builder answer = OwnershipOwners.newBuilder().setKnown(owners != null);
-		if (owners != null) {
-			owners.forEach((key) -> answer.addKeys(MessageConverter.toWire(key)));
-		}
-		return answer.build();
-	}
-
-	private void wakeUpAt(long deadline) {
-		synchronized (this.timerLock) {
-			if (deadline >= this.wakeUpAt || this.timer.isShutdown()) {
-				return;
-			}
-			if (this.wakeUp != null) {
-				this.wakeUp.cancel(false);
-			}
-			this.wakeUpAt = deadline;
-			this.wakeUp = this.timer.schedule(this::tick, Math.max(0, deadline - this.cluster.now()),
-					TimeUnit.MILLISECONDS);
-		}
-	}
-
 	private void tick() {
-		synchronized (this.timerLock) {
-			this.wakeUpAt = Long.MAX_VALUE;
-			this.wakeUp = null;
-		}
-		inSession((now) -> {
-			this.session.tick(now);
-			return null;
-		});
-		inCoordinator((now) -> {
-			this.coordinator.tick(now);
-			return null;
-		});
+		run(this.session::tick);
+		this.coordinator.tick();
 	}
 
 	/** Interrupts work that still runs under a key, as its lease is no longer renewed. */
@@ -420,14 +306,26 @@ public final class OwnershipRuntime implements AutoCloseable {
 	public void close() {
 		this.subscription.close();
 		this.handler.run();
-		synchronized (this.timerLock) {
-			this.timer.shutdownNow();
-		}
-		inSession((now) -> {
+		this.alarm.close();
+		run((now) -> {
 			this.finished = true;
 			this.listeners.values().forEach(ClaimListener::onStopped);
-			return null;
 		});
+	}
+
+	/** Runs inside the lock, so that messages and listeners keep their order. */
+	private final class Receiver implements SessionOutput.Receiver {
+
+		@Override
+		public void send(NodeId to, Message.Report report) {
+			OwnershipRuntime.this.outbox.add(to, report);
+		}
+
+		@Override
+		public ClaimListener listener(long claim) {
+			return OwnershipRuntime.this.listener(claim);
+		}
+
 	}
 
 }

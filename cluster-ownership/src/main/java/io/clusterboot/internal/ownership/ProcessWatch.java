@@ -29,6 +29,8 @@ public final class ProcessWatch {
 
 	private final Map<NodeId, Process> processes = new LinkedHashMap<>();
 
+	private long formerOwnersUntil = Validity.NEVER;
+
 	/** Handles a new state of the cluster. */
 	void onState(ClusterState state, long now) {
 		Map<NodeId, Evidence> unreachable = new HashMap<>();
@@ -49,6 +51,7 @@ public final class ProcessWatch {
 			process.refusedAt = refuses ? Math.min(process.refusedAt, now) : Long.MAX_VALUE;
 		}
 		this.processes.values().removeIf((process) -> now - Lease.END >= process.goneAt);
+		this.formerOwnersUntil = findFormerOwnersUntil();
 	}
 
 	/** The members, and the former members that may still have a lease. */
@@ -95,6 +98,10 @@ public final class ProcessWatch {
 
 	/** Until when processes that are no longer members may own keys. */
 	long formerOwnersUntil() {
+		return this.formerOwnersUntil;
+	}
+
+	private long findFormerOwnersUntil() {
 		return this.processes.values()
 			.stream()
 			.filter((process) -> process.goneAt != Long.MAX_VALUE && !process.released)

@@ -1,12 +1,13 @@
 package io.clusterboot.internal.ownership;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
+import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Claims keys for one process, and renews the lease under which it owns them. A session
  * without claims sends nothing. It outlives the incarnations of its node, so a process
- * that rejoins in time keeps its keys. Times are monotonic ms.
+ * that rejoins in time keeps its keys. A {@link Reporter} decides what the reports hold.
+ * Times are monotonic ms.
  */
 public final class Session {
 
@@ -31,9 +33,14 @@ public final class Session {
 
 	private final Consumer<SessionOutput> output;
 
-	private final SortedMap<Long, Claim> claims = new TreeMap<>();
+	private final Capacity capacity;
 
-	private long claimNumbers;
+	private final LocalClaims claims = new LocalClaims();
+
+	private Reporter reporter;
+
+	/** Whether the present leader reads batches, as far as this process knows. */
+	private boolean batches = true;
 
 	/** This node when it was a member last. */
 	private @Nullable NodeId self;
@@ -64,6 +71,16 @@ public final class Session {
 
 	private long reportAt = Long.MAX_VALUE;
 
+	private long reportedAt = Validity.NEVER;
+
+	/** When this session last asked the present leader for a registration. */
+	private long appliedAt = Validity.NEVER;
+
+	/** Creates a session with the capacity of the default settings. */
+	public Session(long process, LongSupplier startedAt, Consumer<SessionOutput> output) {
+		this(process, startedAt, Capacity.DEFAULT, output);
+	}
+
 	/**
 	 * Creates a session.
 	 * @param process the id of the process, different from that of any other process
@@ -71,15 +88,24 @@ public final class Session {
 	 * joined
 	 * @param output receives the outputs in order
 	 */
-	public Session(long process, LongSupplier startedAt, Consumer<SessionOutput> output) {
+	Session(long process, LongSupplier startedAt, Capacity capacity, Consumer<SessionOutput> output) {
 		this.process = process;
 		this.startedAt = startedAt;
+		this.capacity = capacity;
 		this.output = output;
+		this.reporter = new CompleteReporter(this::report, capacity, this.claims, output);
 	}
 
 	/** Whether the lease is valid, so that the owner of a key may start new work. */
 	public boolean isValid(long now) {
 		return now < this.validUntil;
+	}
+
+	/** Whether this process may claim a further lock. */
+	boolean hasRoomFor(String lock) {
+		int bytes = Capacity.entryBytes(lock, Checkpoint.NONE);
+		return this.claims.locks() < Capacity.MAX_LOCKS && bytes <= this.capacity.batchBytes()
+				&& this.claims.bytes() + bytes <= this.capacity.lockBytes(this.batches);
 	}
 
 	/**
@@ -97,11 +123,10 @@ public final class Session {
 	 */
 	long claim(ClaimKind kind, String key, Checkpoint inherited, long now) {
 		expire(now);
-		Claim claim = new Claim(++this.claimNumbers, kind, key, now);
-		claim.checkpoint = inherited;
+		LocalClaim claim = this.claims.add(kind, key, inherited, now);
 		claim.knownOwner = inherited.token();
-		this.claims.put(claim.number, claim);
-		report(false, List.of(claim), List.of(), now);
+		onChange(claim);
+		flush(now);
 		return claim.number;
 	}
 
@@ -111,10 +136,13 @@ public final class Session {
 	 */
 	public void release(long number, @Nullable String checkpoint, long now) {
 		expire(now);
-		Claim claim = this.claims.remove(number);
+		LocalClaim claim = this.claims.get(number);
 		if (claim != null) {
-			claim.record(checkpoint);
-			report(false, List.of(), List.of(new Message.Release(number, claim.checkpoint)), now);
+			if (checkpoint != null && claim.isOwner()) {
+				this.claims.record(claim, checkpoint);
+			}
+			end(claim);
+			flush(now);
 		}
 	}
 
@@ -125,18 +153,26 @@ public final class Session {
 	 */
 	public long record(long number, String checkpoint, long now) {
 		expire(now);
-		Claim claim = this.claims.get(number);
+		LocalClaim claim = this.claims.get(number);
 		if (claim == null || !claim.isOwner()) {
 			return 0;
 		}
-		claim.record(checkpoint);
-		report(false, List.of(claim), List.of(), now);
+		this.claims.record(claim, checkpoint);
+		onChange(claim);
+		flush(now);
 		return claim.checkpoint.number();
 	}
 
-	/** Returns the claims that own their keys. */
-	List<Long> owned() {
-		return this.claims.values().stream().filter(Claim::isOwner).map((claim) -> claim.number).toList();
+	/** Whether a claim owns its key. */
+	boolean owns(long number) {
+		LocalClaim claim = this.claims.get(number);
+		return claim != null && claim.isOwner();
+	}
+
+	/** Whether any claim that owns its key meets a condition. */
+	boolean ownsAny(LongPredicate condition) {
+		Predicate<LocalClaim> meets = (claim) -> condition.test(claim.number);
+		return this.claims.working().stream().anyMatch(meets) || this.claims.lost().stream().anyMatch(meets);
 	}
 
 	/** Handles a new state of the cluster. */
@@ -149,10 +185,15 @@ public final class Session {
 		this.watch.onState(state, now);
 		NodeId before = this.leader;
 		this.leader = state.leader();
-		if (this.leader != null && !this.leader.equals(before) && !this.leader.equals(this.coordinator)) {
+		if (this.leader == null || this.leader.equals(this.coordinator)) {
+			return;
+		}
+		this.batches = state.member(this.leader).filter((member) -> member.supports(Capability.SUCCESSION)).isPresent();
+		if (!this.leader.equals(before)) {
 			this.answeredAt = Validity.NEVER;
-			if (!isIdle()) {
-				report(true, this.claims.values(), List.of(), now);
+			this.appliedAt = Validity.NEVER;
+			if (this.reportAt != Long.MAX_VALUE) {
+				renew(now);
 			}
 		}
 	}
@@ -165,8 +206,20 @@ public final class Session {
 			this.registration = request.registration();
 			this.coordinator = from;
 			this.answeredAt = now;
+			this.batches = request.batches();
+			if (request.batches()) {
+				this.reporter = new BatchReporter(this::report, this.capacity, this.reporter, this.claims);
+			}
+			else if (!(this.reporter instanceof CompleteReporter)) {
+				this.reporter = new CompleteReporter(this::report, this.capacity, this.claims, this.output);
+			}
 		}
-		reportTo(from, true, this.claims.values(), List.of(), now);
+		if (from.equals(this.coordinator)) {
+			this.reporter.renew(now);
+		}
+		else {
+			apply(from, now);
+		}
 	}
 
 	/**
@@ -181,38 +234,52 @@ public final class Session {
 		}
 		this.answeredAt = now;
 		this.highest = Math.max(this.highest, answer.highest());
-		answer.revoked().forEach((number) -> {
-			Claim claim = this.claims.remove(number);
-			if (claim != null && !claim.lost) {
-				this.output.accept(new SessionOutput.Lost(number));
-			}
-		});
-		this.validUntil = Math.max(this.validUntil, answer.sentAt() + Lease.VALIDITY);
-		answer.grants().forEach((grant) -> onGrant(grant, now));
-		answer.recalled().forEach(this::onRecall);
-		answer.keys().forEach((key) -> onKeyState(key, now));
-		answer.waiting().forEach(this::onWaiting);
-		if (this.claims.isEmpty() && answer.number() >= this.lastChange) {
+		answer.revoked().forEach(this::onRevoked);
+		if (answer.renews()) {
+			this.validUntil = Math.max(this.validUntil, answer.sentAt() + Lease.VALIDITY);
+			answer.grants().forEach((grant) -> onGrant(grant, now));
+			answer.recalled().forEach(this::onRecall);
+			answer.keys().forEach(this::onKeyState);
+			answer.waiting().forEach(this::onWaiting);
+		}
+		this.reporter.onAnswer(answer, now);
+		if (!this.reporter.isSettled()) {
+			flush(now);
+		}
+		else if (this.claims.all().isEmpty() && answer.number() >= this.lastChange) {
 			this.reportAt = Long.MAX_VALUE;
 		}
 	}
 
+	private void onRevoked(long number) {
+		LocalClaim claim = this.claims.get(number);
+		if (claim != null) {
+			if (this.claims.lose(claim)) {
+				this.output.accept(new SessionOutput.Lost(number));
+			}
+			end(claim);
+		}
+	}
+
 	private void onGrant(Message.Grant grant, long now) {
-		Claim claim = this.claims.get(grant.number());
+		LocalClaim claim = this.claims.get(grant.number());
 		if (claim == null) {
-			report(false, List.of(), List.of(new Message.Release(grant.number(), grant.checkpoint())), now);
+			if (this.reporter instanceof CompleteReporter) {
+				// a late report has revived the claim, which a batch cannot do
+				this.lastChange = report(false, List.of(),
+						List.of(new Message.Release(grant.number(), grant.checkpoint())), null, now);
+				this.reportAt = Math.min(this.reportAt, now + pause(now));
+			}
 		}
 		else if (!claim.isOwner()) {
-			claim.token = grant.token();
-			claim.since = now;
-			claim.checkpoint = grant.checkpoint();
+			this.claims.grant(claim, grant, now);
 			this.output.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(),
 					grant.released(), grant.vacancy()));
 		}
 	}
 
 	private void onWaiting(long number) {
-		Claim claim = this.claims.get(number);
+		LocalClaim claim = this.claims.get(number);
 		if (claim != null && !claim.isOwner() && !claim.waits) {
 			claim.waits = true;
 			this.output.accept(new SessionOutput.Waiting(number));
@@ -220,15 +287,15 @@ public final class Session {
 	}
 
 	private void onRecall(long number) {
-		Claim claim = this.claims.get(number);
+		LocalClaim claim = this.claims.get(number);
 		if (claim != null && claim.isOwner() && !claim.recalled) {
 			claim.recalled = true;
 			this.output.accept(new SessionOutput.Recalled(number));
 		}
 	}
 
-	private void onKeyState(Message.KeyState state, long now) {
-		for (Claim claim : this.claims.values()) {
+	private void onKeyState(Message.KeyState state) {
+		for (LocalClaim claim : this.claims.singletons()) {
 			if (claim.kind != state.kind() || !claim.key.equals(state.key())) {
 				continue;
 			}
@@ -239,17 +306,17 @@ public final class Session {
 			}
 			else {
 				claim.knownOwner = state.token();
-				onCheckpoint(claim, state, now);
+				onCheckpoint(claim, state);
 			}
 		}
 	}
 
 	/** Stores the checkpoint of another owner, which waits for the confirmation. */
-	private void onCheckpoint(Claim claim, Message.KeyState state, long now) {
+	private void onCheckpoint(LocalClaim claim, Message.KeyState state) {
 		if (state.checkpoint().isAfter(claim.checkpoint)) {
-			claim.checkpoint = state.checkpoint();
+			this.claims.setCheckpoint(claim, state.checkpoint());
 			if (!state.backedUp()) {
-				report(false, List.of(claim), List.of(), now);
+				onChange(claim);
 			}
 		}
 	}
@@ -257,8 +324,8 @@ public final class Session {
 	/** Does what is due. */
 	public void tick(long now) {
 		expire(now);
-		if (now >= this.reportAt) {
-			report(true, this.claims.values(), List.of(), now);
+		if (now >= renewAt()) {
+			renew(now);
 		}
 	}
 
@@ -267,112 +334,101 @@ public final class Session {
 	 * the process may have been paused.
 	 */
 	private void expire(long now) {
-		if (now >= this.validUntil + Lease.INTERRUPTION_DELAY) {
-			for (Claim claim : List.copyOf(this.claims.values())) {
-				if (claim.isOwner() && !claim.lost) {
-					claim.lost = true;
-					this.output.accept(new SessionOutput.Lost(claim.number));
-				}
+		if (now >= this.validUntil + Lease.INTERRUPTION_DELAY && !this.claims.working().isEmpty()) {
+			for (LocalClaim claim : List.copyOf(this.claims.working())) {
+				this.claims.lose(claim);
+				this.output.accept(new SessionOutput.Lost(claim.number));
 			}
 		}
-		if (now >= this.validUntil + Lease.GRACE_PERIOD) {
-			this.claims.values().removeIf(Claim::isOwner);
+		if (now >= this.validUntil + Lease.GRACE_PERIOD && !this.claims.lost().isEmpty()) {
+			List.copyOf(this.claims.lost()).forEach(this::end);
 		}
 	}
 
 	/** Returns when {@link #tick} is due; {@link Long#MAX_VALUE} for never. */
 	public long deadline() {
-		long deadline = this.reportAt;
-		boolean owns = false;
-		for (Claim claim : this.claims.values()) {
-			owns |= claim.isOwner();
-			if (claim.isOwner() && !claim.lost) {
-				return Math.min(deadline, this.validUntil + Lease.INTERRUPTION_DELAY);
-			}
+		if (!this.claims.working().isEmpty()) {
+			return Math.min(renewAt(), this.validUntil + Lease.INTERRUPTION_DELAY);
 		}
-		return owns ? Math.min(deadline, this.validUntil + Lease.GRACE_PERIOD) : deadline;
+		return this.claims.lost().isEmpty() ? renewAt() : Math.min(renewAt(), this.validUntil + Lease.GRACE_PERIOD);
 	}
 
-	private boolean isIdle() {
-		return this.claims.isEmpty() && this.reportAt == Long.MAX_VALUE;
+	private long renewAt() {
+		return this.reporter.awaitsAnswer() ? Math.min(this.reportAt, this.reportedAt + RETRY_MS) : this.reportAt;
 	}
 
-	/** Sends a report to the coordinator, and plans the next complete one. */
-	private void report(boolean complete, Iterable<Claim> claims, List<Message.Release> released, long now) {
-		if (!complete) {
-			this.lastChange = this.reports + 1;
-		}
-		boolean answers = this.coordinator != null && now < this.answeredAt + ANSWER_TIMEOUT_MS;
-		NodeId to = (answers || this.leader == null) ? this.coordinator : this.leader;
-		if (to != null) {
-			reportTo(to, complete, claims, released, now);
-		}
-		long pause = (answers && isValid(now)) ? Lease.RENEWAL : RETRY_MS;
-		this.reportAt = complete ? now + pause : Math.min(this.reportAt, now + pause);
+	private void end(LocalClaim claim) {
+		this.claims.remove(claim);
+		onChange(claim);
 	}
 
-	private void reportTo(NodeId to, boolean complete, Iterable<Claim> claims, List<Message.Release> released,
-			long now) {
-		List<Message.Claim> content = new ArrayList<>();
-		claims.forEach((claim) -> content.add(claim.toMessage(now)));
-		long number = to.equals(this.coordinator) ? this.registration : 0;
+	private void onChange(LocalClaim claim) {
+		this.lastChange = this.reports + 1;
+		this.reporter.onChange(claim);
+		if (claim.kind == ClaimKind.SINGLETON) {
+			// only locks come in bursts, which must not flood a new leader
+			this.appliedAt = Validity.NEVER;
+		}
+	}
+
+	/** Reports the changes, and makes sure that a renewal follows. */
+	private void flush(long now) {
+		if (hasCoordinator(now)) {
+			this.reporter.flush(now);
+		}
+		else if (this.leader != null && now >= this.appliedAt + RETRY_MS) {
+			apply(this.leader, now);
+		}
+		this.reportAt = Math.min(this.reportAt, now + pause(now));
+	}
+
+	private void renew(long now) {
+		if (hasCoordinator(now)) {
+			this.reporter.renew(now);
+		}
+		else if (this.leader != null) {
+			apply(this.leader, now);
+		}
+		this.reportAt = now + pause(now);
+	}
+
+	private long pause(long now) {
+		return (isAnswered(now) && isValid(now)) ? Lease.RENEWAL : RETRY_MS;
+	}
+
+	private boolean isAnswered(long now) {
+		return this.coordinator != null && now < this.answeredAt + ANSWER_TIMEOUT_MS;
+	}
+
+	/**
+	 * Whether reports go to the coordinator, and not to a leader that has followed it.
+	 */
+	private boolean hasCoordinator(long now) {
+		return this.coordinator != null
+				&& (isAnswered(now) || this.leader == null || this.leader.equals(this.coordinator));
+	}
+
+	/** Asks for a registration. No leader reads the claims of a report without one. */
+	private void apply(NodeId to, long now) {
+		this.appliedAt = now;
+		send(to, 0, false, List.of(), List.of(), null, now);
+	}
+
+	private long report(boolean complete, List<Message.Claim> claims, List<Message.Release> released,
+			Message.@Nullable Position position, long now) {
+		return send(Objects.requireNonNull(this.coordinator), this.registration, complete, claims, released, position,
+				now);
+	}
+
+	private long send(NodeId to, long registration, boolean complete, List<Message.Claim> claims,
+			List<Message.Release> released, Message.@Nullable Position position, long now) {
 		long startedAt = this.startedAt.getAsLong();
+		this.reportedAt = now;
 		this.output.accept(new SessionOutput.Send(to,
-				new Message.Report(this.process, number, ++this.reports, now, this.highest, now - startedAt,
+				new Message.Report(this.process, registration, ++this.reports, now, this.highest, now - startedAt,
 						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						Lease.END, complete, content, released)));
-	}
-
-	/** A key that this process owns or waits for. */
-	private static final class Claim {
-
-		private final long number;
-
-		private final ClaimKind kind;
-
-		private final String key;
-
-		/** Since when this process has waited for the key or owned it. */
-		private long since;
-
-		private long token;
-
-		private Checkpoint checkpoint = Checkpoint.NONE;
-
-		/** The token of the last known owner while this process waits. */
-		private long knownOwner;
-
-		/** Whether the coordinator has answered that the key has another owner. */
-		private boolean waits;
-
-		private boolean recalled;
-
-		/** Whether the work must end, because the lease is no longer valid. */
-		private boolean lost;
-
-		private Claim(long number, ClaimKind kind, String key, long now) {
-			this.number = number;
-			this.kind = kind;
-			this.key = key;
-			this.since = now;
-		}
-
-		private boolean isOwner() {
-			return this.token != 0;
-		}
-
-		private void record(@Nullable String text) {
-			if (text != null && isOwner()) {
-				long number = (this.checkpoint.token() == this.token) ? this.checkpoint.number() + 1 : 1;
-				this.checkpoint = new Checkpoint(this.token, number, text);
-			}
-		}
-
-		private Message.Claim toMessage(long now) {
-			return new Message.Claim(this.number, this.kind, this.key, this.token, now - this.since, this.checkpoint,
-					isOwner() ? 0 : this.knownOwner);
-		}
-
+						Lease.END, complete, claims, released, position)));
+		return this.reports;
 	}
 
 }

@@ -5,8 +5,17 @@ import io.clusterboot.NodeId;
 /** An action that a {@link Session} requests from its environment. */
 public sealed interface SessionOutput {
 
+	/** Performs the action. */
+	void passTo(Receiver receiver);
+
 	/** Send a message to a coordinator. */
 	record Send(NodeId to, Message.Report report) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.send(this.to, this.report);
+		}
+
 	}
 
 	/**
@@ -21,10 +30,24 @@ public sealed interface SessionOutput {
 	 */
 	record Granted(long claim, long token, Checkpoint checkpoint, boolean released,
 			Vacancy vacancy) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			ClaimListener listener = receiver.listener(this.claim);
+			listener.onVacancy(this.vacancy);
+			listener.onGranted(this.token, this.checkpoint, this.released);
+		}
+
 	}
 
 	/** Another process owns the key of a new claim, so the claim has to wait. */
 	record Waiting(long claim) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.listener(this.claim).onWaiting();
+		}
+
 	}
 
 	/**
@@ -32,6 +55,12 @@ public sealed interface SessionOutput {
 	 * work may end first.
 	 */
 	record Recalled(long claim) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.listener(this.claim).onRecalled();
+		}
+
 	}
 
 	/**
@@ -39,10 +68,44 @@ public sealed interface SessionOutput {
 	 * the claim must be released when it has ended.
 	 */
 	record Lost(long claim) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.listener(this.claim).onLost();
+		}
+
+	}
+
+	/**
+	 * The lock of a claim does not fit into the reports that the leader needs. The claim
+	 * ends as after {@link Lost}.
+	 */
+	record Refused(long claim) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.listener(this.claim).onRefused();
+		}
+
 	}
 
 	/** The next owner will know the checkpoint of a claim. */
 	record BackedUp(long claim, long checkpoint) implements SessionOutput {
+
+		@Override
+		public void passTo(Receiver receiver) {
+			receiver.listener(this.claim).onBackedUp(this.checkpoint);
+		}
+
+	}
+
+	/** The environment of a session. */
+	interface Receiver {
+
+		void send(NodeId to, Message.Report report);
+
+		ClaimListener listener(long claim);
+
 	}
 
 }

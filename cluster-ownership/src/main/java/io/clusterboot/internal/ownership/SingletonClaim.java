@@ -308,6 +308,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			throw new IllegalArgumentException(
 					"A checkpoint has up to " + this.purpose.maxCheckpointLength + " characters");
 		}
+		this.runtime.checkFits(this.key, text);
 	}
 
 	/** Ends the claim after the current task. Completes when the work has ended. */

@@ -31,17 +31,18 @@ class MessageConverterTests {
 	private static final Message.Report REPORT = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, 9, true,
 			List.of(new Message.Claim(1, ClaimKind.SINGLETON, "invoices", 9, 7, CHECKPOINT, 0),
 					new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 3)),
-			List.of(new Message.Release(4, CHECKPOINT)));
+			List.of(new Message.Release(4, CHECKPOINT)), null);
 
 	private static final Message.Answer ANSWER = new Message.Answer(2, 3, 4, 5,
 			List.of(new Message.Grant(2, 10, CHECKPOINT, true, Vacancy.UNKNOWN)), List.of(5L), List.of(1L), List.of(6L),
 			List.of(new Message.KeyState("invoices", new NodeAddress("node", 1001), 9, 7, CHECKPOINT, true,
-					ClaimKind.SINGLETON)));
+					ClaimKind.SINGLETON)),
+			null);
 
 	@Test
 	void messagesAreTheRecordedOnes() throws IOException {
 		List<String> actual = new ArrayList<>();
-		for (Message message : List.of(REPORT, ANSWER, new Message.Registration(7))) {
+		for (Message message : List.of(REPORT, ANSWER, new Message.Registration(7, false))) {
 			MessageLite wire = (MessageLite) MessageConverter.toWire(message);
 			actual.add(MessageNames.of(wire.getClass()) + " " + HexFormat.of().formatHex(wire.toByteArray()));
 		}
@@ -50,10 +51,10 @@ class MessageConverterTests {
 	}
 
 	@Test
-	void aGrantKeepsItsVacancy() {
+	void anAnswerKeepsItsVacanciesAndItsPosition() {
 		Message.Answer answer = new Message.Answer(2, 3, 4, 5,
 				List.of(new Message.Grant(2, 10, Checkpoint.NONE, true, new Vacancy(70, true))), List.of(), List.of(),
-				List.of(), List.of());
+				List.of(), List.of(), new Message.Position(7, 8, true));
 		assertThat(MessageConverter.fromWire((OwnershipAnswer) MessageConverter.toWire(answer))).isEqualTo(answer);
 	}
 

@@ -189,9 +189,9 @@ class OwnershipProtocolTests {
 		long second = process.claim(SINGLETON, "job");
 		long now = this.processes.now;
 		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true, Vacancy.UNKNOWN);
-		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20), now);
+		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20, false), now);
 		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
-				List.of(), List.of(), List.of(), List.of()), now);
+				List.of(), List.of(), List.of(), List.of(), null), now);
 		assertThat(process.token(second)).isPositive();
 		this.processes.pass(Lease.VALIDITY);
 		assertThat(process.hasLost(second)).isTrue();
@@ -506,7 +506,7 @@ class OwnershipProtocolTests {
 		}
 		this.processes.pass(Lease.END);
 		assertThat(process.outputs).filteredOn(SessionOutput.Granted.class::isInstance).hasSize(100_000);
-		assertThat(process.session).extracting("claims").isEqualTo(Map.of());
+		assertThat(process.session).extracting("claims.all").isEqualTo(Map.of());
 		assertThat(process.session.deadline()).isEqualTo(Long.MAX_VALUE);
 		assertThat(this.processes.get(1).coordinator).extracting("keys").isEqualTo(Map.of());
 		assertThat(this.processes.get(1).coordinator.deadline()).isEqualTo(Long.MAX_VALUE);

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.clusterboot.Capability;
 import io.clusterboot.ClusterId;
@@ -53,6 +55,13 @@ final class Processes {
 	/** Whether all processes are on one machine. */
 	private final boolean local;
 
+	private final Capacity capacity;
+
+	/**
+	 * Passes each message on to its receiver, or changes, delays, repeats or drops it.
+	 */
+	BiConsumer<Message, Consumer<Message>> carrier = (message, receiver) -> receiver.accept(message);
+
 	private boolean holds;
 
 	private int leader = 1;
@@ -71,6 +80,11 @@ final class Processes {
 	}
 
 	Processes(int count, boolean local) {
+		this(count, local, Capacity.DEFAULT);
+	}
+
+	Processes(int count, boolean local, Capacity capacity) {
+		this.capacity = capacity;
 		this.local = local;
 		for (int i = 1; i <= count; i++) {
 			this.all.put(i, new Process(i, this.now - RUNNING_FOR));
@@ -258,6 +272,10 @@ final class Processes {
 	}
 
 	private void send(int from, NodeId to, Message message) {
+		this.carrier.accept(message, (carried) -> enqueue(from, to, carried));
+	}
+
+	private void enqueue(int from, NodeId to, Message message) {
 		Runnable arrival = () -> {
 			int number = to.address().port();
 			Process target = this.all.get(number);
@@ -283,7 +301,7 @@ final class Processes {
 		int sent;
 
 		Process(int number, long startedAt) {
-			this.session = new Session(number, () -> startedAt, (output) -> {
+			this.session = new Session(number, () -> startedAt, Processes.this.capacity, (output) -> {
 				if (output instanceof SessionOutput.Send send) {
 					this.sent++;
 					send(number, send.to(), send.report());
@@ -295,7 +313,7 @@ final class Processes {
 			this.coordinator = new Coordinator((to, message) -> {
 				this.sent++;
 				send(number, to, message);
-			}, this.tokensUsed::add);
+			}, this.tokensUsed::add, Processes.this.capacity);
 		}
 
 		private void receive(NodeId from, Message message) {

@@ -13,11 +13,14 @@ import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
 import io.clusterboot.internal.spring.ownership.QuorumCheck;
 import io.clusterboot.internal.spring.ownership.SingletonLifecycle;
 import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -41,8 +44,11 @@ public final class ClusterOwnershipAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	OwnershipServices clusterOwnershipServices(ClusterRuntime cluster, Messenger messenger, ShutdownSequence shutdown,
-			ApplicationEventPublisher publisher) {
-		return new OwnershipServices(cluster, messenger, shutdown, publisher::publishEvent);
+			ObjectProvider<ClusterMessagingProperties> messaging, ApplicationEventPublisher publisher) {
+		ClusterMessagingProperties properties = messaging.getIfAvailable();
+		int maxPayloadBytes = (properties != null) ? Math.toIntExact(properties.maxPayloadSize().toBytes())
+				: MessagingSettings.DEFAULT.maxPayloadBytes();
+		return new OwnershipServices(cluster, messenger, maxPayloadBytes, shutdown, publisher::publishEvent);
 	}
 
 	@Bean(destroyMethod = "")

@@ -19,6 +19,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
+import io.clusterboot.internal.ownership.v1.OwnershipPosition;
 import io.clusterboot.internal.ownership.v1.OwnershipProcess;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
@@ -39,10 +40,10 @@ public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<Class<?>> MESSAGES = List.of(OwnershipAnswer.class, OwnershipCheckpoint.class,
 			OwnershipClaim.class, OwnershipGrant.class, OwnershipHandover.class, OwnershipProcess.class,
-			OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class, OwnershipQuery.class,
-			OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class, JobUpdates.class,
-			JobUpdate.class, JobCheckpoint.class, JobDescription.class, JobStanding.class, JobRunState.class,
-			JobCommandRequest.class, JobCommandResponse.class);
+			OwnershipPosition.class, OwnershipKey.class, OwnershipMove.class, OwnershipOwners.class,
+			OwnershipQuery.class, OwnershipRegistration.class, OwnershipRelease.class, OwnershipReport.class,
+			JobUpdates.class, JobUpdate.class, JobCheckpoint.class, JobDescription.class, JobStanding.class,
+			JobRunState.class, JobCommandRequest.class, JobCommandResponse.class);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

@@ -1,0 +1,149 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Sends all claims once, and then only their changes, in numbered batches that the
+ * coordinator applies once and in order. Changes that occur while a batch awaits its
+ * answer share the next one. A batch is repeated only when an answer shows that it is
+ * missing, so a silent coordinator gets nothing but empty renewals.
+ */
+final class BatchReporter extends Reporter {
+
+	/**
+	 * How many batches may be unconfirmed. The coordinator answers those with nothing but
+	 * releases only at each half of this number.
+	 */
+	static final int WINDOW = 64;
+
+	private final Sender sender;
+
+	private final Capacity capacity;
+
+	private final Deque<Batch> unconfirmed = new ArrayDeque<>();
+
+	/** The newest claim at the registration. */
+	private long lastInitial;
+
+	/** Whether the batches have all claims that existed at the registration. */
+	private boolean whole;
+
+	private long sent;
+
+	/** The last batch that has claims. */
+	private long awaited;
+
+	private long confirmed;
+
+	/** The last batch of the coordinator that has arrived, with all before it. */
+	private long received;
+
+	BatchReporter(Sender sender, Capacity capacity, Reporter former, LocalClaims claims) {
+		this.sender = sender;
+		this.capacity = capacity;
+		// the end of a claim brings its last checkpoint
+		former.unsent.stream().filter((claim) -> claim.ended).forEach(this.unsent::add);
+		this.unsent.addAll(claims.all());
+		this.unsent.forEach((claim) -> this.lastInitial = Math.max(this.lastInitial, claim.number));
+	}
+
+	@Override
+	void flush(long now) {
+		while (!this.unsent.isEmpty() && !awaitsAnswer()) {
+			Batch batch = nextBatch(now);
+			this.unconfirmed.add(batch);
+			if (!batch.claims.isEmpty()) {
+				this.awaited = batch.number;
+			}
+			send(batch, now);
+		}
+	}
+
+	private Batch nextBatch(long now) {
+		Batch batch = new Batch(++this.sent);
+		int room = this.capacity.batchBytes();
+		for (Iterator<LocalClaim> next = this.unsent.iterator(); next.hasNext();) {
+			LocalClaim claim = next.next();
+			if (claim.bytes > room && room < this.capacity.batchBytes()) {
+				break;
+			}
+			room -= claim.bytes;
+			claim.addTo(batch.claims, batch.released, now);
+			next.remove();
+		}
+		batch.whole = isWhole();
+		return batch;
+	}
+
+	private boolean isWhole() {
+		this.whole = this.whole || this.unsent.isEmpty() || this.unsent.iterator().next().number > this.lastInitial;
+		return this.whole;
+	}
+
+	private void send(Batch batch, long now) {
+		batch.report = this.sender.send(false, batch.claims, batch.released,
+				new Message.Position(batch.number, this.received, batch.whole), now);
+	}
+
+	@Override
+	void renew(long now) {
+		long awaitedBefore = this.awaited;
+		flush(now);
+		if (this.awaited == awaitedBefore) {
+			this.sender.send(false, List.of(), List.of(), new Message.Position(this.sent, this.received, isWhole()),
+					now);
+		}
+	}
+
+	@Override
+	void onAnswer(Message.Answer answer, long now) {
+		Message.Position position = answer.position();
+		if (position == null) {
+			return;
+		}
+		if (answer.hasChanges() && position.sent() == this.received + 1) {
+			this.received++;
+		}
+		this.confirmed = Math.max(this.confirmed, position.received());
+		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= this.confirmed) {
+			this.unconfirmed.removeFirst();
+		}
+		if (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().report <= answer.number()) {
+			this.unconfirmed.forEach((batch) -> send(batch, now));
+		}
+	}
+
+	@Override
+	boolean awaitsAnswer() {
+		return this.confirmed < this.awaited || this.unconfirmed.size() >= WINDOW;
+	}
+
+	@Override
+	boolean isSettled() {
+		return super.isSettled() && this.unconfirmed.isEmpty();
+	}
+
+	private static final class Batch {
+
+		private final long number;
+
+		private final List<Message.Claim> claims = new ArrayList<>();
+
+		private final List<Message.Release> released = new ArrayList<>();
+
+		private boolean whole;
+
+		/** The last report that had this batch. */
+		private long report;
+
+		private Batch(long number) {
+			this.number = number;
+		}
+
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.clusterboot.internal.ownership;
+
+import io.clusterboot.messaging.MessagingSettings;
+
+/**
+ * What fits into the messages about ownership, and how many locks a process may therefore
+ * claim. Sizes are upper bounds of the bytes on the wire.
+ *
+ * @param maxPayloadBytes the value of {@code clusterboot.messaging.max-payload-size}
+ */
+public record Capacity(int maxPayloadBytes) {
+
+	/** The capacity with default settings. */
+	static final Capacity DEFAULT = new Capacity(MessagingSettings.DEFAULT.maxPayloadBytes());
+
+	/** How many locks a process may hold or wait for. */
+	static final int MAX_LOCKS = 25_000;
+
+	/** The size of the number of a claim. */
+	static final int NUMBER_BYTES = 10;
+
+	/** A new leader must learn all claims before running work is interrupted. */
+	private static final int MAX_PAYLOADS = 32;
+
+	/** A larger batch would delay the event loop and the answers to other processes. */
+	private static final int MAX_BATCH_BYTES = 256 * 1024;
+
+	private static final int HEADER_BYTES = 160;
+
+	/** The size of a claim, a grant or the state of a key, without their texts. */
+	private static final int ENTRY_BYTES = 48;
+
+	/** The size of a checkpoint without its text. */
+	private static final int CHECKPOINT_BYTES = 28;
+
+	/** The room for the content of a batch. */
+	int batchBytes() {
+		return Math.min(this.maxPayloadBytes, MAX_BATCH_BYTES) - HEADER_BYTES;
+	}
+
+	/** The room for the content of a complete report, or of a batch with one entry. */
+	int reportBytes() {
+		return this.maxPayloadBytes - HEADER_BYTES;
+	}
+
+	/**
+	 * The size of all claims beyond which locks are refused.
+	 * @param batches whether the leader reads batches. If not, a part of the report stays
+	 * free for singletons and their checkpoints
+	 */
+	long lockBytes(boolean batches) {
+		return batches ? (long) MAX_PAYLOADS * this.maxPayloadBytes : reportBytes() - reportBytes() / 16;
+	}
+
+	/**
+	 * Whether an answer can hold a checkpoint, in a grant and in the state of its key.
+	 */
+	boolean fits(String key, String checkpoint) {
+		return bytes(key) + 2 * (2 * ENTRY_BYTES + CHECKPOINT_BYTES + bytes(checkpoint)) <= reportBytes();
+	}
+
+	static int entryBytes(String key, Checkpoint checkpoint) {
+		return ENTRY_BYTES + bytes(key) + ((checkpoint.token() != 0) ? CHECKPOINT_BYTES + bytes(checkpoint.text()) : 0);
+	}
+
+	static int entryBytes(Message.KeyState state) {
+		return entryBytes(state.key(), state.checkpoint()) + bytes(state.owner().host());
+	}
+
+	private static int bytes(String text) {
+		int bytes = text.length();
+		for (int i = 0; i < text.length(); i++) {
+			char c = text.charAt(i);
+			bytes += (c < 0x80) ? 0 : (c < 0x800) ? 1 : 2;
+		}
+		return bytes;
+	}
+
+}

@@ -1,0 +1,145 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.ownership.v1.OwnershipHandover;
+import io.clusterboot.internal.ownership.v1.OwnershipKey;
+import io.clusterboot.internal.ownership.v1.OwnershipMove;
+import io.clusterboot.internal.ownership.v1.OwnershipOwners;
+import io.clusterboot.internal.ownership.v1.OwnershipQuery;
+import io.clusterboot.internal.ownership.v1.OwnershipReport;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the {@link Coordinator} of a node with messages, the clock and the state of
+ * the cluster. Safe for use by many threads.
+ */
+final class CoordinatorRuntime {
+
+	private final ClusterRuntime cluster;
+
+	private final Capacity capacity;
+
+	private final Outbox outbox;
+
+	private final Alarm alarm;
+
+	/** Guards the coordinator, and what it knows. */
+	private final Object lock = new Object();
+
+	private final Coordinator coordinator;
+
+	private @Nullable ClusterState state;
+
+	private @Nullable KeyTerm term;
+
+	CoordinatorRuntime(ClusterRuntime cluster, Messenger messenger, Capacity capacity, Alarm alarm) {
+		this.cluster = cluster;
+		this.capacity = capacity;
+		this.outbox = new Outbox(messenger);
+		this.alarm = alarm;
+		this.coordinator = new Coordinator(this.outbox::add, cluster::onTokensUsed, capacity);
+	}
+
+	/** Lets the coordinator see the present state and term. */
+	void update() {
+		run((now) -> {
+		});
+	}
+
+	void tick() {
+		run(this.coordinator::tick);
+	}
+
+	boolean areKeysFree() {
+		return call((now) -> this.coordinator.areKeysFree());
+	}
+
+	void onReport(NodeId from, OwnershipReport wire) {
+		Message.Report report = MessageConverter.fromWire(wire);
+		run((now) -> this.coordinator.onReport(from, report, now));
+	}
+
+	void onHandover(OwnershipHandover wire) {
+		run((now) -> this.coordinator.onHandover(MessageConverter.fromWire(wire), now));
+	}
+
+	String onMove(OwnershipMove move) {
+		NodeAddress target = move.getHost().isEmpty() ? null : new NodeAddress(move.getHost(), move.getPort());
+		String refusal = call((now) -> this.coordinator.move(move.getKey(), target, now));
+		return MessageConverter.refusalToWire(refusal);
+	}
+
+	/** Answers with the first keys that follow the previous page. */
+	OwnershipOwners onQuery(OwnershipQuery query) {
+		List<Message.KeyState> owners = call(this.coordinator::owners);
+		if (owners == null) {
+			return OwnershipOwners.getDefaultInstance();
+		}
+		OwnershipKey last = query.getAfter();
+		Key.Id after = query.hasAfter() ? new Key.Id(MessageConverter.kind(last.getLock()), last.getKey()) : null;
+		Queue<Message.KeyState> rest = new PriorityQueue<>(Comparator.comparing(CoordinatorRuntime::id));
+		owners.stream().filter((key) -> after == null || id(key).compareTo(after) > 0).forEach(rest::add);
+		OwnershipOwners.Builder page = OwnershipOwners.newBuilder().setKnown(true);
+		long room = query.getPaged() ? this.capacity.batchBytes() : Long.MAX_VALUE;
+		while (!rest.isEmpty() && (page.getKeysCount() == 0 || Capacity.entryBytes(rest.element()) <= room)) {
+			room -= Capacity.entryBytes(rest.element());
+			page.addKeys(MessageConverter.toWire(rest.remove()));
+		}
+		return page.setMore(!rest.isEmpty()).build();
+	}
+
+	private static Key.Id id(Message.KeyState key) {
+		return new Key.Id(key.kind(), key.key());
+	}
+
+	private void run(LongConsumer action) {
+		call((now) -> {
+			action.accept(now);
+			return null;
+		});
+	}
+
+	private <T extends @Nullable Object> T call(LongFunction<T> action) {
+		T result;
+		long deadline;
+		synchronized (this.lock) {
+			updateState();
+			updateTerm();
+			result = action.apply(this.cluster.now());
+			deadline = this.coordinator.deadline();
+		}
+		this.alarm.setFor(deadline);
+		this.outbox.flush();
+		return result;
+	}
+
+	/** A message may arrive before the event about the state that it depends on. */
+	private void updateState() {
+		ClusterState present = this.cluster.state();
+		if (present != this.state) {
+			this.state = present;
+			this.coordinator.onState(present, this.cluster.now());
+		}
+	}
+
+	private void updateTerm() {
+		KeyTerm present = this.cluster.keyTerm();
+		if (present != null && present != this.term) {
+			this.term = present;
+			this.coordinator.onTerm(present, this.cluster.now());
+		}
+	}
+
+}

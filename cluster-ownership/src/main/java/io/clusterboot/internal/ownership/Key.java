@@ -1,0 +1,124 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+import io.clusterboot.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** The leader's record of a key: its owner, the claims that wait, and its checkpoint. */
+final class Key {
+
+	private static final Comparator<RemoteClaim> LONGEST_FIRST = Comparator
+		.comparingLong((RemoteClaim claim) -> claim.since)
+		.thenComparingLong((claim) -> claim.arrival);
+
+	final Id id;
+
+	final Set<RemoteClaim> waiting = new TreeSet<>(LONGEST_FIRST);
+
+	long arrivals;
+
+	@Nullable RemoteClaim owner;
+
+	long token;
+
+	Checkpoint checkpoint = Checkpoint.NONE;
+
+	boolean backedUp = true;
+
+	long recordedAt;
+
+	/** Whether the former owner has released the key. */
+	boolean released = true;
+
+	boolean recalled;
+
+	private long since;
+
+	/** When the process of the former owner started. */
+	private long formerStart = Long.MIN_VALUE;
+
+	private @Nullable NodeAddress target;
+
+	Key(Id id) {
+		this.id = id;
+	}
+
+	boolean isLock() {
+		return this.id.kind == ClaimKind.LOCK;
+	}
+
+	/** Chooses the next owner among the claims of living processes; null for none. */
+	@Nullable RemoteClaim next(Predicate<RemoteSession> isAlive) {
+		if (isLock()) {
+			for (RemoteClaim claim : this.waiting) {
+				if (isAlive.test(claim.session)) {
+					return claim;
+				}
+			}
+			return null;
+		}
+		Comparator<RemoteSession> order = Comparator
+			.comparing((RemoteSession session) -> !session.member.address().equals(this.target))
+			.thenComparing((session) -> session.startedAt <= this.formerStart)
+			.thenComparing(RemoteSession::singletons)
+			.thenComparing((session) -> session.member);
+		return this.waiting.stream()
+			.filter((claim) -> isAlive.test(claim.session))
+			.min(Comparator.comparing((claim) -> claim.session, order))
+			.orElse(null);
+	}
+
+	void giveTo(RemoteClaim claim, long token, long since) {
+		this.waiting.remove(claim);
+		this.owner = claim;
+		this.token = token;
+		this.since = since;
+		this.recalled = false;
+		this.target = null;
+	}
+
+	void free(boolean released) {
+		RemoteClaim former = this.owner;
+		if (former != null) {
+			this.formerStart = former.session.startedAt;
+		}
+		this.owner = null;
+		this.released = released;
+	}
+
+	/** See {@link Coordinator#move}. */
+	@Nullable String recall(RemoteClaim owner, @Nullable NodeAddress target) {
+		if (owner.session.member.address().equals(target)) {
+			return null;
+		}
+		if (this.waiting.stream()
+			.noneMatch((claim) -> target == null || claim.session.member.address().equals(target))) {
+			return ((target != null) ? target + " does not have" : "No other member has") + " the singleton '"
+					+ this.id.name + "'";
+		}
+		this.recalled = true;
+		this.target = target;
+		owner.announce();
+		return null;
+	}
+
+	Message.KeyState toMessage(RemoteClaim owner, long now) {
+		return new Message.KeyState(this.id.name, owner.session.member.address(), this.token, now - this.since,
+				this.checkpoint, this.backedUp, this.id.kind);
+	}
+
+	/** A lock may have the name of a singleton. */
+	record Id(ClaimKind kind, String name) implements Comparable<Id> {
+
+		@Override
+		public int compareTo(Id other) {
+			return (this.kind != other.kind) ? this.kind.compareTo(other.kind) : this.name.compareTo(other.name);
+		}
+
+	}
+
+}

@@ -1,0 +1,130 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The claims of this process, indexed so that neither a renewal nor a change of one claim
+ * visits the others.
+ */
+final class LocalClaims {
+
+	/** The oldest claim is the first one. */
+	private final Map<Long, LocalClaim> all = new LinkedHashMap<>();
+
+	private final Set<LocalClaim> singletons = new LinkedHashSet<>();
+
+	/** The owners whose work may continue. */
+	private final Set<LocalClaim> working = new LinkedHashSet<>();
+
+	/** The owners whose work must end. */
+	private final Set<LocalClaim> lost = new LinkedHashSet<>();
+
+	private long numbers;
+
+	private long bytes;
+
+	LocalClaim add(ClaimKind kind, String key, Checkpoint checkpoint, long now) {
+		LocalClaim claim = new LocalClaim(++this.numbers, kind, key, now);
+		this.all.put(claim.number, claim);
+		if (kind == ClaimKind.SINGLETON) {
+			this.singletons.add(claim);
+		}
+		setCheckpoint(claim, checkpoint);
+		return claim;
+	}
+
+	void remove(LocalClaim claim) {
+		if (!claim.ended) {
+			claim.ended = true;
+			this.all.remove(claim.number);
+			this.singletons.remove(claim);
+			this.working.remove(claim);
+			this.lost.remove(claim);
+			this.bytes -= claim.bytes;
+		}
+	}
+
+	void setCheckpoint(LocalClaim claim, Checkpoint checkpoint) {
+		int bytes = Capacity.entryBytes(claim.key, checkpoint);
+		this.bytes += bytes - claim.bytes;
+		claim.bytes = bytes;
+		claim.checkpoint = checkpoint;
+	}
+
+	/** Adds a checkpoint of the owner. */
+	void record(LocalClaim claim, String text) {
+		long number = (claim.checkpoint.token() == claim.token) ? claim.checkpoint.number() + 1 : 1;
+		setCheckpoint(claim, new Checkpoint(claim.token, number, text));
+	}
+
+	void grant(LocalClaim claim, Message.Grant grant, long now) {
+		claim.token = grant.token();
+		claim.since = now;
+		this.working.add(claim);
+		if (!grant.checkpoint().equals(claim.checkpoint)) {
+			setCheckpoint(claim, grant.checkpoint());
+		}
+	}
+
+	/**
+	 * Notes that the work of a claim must end. A claim that waits has none.
+	 * @return false if that was noted before
+	 */
+	boolean lose(LocalClaim claim) {
+		this.working.remove(claim);
+		return !claim.isOwner() || this.lost.add(claim);
+	}
+
+	@Nullable LocalClaim get(long number) {
+		return this.all.get(number);
+	}
+
+	Collection<LocalClaim> all() {
+		return this.all.values();
+	}
+
+	Collection<LocalClaim> singletons() {
+		return this.singletons;
+	}
+
+	Collection<LocalClaim> working() {
+		return this.working;
+	}
+
+	Collection<LocalClaim> lost() {
+		return this.lost;
+	}
+
+	int locks() {
+		return this.all.size() - this.singletons.size();
+	}
+
+	/** The size of all claims in a report. */
+	long bytes() {
+		return this.bytes;
+	}
+
+	/** The newest locks, without which the claims have up to this size. */
+	List<LocalClaim> locksBeyond(long maxBytes) {
+		List<LocalClaim> excess = new ArrayList<>();
+		long size = this.singletons.stream().mapToLong((claim) -> claim.bytes).sum();
+		for (LocalClaim claim : this.all.values()) {
+			if (claim.kind == ClaimKind.LOCK) {
+				size += claim.bytes;
+				if (size > maxBytes) {
+					excess.add(claim);
+				}
+			}
+		}
+		return excess;
+	}
+
+}

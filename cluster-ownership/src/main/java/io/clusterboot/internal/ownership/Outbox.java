@@ -1,0 +1,79 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.slf4j.event.Level;
+
+/**
+ * Sends the messages of one state machine in order, but outside its lock: this node may
+ * be their receiver. Safe for use by many threads.
+ */
+final class Outbox {
+
+	private final Messenger messenger;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP);
+
+	private final Queue<Letter> letters = new ConcurrentLinkedQueue<>();
+
+	private final AtomicBoolean sending = new AtomicBoolean();
+
+	Outbox(Messenger messenger) {
+		this.messenger = messenger;
+	}
+
+	void add(NodeId to, Message message) {
+		this.letters.add(new Letter(to, message));
+	}
+
+	/** Sends all messages, unless another call does that already. */
+	void flush() {
+		while (!this.letters.isEmpty() && this.sending.compareAndSet(false, true)) {
+			try {
+				for (Letter letter = this.letters.poll(); letter != null; letter = this.letters.poll()) {
+					send(letter.to(), letter.message());
+				}
+			}
+			finally {
+				this.sending.set(false);
+			}
+		}
+	}
+
+	private void send(NodeId to, Message message) {
+		try {
+			this.messenger.tell(to, OwnershipRuntime.HANDLER, MessageConverter.toWire(message), Map.of(), false,
+					(failure) -> onUndelivered(to, failure));
+		}
+		catch (UndeliveredException ex) {
+			onUndelivered(to, ex);
+		}
+	}
+
+	/** Returns true, as the protocol repeats the message: it is no dead letter. */
+	private boolean onUndelivered(NodeId to, UndeliveredException failure) {
+		Reason reason = failure.reason();
+		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
+			this.log.log(Level.WARN, reason.name(), "A message about singletons and locks was not sent to " + to + ": "
+					+ failure.getMessage() + ". If that continues, their leases expire");
+		}
+		else {
+			Loggers.OWNERSHIP.debug("A message about singletons and locks has not reached {}: {}", to,
+					failure.getMessage());
+		}
+		return true;
+	}
+
+	private record Letter(NodeId to, Message message) {
+	}
+
+}

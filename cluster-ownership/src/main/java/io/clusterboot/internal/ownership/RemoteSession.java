@@ -1,0 +1,296 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A process that has reported in this term: its claims, which of its reports count, and
+ * what it has yet to be told. See {@link Message.Position} for the batches.
+ */
+final class RemoteSession {
+
+	private static final long FIRST_REPEAT_PAUSE_MS = 100;
+
+	final long startedAt;
+
+	final Map<Long, RemoteClaim> claims = new LinkedHashMap<>();
+
+	/** The claims that the process reports as owners, although they are not. */
+	final Set<Long> revoked = new LinkedHashSet<>();
+
+	/** The sessions to answer at the end of the current input. */
+	private final Set<RemoteSession> toAnswer;
+
+	NodeId member;
+
+	long registration;
+
+	long reportedAt = Validity.NEVER;
+
+	private long number;
+
+	private long sentAt = Long.MIN_VALUE;
+
+	/** Whether the process has yet to list the keys that it has from former terms. */
+	private boolean isNew = true;
+
+	/** The claims so far, while the process lists all; otherwise null. */
+	private @Nullable Set<Long> listed;
+
+	private boolean batches;
+
+	/** Whether claims have ended here that the batches of the process still have. */
+	private boolean expired;
+
+	private long received;
+
+	private long sent;
+
+	/** The claims whose state the process should know. */
+	private final Set<RemoteClaim> news = new LinkedHashSet<>();
+
+	private final Deque<Batch> unconfirmed = new ArrayDeque<>();
+
+	private boolean repeatDue;
+
+	private long repeatAt = Validity.NEVER;
+
+	/** Grows while nothing is confirmed, as repetitions would swamp a slow process. */
+	private long repeatPause = FIRST_REPEAT_PAUSE_MS;
+
+	RemoteSession(long startedAt, NodeId member, Set<RemoteSession> toAnswer) {
+		this.startedAt = startedAt;
+		this.member = member;
+		this.toAnswer = toAnswer;
+	}
+
+	/** Whether a report is so old that it must not even prolong the lease. */
+	boolean isOutdated(Message.Report report) {
+		return report.registration() < this.registration || (report.complete() && report.number() < this.number);
+	}
+
+	/** Whether the process must register again, and list its claims anew. */
+	boolean needsRegistration(Message.Report report) {
+		return this.expired && report.registration() <= this.registration;
+	}
+
+	/**
+	 * Handles the header of a report.
+	 * @return whether its changes are the next ones
+	 */
+	boolean onReport(NodeId from, Message.Report report, long now) {
+		Message.Position position = report.position();
+		if (report.registration() > this.registration) {
+			onRegistered(report.registration(), position != null);
+		}
+		this.member = from;
+		this.number = Math.max(this.number, report.number());
+		this.sentAt = Math.max(this.sentAt, report.sentAt());
+		this.reportedAt = now;
+		if (position == null) {
+			if (report.complete()) {
+				this.listed = new HashSet<>();
+			}
+			return true;
+		}
+		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= position.received()) {
+			this.unconfirmed.removeFirst();
+			this.repeatPause = FIRST_REPEAT_PAUSE_MS;
+		}
+		boolean isNext = report.hasChanges() && position.sent() == this.received + 1;
+		if (isNext) {
+			this.received++;
+		}
+		this.repeatDue |= !report.hasChanges();
+		if (!isNext || this.received % (BatchReporter.WINDOW / 2) == 0) {
+			this.toAnswer.add(this);
+		}
+		return isNext;
+	}
+
+	private void onRegistered(long registration, boolean batches) {
+		this.registration = registration;
+		this.batches = batches;
+		this.listed = batches ? new HashSet<>() : null;
+		this.expired = false;
+		this.received = 0;
+		this.sent = 0;
+		this.unconfirmed.clear();
+	}
+
+	/** The process has named a claim, and gets an answer about it. */
+	void onListed(long claim) {
+		if (this.listed != null) {
+			this.listed.add(claim);
+		}
+		this.toAnswer.add(this);
+	}
+
+	/**
+	 * Ends the list of all claims, if this report completes it.
+	 * @return the claims that the list omits
+	 */
+	List<RemoteClaim> endList(Message.Report report) {
+		Set<Long> listed = this.listed;
+		Message.Position position = report.position();
+		if (listed == null || (position != null && !(position.whole() && position.sent() <= this.received))) {
+			return List.of();
+		}
+		this.listed = null;
+		this.isNew = false;
+		this.revoked.retainAll(listed);
+		this.toAnswer.add(this);
+		return this.claims.values().stream().filter((claim) -> !listed.contains(claim.number)).toList();
+	}
+
+	/** Whether the coordinator lacks keys that the process may own. */
+	boolean isListing() {
+		return this.listed != null;
+	}
+
+	boolean isNew() {
+		return this.isNew;
+	}
+
+	/** The lease has ended, and all claims with it. */
+	void expire() {
+		this.claims.clear();
+		this.news.clear();
+		this.unconfirmed.clear();
+		this.isNew = false;
+		this.expired = this.batches;
+	}
+
+	boolean mayWork() {
+		return !this.revoked.isEmpty() || this.claims.values().stream().anyMatch(RemoteClaim::isOwner);
+	}
+
+	long singletons() {
+		return this.claims.values().stream().filter((claim) -> !claim.key.isLock() && claim.isOwner()).count();
+	}
+
+	void announce(RemoteClaim claim) {
+		this.news.add(claim);
+		this.toAnswer.add(this);
+	}
+
+	void remove(RemoteClaim claim) {
+		this.claims.remove(claim.number);
+		this.news.remove(claim);
+	}
+
+	/**
+	 * Returns one answer, or as many as the news need. An answer renews the lease for all
+	 * keys of the process. So it does that only if the coordinator knows them all, and if
+	 * it names each one that is revoked.
+	 */
+	List<Message.Answer> answers(long highest, Capacity capacity, FreedLocks freed, long now) {
+		int maxRevoked = this.batches ? capacity.batchBytes() / 4 / Capacity.NUMBER_BYTES : Integer.MAX_VALUE;
+		List<Long> revoked = this.revoked.isEmpty() ? List.of() : this.revoked.stream().limit(maxRevoked).toList();
+		boolean renews = !isListing() && revoked.size() == this.revoked.size();
+		List<Message.Answer> answers = new ArrayList<>(1);
+		if (renews && revoked.isEmpty() && this.repeatDue && now >= this.repeatAt && !this.unconfirmed.isEmpty()) {
+			this.repeatAt = now + this.repeatPause;
+			this.repeatPause = Math.min(2 * this.repeatPause, Lease.VALIDITY);
+			this.unconfirmed.forEach((batch) -> answers.add(answer(batch, highest, revoked, true)));
+		}
+		this.repeatDue = false;
+		while (renews && !this.news.isEmpty()) {
+			Batch batch = nextBatch(capacity.batchBytes() - revoked.size() * Capacity.NUMBER_BYTES, freed, now);
+			if (batch.bytes > 0) {
+				this.sent++;
+				if (this.batches) {
+					this.unconfirmed.add(batch);
+				}
+				answers.add(answer(batch, highest, revoked, true));
+			}
+		}
+		if (answers.isEmpty()) {
+			answers.add(answer(new Batch(this.sent), highest, revoked, renews));
+		}
+		return answers;
+	}
+
+	private Batch nextBatch(int room, FreedLocks freed, long now) {
+		Batch batch = new Batch(this.sent + 1);
+		Iterator<RemoteClaim> next = this.news.iterator();
+		while (next.hasNext() && batch.add(next.next(), room, freed, now)) {
+			next.remove();
+		}
+		return batch;
+	}
+
+	private Message.Answer answer(Batch batch, long highest, List<Long> revoked, boolean renews) {
+		return new Message.Answer(this.registration, this.number, this.sentAt, highest, batch.grants, revoked,
+				batch.recalled, batch.waiting, batch.keys,
+				this.batches ? new Message.Position(batch.number, this.received, renews) : null);
+	}
+
+	/** The news in one answer. */
+	private static final class Batch {
+
+		private final long number;
+
+		private final List<Message.Grant> grants = new ArrayList<>();
+
+		private final List<Long> recalled = new ArrayList<>();
+
+		private final List<Long> waiting = new ArrayList<>();
+
+		private final List<Message.KeyState> keys = new ArrayList<>();
+
+		private int bytes;
+
+		private Batch(long number) {
+			this.number = number;
+		}
+
+		/** Adds the state of a claim. Returns false if it must go into the next batch. */
+		private boolean add(RemoteClaim claim, int room, FreedLocks freed, long now) {
+			Key key = claim.key;
+			RemoteClaim owner = key.owner;
+			if (owner == null) {
+				return true;
+			}
+			boolean grants = owner == claim && claim.grantDue;
+			boolean recalls = owner == claim && key.recalled;
+			Message.KeyState state = key.isLock() ? null : key.toMessage(owner, now);
+			int size = (grants ? Capacity.entryBytes("", key.checkpoint) : 0)
+					+ ((recalls || owner != claim) ? Capacity.NUMBER_BYTES : 0)
+					+ ((state != null) ? Capacity.entryBytes(state) : 0);
+			if (this.bytes > 0 && this.bytes + size > room) {
+				return false;
+			}
+			this.bytes += size;
+			if (grants) {
+				claim.grantDue = false;
+				this.grants.add(new Message.Grant(claim.number, key.token, key.checkpoint, key.released,
+						key.isLock() ? freed.vacancy(key.id.name(), now) : Vacancy.UNKNOWN));
+			}
+			if (recalls) {
+				this.recalled.add(claim.number);
+			}
+			if (owner != claim) {
+				this.waiting.add(claim.number);
+			}
+			if (state != null) {
+				this.keys.add(state);
+			}
+			return true;
+		}
+
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link CallbackThreads}. */
+class CallbackThreadsTests {
+
+	private final CallbackThreads callbacks = new CallbackThreads();
+
+	@Test
+	void callbacksThatBlockDoNotStopLaterOnes() throws InterruptedException {
+		CountDownLatch started = new CountDownLatch(100);
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		for (int i = 0; i < 100; i++) {
+			this.callbacks.execute(() -> {
+				started.countDown();
+				end.join();
+			});
+		}
+		boolean allStarted = started.await(30, TimeUnit.SECONDS);
+		end.complete(null);
+		assertThat(allStarted).isTrue();
+	}
+
+	@Test
+	void aBurstSharesItsThreads() throws InterruptedException {
+		CountDownLatch done = new CountDownLatch(5000);
+		Set<Thread> threads = ConcurrentHashMap.newKeySet();
+		for (int i = 0; i < 5000; i++) {
+			this.callbacks.execute(() -> {
+				threads.add(Thread.currentThread());
+				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+				done.countDown();
+			});
+		}
+		assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(threads).hasSizeLessThan(500);
+	}
+
+}

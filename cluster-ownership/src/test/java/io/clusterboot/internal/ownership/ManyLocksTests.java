@@ -1,0 +1,258 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.google.protobuf.MessageLite;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the protocol with more claims than one message holds. */
+class ManyLocksTests {
+
+	private static final Capacity SMALL = new Capacity(1024);
+
+	private final List<Message> messages = new ArrayList<>();
+
+	@Test
+	void aRenewalHasNoClaimsAndANewLeaderLearnsTwentyThousandLongNames() {
+		Processes processes = recorded(Capacity.DEFAULT, UnaryOperator.identity());
+		Processes.Process holder = processes.get(2);
+		String prefix = "€".repeat(KeyNames.MAX_LENGTH + 59);
+		IntStream.range(0, 20_000).forEach((i) -> holder.session.claim(ClaimKind.LOCK, prefix + i, processes.now));
+		processes.exchange();
+		this.messages.clear();
+		processes.pass(5000);
+		assertThat(this.messages).isNotEmpty().allSatisfy((message) -> assertThat(size(message)).isLessThan(80));
+		processes.lead(3);
+		long rival = processes.get(1).claim(ClaimKind.LOCK, prefix + 19_999);
+		processes.pass(2 * Lease.END);
+		assertThat(processes.get(3).coordinator.owners(processes.now)).hasSize(20_000);
+		assertThat(holder.outputs).hasSize(20_000).hasOnlyElementsOfType(SessionOutput.Granted.class);
+		assertThat(processes.get(1).token(rival)).isZero();
+	}
+
+	@Test
+	void aLeaderThatHasAPartOfTheClaimsNeitherRenewsNorGrants() {
+		Processes processes = new Processes(3, false, SMALL);
+		hold(processes.get(2), 100);
+		processes.carrier = (message, receiver) -> {
+			if (!(message instanceof Message.Report report
+					&& report.claims().stream().anyMatch((claim) -> claim.number() == 100))) {
+				receiver.accept(message);
+			}
+			else {
+				this.messages.add(message);
+			}
+		};
+		processes.lead(3);
+		long rival = processes.get(1).claim(ClaimKind.LOCK, "lock-99");
+		processes.pass(Lease.VALIDITY);
+		assertThat(this.messages).isNotEmpty();
+		assertThat(processes.get(2).isValid()).isFalse();
+		assertThat(processes.get(1).token(rival)).isZero();
+		processes.carrier = (message, receiver) -> receiver.accept(message);
+		processes.pass(2 * Lease.END);
+		assertThat(processes.get(2).outputs).hasOnlyElementsOfType(SessionOutput.Granted.class);
+		assertThat(processes.get(1).token(rival)).isZero();
+	}
+
+	@Test
+	void aSlowLeaderGetsEachClaimOnce() {
+		Processes processes = recorded(SMALL, UnaryOperator.identity());
+		processes.hold();
+		hold(processes.get(2), 100);
+		processes.pass(2000);
+		processes.deliver();
+		assertThat(this.messages).filteredOn(Message.Report.class::isInstance)
+			.flatMap((report) -> ((Message.Report) report).claims())
+			.hasSize(100);
+		assertThat(processes.get(2).outputs).hasSize(100);
+	}
+
+	@Test
+	void aLeaderOfTheFirstReleaseGetsCompleteReportsAndNoLockThatDoesNotFit() {
+		Processes processes = recorded(SMALL, ManyLocksTests::ofFirstRelease);
+		Processes.Process holder = processes.get(2);
+		int held = hold(holder, 100);
+		assertThat(held).isBetween(10, 20);
+		this.messages.clear();
+		processes.pass(2 * Lease.END);
+		assertThat(this.messages).filteredOn(Message.Report.class::isInstance)
+			.map(Message.Report.class::cast)
+			.isNotEmpty()
+			.allMatch((report) -> report.complete() && report.claims().size() == held);
+		assertThat(holder.isValid()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theNewestLocksEndBeforeALeaderOfTheFirstReleaseLearnsTheOthers(boolean workEnds) {
+		Processes processes = new Processes(3, false, SMALL);
+		Processes.Process holder = processes.get(2);
+		hold(holder, 100);
+		holder.outputs.clear();
+		record(processes, SMALL, ManyLocksTests::ofFirstRelease);
+		processes.lead(3);
+		long rival = processes.get(1).claim(ClaimKind.LOCK, "lock-99");
+		List<Long> refused = holder.outputs.stream().map((output) -> ((SessionOutput.Refused) output).claim()).toList();
+		assertThat(refused).contains(100L).doesNotContain(1L);
+		processes.pass(workEnds ? 500 : Lease.STOP_TIMEOUT - 10);
+		assertThat(processes.get(1).token(rival)).as("while work may run").isZero();
+		if (workEnds) {
+			refused.forEach(holder::release);
+		}
+		processes.pass(400);
+		assertThat(processes.get(1).token(rival)).isPositive();
+		processes.pass(2 * Lease.END);
+		assertThat(holder.outputs).hasSameSizeAs(refused);
+		assertThat(processes.get(3).coordinator.owners(processes.now)).hasSize(101 - refused.size());
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	void lostRepeatedAndLateBatchesAreRepaired(int seed) {
+		Processes processes = new Processes(3, false, SMALL);
+		Random random = new Random(seed);
+		TreeMap<Long, List<Runnable>> delayed = new TreeMap<>();
+		processes.carrier = (message, receiver) -> {
+			assertThat(size(message)).isLessThanOrEqualTo(SMALL.maxPayloadBytes());
+			for (int copies = (random.nextInt(10) + 6) / 7; copies > 0; copies--) {
+				long delay = random.nextInt((random.nextInt(50) == 0) ? 12_000 : 40);
+				delayed.computeIfAbsent(processes.now + delay, (time) -> new ArrayList<>())
+					.add(() -> receiver.accept(message));
+			}
+		};
+		Holders holders = new Holders(processes);
+		for (int step = 0; step < 6000; step++) {
+			if (step < 4000) {
+				holders.act(random);
+				if (random.nextInt(1000) == 0) {
+					processes.lead(1 + random.nextInt(3));
+				}
+			}
+			if (step == 1000) {
+				processes.silent.add(2);
+			}
+			if (step == 2000) {
+				processes.silent.clear();
+				processes.publish();
+			}
+			if (step == 4000) {
+				processes.carrier = (message, receiver) -> receiver.accept(message);
+			}
+			while (!delayed.isEmpty() && delayed.firstKey() <= processes.now) {
+				delayed.pollFirstEntry().getValue().forEach(Runnable::run);
+			}
+			processes.pass(10);
+			holders.onOutputs();
+		}
+		assertThat(holders.owners.keySet()).isNotEmpty()
+			.containsExactlyInAnyOrderElementsOf(new HashSet<>(holders.claims.values()));
+		assertThat(processes.all.values()
+			.stream()
+			.flatMap((process) -> Stream.ofNullable(process.coordinator.owners(processes.now)))
+			.flatMap(List::stream)
+			.map(Message.KeyState::key)).containsExactlyInAnyOrderElementsOf(holders.owners.keySet());
+	}
+
+	private Processes recorded(Capacity capacity, UnaryOperator<Message> change) {
+		Processes processes = new Processes(3, false, capacity);
+		record(processes, capacity, change);
+		return processes;
+	}
+
+	private void record(Processes processes, Capacity capacity, UnaryOperator<Message> change) {
+		processes.carrier = (message, receiver) -> {
+			assertThat(size(message)).isLessThanOrEqualTo(capacity.maxPayloadBytes());
+			this.messages.add(message);
+			receiver.accept(change.apply(message));
+		};
+	}
+
+	private static Message ofFirstRelease(Message message) {
+		return (message instanceof Message.Registration request)
+				? new Message.Registration(request.registration(), false) : message;
+	}
+
+	/** Claims locks as far as there is room, and returns their number. */
+	private static int hold(Processes.Process process, int locks) {
+		int held = 0;
+		while (held < locks && process.session.hasRoomFor("lock-" + held)) {
+			process.claim(ClaimKind.LOCK, "lock-" + held++);
+		}
+		return held;
+	}
+
+	private static int size(Message message) {
+		return ((MessageLite) MessageConverter.toWire(message)).getSerializedSize();
+	}
+
+	private record Claim(int process, long number) {
+	}
+
+	/** Claims and releases locks at random, and checks that each has one holder. */
+	private static final class Holders {
+
+		private final Processes processes;
+
+		private final Map<Claim, String> claims = new LinkedHashMap<>();
+
+		private final Map<String, Claim> owners = new HashMap<>();
+
+		private Holders(Processes processes) {
+			this.processes = processes;
+		}
+
+		private void act(Random random) {
+			if (random.nextInt(400) < this.claims.size()) {
+				end(List.copyOf(this.claims.keySet()).get(random.nextInt(this.claims.size())));
+				return;
+			}
+			int process = 1 + random.nextInt(3);
+			String key = "lock-" + random.nextInt(150);
+			long number = this.processes.get(process).session.claim(ClaimKind.LOCK, key, this.processes.now);
+			this.claims.put(new Claim(process, number), key);
+		}
+
+		private void end(Claim claim) {
+			this.owners.remove(this.claims.remove(claim), claim);
+			this.processes.get(claim.process()).session.release(claim.number(), null, this.processes.now);
+		}
+
+		private void onOutputs() {
+			this.processes.all.forEach((number, process) -> {
+				List<SessionOutput> outputs = List.copyOf(process.outputs);
+				process.outputs.clear();
+				outputs.forEach((output) -> onOutput(number, output));
+			});
+		}
+
+		private void onOutput(int process, SessionOutput output) {
+			if (output instanceof SessionOutput.Lost lost) {
+				end(new Claim(process, lost.claim()));
+			}
+			else if (output instanceof SessionOutput.Granted granted) {
+				Claim claim = new Claim(process, granted.claim());
+				String key = this.claims.get(claim);
+				if (key != null) {
+					assertThat(this.owners.put(key, claim)).as("another holder of " + key).isNull();
+				}
+			}
+		}
+
+	}
+
+}
