@@ -22,6 +22,8 @@ final class CallbackThreads implements Executor {
 
 	private final Executor later = CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
+	/** {@link #check} raises the core size, as the queue has no limit. */
+	@SuppressWarnings("ErroneousThreadPoolConstructorChecker")
 	private final ThreadPoolExecutor pool = new ThreadPoolExecutor(USUAL_THREADS, Integer.MAX_VALUE, IDLE_SECONDS,
 			TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
 				Thread thread = new Thread(task, "cluster-lock");

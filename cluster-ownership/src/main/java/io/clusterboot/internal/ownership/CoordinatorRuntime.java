@@ -126,6 +126,7 @@ final class CoordinatorRuntime {
 	}
 
 	/** A message may arrive before the event about the state that it depends on. */
+	@SuppressWarnings("ReferenceEquality")
 	private void updateState() {
 		ClusterState present = this.cluster.state();
 		if (present != this.state) {
@@ -134,6 +135,7 @@ final class CoordinatorRuntime {
 		}
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	private void updateTerm() {
 		KeyTerm present = this.cluster.keyTerm();
 		if (present != null && present != this.term) {
