@@ -122,6 +122,8 @@ public final class OwnershipCommand implements Callable<Integer> {
 
 	private void measureLocks(System system, LockSystem locks) throws Exception {
 		LockMeasures measures = new LockMeasures(locks);
+		// one thread alone would be measured before the JIT compiler has finished
+		measures.free(THREADS, this.warmup, new Histogram(3));
 		take(system, "lock_1", (seconds, times) -> measures.free(1, seconds, times));
 		if (locks instanceof ClusterBootLocks cluster) {
 			take(system, "ask_1", (seconds, times) -> LockMeasures.repeat(1, seconds, times, cluster::ask));
