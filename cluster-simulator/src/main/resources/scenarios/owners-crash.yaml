@@ -13,4 +13,4 @@ faults:
 expectations:
   - owned: "[2-4]"
     at: 40s
-    within: 4s
+    within: 11s

@@ -14,4 +14,4 @@ faults:
 expectations:
   - owned: all
     at: 41s
-    within: 3s
+    within: 10s

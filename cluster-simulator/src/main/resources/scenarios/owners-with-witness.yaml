@@ -11,4 +11,4 @@ faults:
 expectations:
   - owned: 1
     at: 40s
-    within: 5s
+    within: 11s

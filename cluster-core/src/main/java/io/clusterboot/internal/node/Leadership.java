@@ -166,7 +166,7 @@ final class Leadership {
 
 	private boolean mayLead(long now) {
 		boolean isNew = this.membership.tables().members().group().isNew()
-				&& !this.membership.wanted.seedNodes().isEmpty();
+				&& !this.membership.settings.seedNodes().isEmpty() && !this.membership.wanted.seedNodes().isEmpty();
 		return this.election.mayAct(now) && (!isNew || now >= this.mayLeadFrom);
 	}
 

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.simulator.cluster.SimulatedStore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -64,8 +63,8 @@ public final class SettingsBinder {
 				builder.contactPoints(List.of(List::of));
 			}
 		});
-		bind("clusterboot.quorum.store", Bindable.of(SimulatedStore.class),
-				(store) -> builder.metadata(Map.of(SimulatedStore.METADATA_KEY, String.valueOf(store))));
+		bind("clusterboot.quorum.store", Bindable.of(Store.class),
+				(store) -> builder.metadata(Map.of("store", String.valueOf(store))));
 		if (!this.unbound.isEmpty()) {
 			throw new InvalidSettingException(this.unbound.keySet().iterator().next(),
 					"the simulator has no such setting, supported are " + this.known);
@@ -135,6 +134,13 @@ public final class SettingsBinder {
 	private static Object call(Object target, String method) {
 		return Objects
 			.requireNonNull(ReflectionUtils.invokeMethod(ClassUtils.getMethod(target.getClass(), method), target));
+	}
+
+	/** The stores of the simulated cluster, which reads them from the metadata. */
+	private enum Store {
+
+		DATABASE, KUBERNETES, PLAIN
+
 	}
 
 }

@@ -102,8 +102,8 @@ class SimulationTests {
 	@Test
 	void aClusterWithAPausedLeaderIsLeaderless() {
 		String yaml = "name: x\nfaults:\n  - {pause: 0, at: 20s, for: 10s}\nexpectations:\n  - {from: 10s, max-leaderless: ";
-		assertThat(Simulation.run(ScheduleReader.read(yaml + "7s}\n"), 1).violations()).isEmpty();
-		assertThat(Simulation.run(ScheduleReader.read(yaml + "3s}\n"), 1).violations()).singleElement()
+		assertThat(Simulation.run(ScheduleReader.read(yaml + "3s}\n"), 1).violations()).isEmpty();
+		assertThat(Simulation.run(ScheduleReader.read(yaml + "1s}\n"), 1).violations()).singleElement()
 			.satisfies((violation) -> assertThat(violation.message()).startsWith("ms without an acting leader: "));
 	}
 
