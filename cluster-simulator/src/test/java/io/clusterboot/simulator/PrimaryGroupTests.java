@@ -37,7 +37,8 @@ class PrimaryGroupTests {
 	}
 
 	private static UnaryOperator<ClusterSettings.Builder> quorum(QuorumMode mode) {
-		return (settings) -> settings.quorum(QuorumSettings.builder().mode(mode).expireAfter(null).crashExpireAfter(Duration.ofSeconds(30)).build());
+		return (settings) -> settings.quorum(
+				QuorumSettings.builder().mode(mode).expireAfter(null).crashExpireAfter(Duration.ofSeconds(30)).build());
 	}
 
 	@ParameterizedTest(name = "{0}, {1} nodes, {2} seed nodes, cut at {3}: {4} to {5} act")

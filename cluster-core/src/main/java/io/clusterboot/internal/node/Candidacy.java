@@ -49,6 +49,8 @@ final class Candidacy {
 		return this.challenger;
 	}
 
+	@SuppressWarnings("ReferenceEquality") // both are immutable, and replaced on each
+											// change
 	private void update() {
 		Tables tables = this.membership.tables();
 		Verdict verdict = this.membership.judge.verdict();

@@ -43,6 +43,8 @@ final class Deputies {
 	}
 
 	/** The members that are asked for a promise. The next candidate is among them. */
+	@SuppressWarnings("ReferenceEquality") // the tables and the verdict are replaced on
+											// each change
 	List<NodeId> eligible() {
 		Tables tables = this.membership.tables();
 		if (tables != this.lastTables || this.membership.judge.verdict() != this.lastVerdict) {

@@ -301,7 +301,7 @@ final class KeyAuthority {
 		if (next.isTakenOver() || !next.areThoseOf(this.membership.wanted)) {
 			next = next.passedOn(version, staying, this.membership.self, witness);
 		}
-		if (next != known) {
+		if (next.version() != known.version()) {
 			this.election.own.learn(next);
 			this.election.votes.askFrom(now);
 			this.lastVotes = -1;

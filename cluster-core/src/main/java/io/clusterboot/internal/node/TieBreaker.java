@@ -113,16 +113,10 @@ final class TieBreaker implements Witness {
 			this.state = Voter.State.VOTES_HERE;
 		}
 		else if (result instanceof LeaseResult.Failed failed) {
-			report(Voter.State.SILENT, Output.Severity.ERROR,
-					"The witness does not answer while a seed node is missing: " + failed.reason()
-							+ ". There is no leader until one of them is back or you use the take-over operation",
-					now);
+			report(Voter.State.SILENT, Output.Severity.ERROR, WitnessNotices.silentWithSeedNodes(failed), now);
 		}
 		else {
-			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN,
-					"The witness votes for another group. This group has no leader until the witness votes for it "
-							+ "or the missing seed nodes are back",
-					now);
+			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN, WitnessNotices.ELSEWHERE_WITH_SEED_NODES, now);
 		}
 	}
 

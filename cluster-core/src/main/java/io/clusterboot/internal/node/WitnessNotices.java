@@ -5,11 +5,14 @@ import java.util.List;
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
 
-/** The log lines about a witness that is the only voter. */
+/** The log lines about the witness. */
 final class WitnessNotices {
 
 	static final String ELSEWHERE = "The witness votes for another group. "
 			+ "This group has no leader until the groups merge or the other one stops";
+
+	static final String ELSEWHERE_WITH_SEED_NODES = "The witness votes for another group. "
+			+ "This group has no leader until the witness votes for it or the missing seed nodes are back";
 
 	static final String BACK = "The witness answers again";
 
@@ -33,6 +36,11 @@ final class WitnessNotices {
 		return "The witness does not answer: " + failure.reason()
 				+ ". This group has no leader until it is back. Another group may still have one, so use the take-over "
 				+ "operation only if all nodes outside this group have ended";
+	}
+
+	static String silentWithSeedNodes(LeaseResult.Failed failure) {
+		return "The witness does not answer while a seed node is missing: " + failure.reason()
+				+ ". There is no leader until one of them is back or you use the take-over operation";
 	}
 
 	static String bridged(LeaseResult.Failed failure, long millis, boolean hasDeputies) {

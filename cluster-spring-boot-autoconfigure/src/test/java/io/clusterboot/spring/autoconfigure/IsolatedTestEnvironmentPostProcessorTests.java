@@ -8,6 +8,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class IsolatedTestEnvironmentPostProcessorTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@EnableAutoConfiguration(exclude = JdbcLeaseStoreAutoConfiguration.class)
 	static class Application {
 
 		@Bean
