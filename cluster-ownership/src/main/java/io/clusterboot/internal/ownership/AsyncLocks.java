@@ -22,10 +22,10 @@ final class AsyncLocks {
 	private final LockAttempts attempts;
 
 	/** Completes the attempts. */
-	private final Executor callbacks = new CallbackThreads();
+	private final Executor callbacks = new CallbackThreads(false);
 
 	/** Reports lost locks. That news must not wait behind a burst of attempts. */
-	private final Executor losses = new CallbackThreads();
+	private final Executor losses = new CallbackThreads(true);
 
 	private final AtomicInteger held = new AtomicInteger();
 

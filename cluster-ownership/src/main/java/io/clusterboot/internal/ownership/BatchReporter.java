@@ -45,7 +45,7 @@ final class BatchReporter extends Reporter {
 	BatchReporter(Sender sender, Capacity capacity, Reporter former, LocalClaims claims) {
 		this.sender = sender;
 		this.capacity = capacity;
-		// the end of a claim brings its last checkpoint
+		// the same coordinator may lack the last checkpoint of a claim that has ended
 		former.unsent.stream().filter((claim) -> claim.ended).forEach(this.unsent::add);
 		this.unsent.addAll(claims.all());
 		this.unsent.forEach((claim) -> this.lastInitial = Math.max(this.lastInitial, claim.number));
@@ -54,13 +54,24 @@ final class BatchReporter extends Reporter {
 	@Override
 	void flush(long now) {
 		while (!this.unsent.isEmpty() && !awaitsAnswer()) {
-			Batch batch = nextBatch(now);
-			this.unconfirmed.add(batch);
-			if (!batch.claims.isEmpty()) {
-				this.awaited = batch.number;
-			}
-			send(batch, now);
+			sendNext(now);
 		}
+	}
+
+	@Override
+	void flushAll(long now) {
+		while (!this.unsent.isEmpty()) {
+			sendNext(now);
+		}
+	}
+
+	private void sendNext(long now) {
+		Batch batch = nextBatch(now);
+		this.unconfirmed.add(batch);
+		if (!batch.claims.isEmpty()) {
+			this.awaited = batch.number;
+		}
+		send(batch, now);
 	}
 
 	private Batch nextBatch(long now) {

@@ -16,6 +16,9 @@ final class CallbackThreads implements Executor {
 
 	private static final int USUAL_THREADS = 16;
 
+	/** Urgent callbacks get up to so many threads although none is blocked for long. */
+	private static final int URGENT_THREADS = 1024;
+
 	private static final long IDLE_SECONDS = 10;
 
 	private static final long CHECK_MS = 20;
@@ -33,7 +36,14 @@ final class CallbackThreads implements Executor {
 
 	private final AtomicBoolean watching = new AtomicBoolean();
 
-	CallbackThreads() {
+	private final boolean urgent;
+
+	/**
+	 * Creates the threads.
+	 * @param urgent whether their number doubles whenever callbacks have had to wait
+	 */
+	CallbackThreads(boolean urgent) {
+		this.urgent = urgent;
 		this.pool.allowCoreThreadTimeOut(true);
 	}
 
@@ -56,7 +66,8 @@ final class CallbackThreads implements Executor {
 		try {
 			if (completed < waitingBefore && !this.pool.getQueue().isEmpty()) {
 				int threads = Math.max(USUAL_THREADS, this.pool.getPoolSize());
-				this.pool.setCorePoolSize((completed == 0) ? 2 * threads : threads + 1);
+				this.pool.setCorePoolSize(
+						(completed == 0 || (this.urgent && threads < URGENT_THREADS)) ? 2 * threads : threads + 1);
 			}
 			else if (this.pool.getCorePoolSize() > USUAL_THREADS) {
 				this.pool.setCorePoolSize(USUAL_THREADS);

@@ -2,7 +2,6 @@ package io.clusterboot.internal.ownership;
 
 import java.util.concurrent.locks.LockSupport;
 
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
 import org.jspecify.annotations.Nullable;
 
@@ -126,10 +125,11 @@ public final class LockClaim implements ClaimListener {
 	public synchronized void onLost() {
 		this.lost = true;
 		if (!this.released) {
-			Loggers.OWNERSHIP
-				.warn("Lock '{}' is lost, because its lease has expired. The leader of the cluster did not "
-						+ "answer in time, or this process was paused", this.name);
 			interruptWork();
+			this.runtime.warnOfLoss("expired",
+					"Lock '" + this.name
+							+ "' is lost, because its lease has expired. The leader of the cluster did not "
+							+ "answer in time, or this process was paused");
 			this.runtime.afterSession(this.onChange);
 		}
 	}
@@ -139,9 +139,10 @@ public final class LockClaim implements ClaimListener {
 		this.refused = true;
 		this.lost = true;
 		if (this.token != 0 && !this.released) {
-			Loggers.OWNERSHIP.warn("Lock '{}' is lost, because the new leader runs the first release, "
-					+ "which cannot learn as many locks as this member holds. The older locks stay", this.name);
 			interruptWork();
+			this.runtime.warnOfLoss("refused",
+					"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
+							+ "which cannot learn as many locks as this member holds. The older locks stay");
 		}
 		this.runtime.afterSession(this.onChange);
 	}

@@ -19,6 +19,8 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
@@ -33,6 +35,7 @@ import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Connects the {@link Session} of a process with messages, the clock and the state of the
@@ -61,6 +64,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
 	private final CompletableFuture<Void> leaving = new CompletableFuture<>();
+
+	private final RateLimitedLog losses = new RateLimitedLog(Loggers.OWNERSHIP);
 
 	private volatile boolean finishing;
 
@@ -222,6 +227,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 				listener.onStopped();
 			}
 		});
+		this.session.flushAll(now);
 		return true;
 	}
 
@@ -239,6 +245,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 			throw new IllegalArgumentException("The checkpoint of '" + key
 					+ "' does not fit into a message. Raise clusterboot.messaging.max-payload-size on all nodes");
 		}
+	}
+
+	/**
+	 * Warns of a lost lock. Thousands are lost at once, and their work must stop in time.
+	 */
+	void warnOfLoss(String cause, String message) {
+		this.losses.log(Level.WARN, cause, message);
 	}
 
 	ClusterState state() {
@@ -272,7 +285,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 			result = action.apply(this.clock.now());
 			afterwards = List.copyOf(this.afterSession);
 			this.afterSession.clear();
-			deadline = this.session.deadline() - this.clock.suspended();
+			deadline = this.session.deadline();
+			deadline -= (deadline != Long.MAX_VALUE) ? this.clock.suspended() : 0;
 		}
 		this.alarm.setFor(deadline);
 		this.outbox.flush();

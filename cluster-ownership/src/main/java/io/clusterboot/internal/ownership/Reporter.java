@@ -24,6 +24,11 @@ abstract sealed class Reporter permits BatchReporter, CompleteReporter {
 	/** Sends the changes, as far as the coordinator is ready for them. */
 	abstract void flush(long now);
 
+	/** Sends the changes even if earlier ones await their answer. */
+	void flushAll(long now) {
+		flush(now);
+	}
+
 	/** Sends a report that the coordinator answers. */
 	abstract void renew(long now);
 

@@ -163,6 +163,15 @@ public final class Session {
 		return claim.checkpoint.number();
 	}
 
+	/**
+	 * Reports all changes without waiting for answers, as this process is about to end.
+	 */
+	void flushAll(long now) {
+		if (hasCoordinator(now)) {
+			this.reporter.flushAll(now);
+		}
+	}
+
 	/** Whether a claim owns its key. */
 	boolean owns(long number) {
 		LocalClaim claim = this.claims.get(number);
@@ -185,7 +194,11 @@ public final class Session {
 		this.watch.onState(state, now);
 		NodeId before = this.leader;
 		this.leader = state.leader();
-		if (this.leader == null || this.leader.equals(this.coordinator)) {
+		if (this.leader == null) {
+			return;
+		}
+		if (this.leader.equals(this.coordinator)) {
+			this.batches = this.reporter instanceof BatchReporter;
 			return;
 		}
 		this.batches = state.member(this.leader).filter((member) -> member.supports(Capability.SUCCESSION)).isPresent();
@@ -401,11 +414,15 @@ public final class Session {
 	}
 
 	/**
-	 * Whether reports go to the coordinator, and not to a leader that has followed it.
+	 * Whether reports go to the coordinator, and not to a leader that has followed it. A
+	 * session that has lost its keys while its changes wait for an answer stops renewing,
+	 * or the coordinator would keep these keys for it.
 	 */
 	private boolean hasCoordinator(long now) {
+		boolean stuck = this.reporter.awaitsAnswer()
+				&& now >= this.answeredAt + Lease.VALIDITY + Lease.INTERRUPTION_DELAY;
 		return this.coordinator != null
-				&& (isAnswered(now) || this.leader == null || this.leader.equals(this.coordinator));
+				&& (isAnswered(now) || this.leader == null || (this.leader.equals(this.coordinator) && !stuck));
 	}
 
 	/** Asks for a registration. No leader reads the claims of a report without one. */

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link CallbackThreads}. */
 class CallbackThreadsTests {
 
-	private final CallbackThreads callbacks = new CallbackThreads();
+	private final CallbackThreads callbacks = new CallbackThreads(false);
 
 	@Test
 	void callbacksThatBlockDoNotStopLaterOnes() throws InterruptedException {

@@ -298,6 +298,32 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aProcessThatGetsNoAnswersDoesNotKeepItsKeys() {
+		this.processes.get(2).claim(SINGLETON, "job");
+		long second = this.processes.get(3).claim(SINGLETON, "job");
+		this.processes.deaf.add(2);
+		long lock = this.processes.get(2).claim(LOCK, "invoice");
+		this.processes.pass(2 * Lease.END);
+		assertThat(this.processes.get(3).token(second)).isPositive();
+		this.processes.deaf.clear();
+		this.processes.pass(1000);
+		assertThat(this.processes.get(2).token(lock)).isPositive();
+	}
+
+	@Test
+	void aProcessThatEndsSendsItsReleasesWithoutWaitingForAnswers() {
+		long first = this.processes.get(2).claim(SINGLETON, "job");
+		long second = this.processes.get(3).claim(SINGLETON, "job");
+		this.processes.deaf.add(2);
+		this.processes.get(2).claim(LOCK, "invoice");
+		this.processes.get(2).release(first);
+		assertThat(this.processes.get(3).token(second)).isZero();
+		this.processes.get(2).session.flushAll(this.processes.now);
+		this.processes.exchange();
+		assertThat(this.processes.get(3).token(second)).isPositive();
+	}
+
+	@Test
 	void aTermThatHasBeenHandedOverIsNotContinued() {
 		KeyTerm term = this.processes.term();
 		this.processes.renew(term.ended());

@@ -37,6 +37,9 @@ final class Processes {
 
 	final Set<Integer> silent = new HashSet<>();
 
+	/** Processes that send, but receive nothing. */
+	final Set<Integer> deaf = new HashSet<>();
+
 	/** Messages that do not arrive by themselves. */
 	final List<Runnable> held = new ArrayList<>();
 
@@ -279,7 +282,8 @@ final class Processes {
 		Runnable arrival = () -> {
 			int number = to.address().port();
 			Process target = this.all.get(number);
-			if (target != null && !this.silent.contains(number) && !this.silent.contains(from)) {
+			if (target != null && !this.silent.contains(number) && !this.silent.contains(from)
+					&& !this.deaf.contains(number)) {
 				target.receive(node(from), message);
 			}
 		};
