@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
@@ -58,11 +59,23 @@ class LockLoadTests {
 		this.leader.close();
 		this.member.locks().acquire("under the next leader", TIMEOUT).close();
 		assertThat(this.member.locks().tryAcquire(prefix + (LIMIT - 1), Duration.ZERO)).isNull();
-		assertThat(third.ownership().owners().join()).hasSize(LIMIT);
+		assertThat(owners(third)).hasSize(LIMIT);
 		TestNodes.await("all are held", () -> locks.stream().allMatch(AsyncClusterLock::isHeld));
 		locks.forEach(AsyncClusterLock::close);
 		third.locks().acquire(prefix + (LIMIT - 1), TIMEOUT).close();
-		assertThat(third.ownership().owners().join()).hasSizeLessThanOrEqualTo(1);
+		assertThat(owners(third)).hasSizeLessThanOrEqualTo(1);
+	}
+
+	/** The query is refused until the node has seen the present leader. */
+	private static List<OwnedKey> owners(ClusterNode node) {
+		AtomicReference<List<OwnedKey>> owners = new AtomicReference<>();
+		TestNodes.await("the leader knows all owners",
+				() -> node.ownership()
+					.owners()
+					.thenAccept(owners::set)
+					.handle((done, failure) -> failure == null)
+					.join());
+		return owners.get();
 	}
 
 	@Test
