@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Elects the leader of a group; each node acts as voter and may stand for election. A
  * voter votes for one leader at a time ({@link OwnVote}), and the leader renews this vote
  * like a lease ({@link Votes}). This class decides when to stand ({@link Candidacy}),
- * whom to ask, and whether the votes and the {@link Witness} are a majority. Times are
+ * which voters to ask, and whether they and the {@link Witness} are a majority. Times are
  * monotonic ms.
  */
 final class Election {
