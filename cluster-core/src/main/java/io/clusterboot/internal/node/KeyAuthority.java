@@ -1,43 +1,35 @@
 package io.clusterboot.internal.node;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 import io.clusterboot.GroupSettings;
-import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.KeyVoters;
-import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the leader may grant keys: while it has the votes of the {@link KeyVoters}
- * in addition to its majority. Begins and ends its {@linkplain KeyTerm terms}, and adapts
- * the key voters to the members. Times are monotonic ms.
+ * in addition to its majority. Begins and ends its {@linkplain KeyTerm terms}. Times are
+ * monotonic ms.
  */
 final class KeyAuthority {
 
 	/** A shorter wait is not shown, as the witness or a refusal may end it. */
 	private static final long SHOW_WAIT_AFTER_MS = 3000;
 
-	/** How long a take-over waits for the election that it has made possible. */
-	private static final long TAKE_OVER_MS = 10_000;
-
 	private final Membership membership;
 
 	private final Election election;
 
-	private final MissingVoters missingVoters;
+	private final KeyVoterChanges changes;
 
 	private @Nullable KeyTerm term;
 
@@ -68,8 +60,6 @@ final class KeyAuthority {
 	 */
 	private long waitsSince = Long.MAX_VALUE;
 
-	private long takeOverUntil = Validity.NEVER;
-
 	/** The inputs of the last renewal of the term. */
 	private long lastVotes = -1;
 
@@ -82,7 +72,7 @@ final class KeyAuthority {
 	KeyAuthority(Membership membership, Election election, MissingVoters missingVoters) {
 		this.membership = membership;
 		this.election = election;
-		this.missingVoters = missingVoters;
+		this.changes = new KeyVoterChanges(membership, election, missingVoters);
 	}
 
 	/** The present or last term; null if there has been none. */
@@ -96,16 +86,14 @@ final class KeyAuthority {
 
 	/** Whether a change of the key voters still needs the votes of leaving members. */
 	boolean isChanging() {
-		if (running() == null) {
-			return false;
-		}
-		KeyVoters known = this.election.own.keyVoters();
-		return known.former() != null && known.mayCommit(this.election.votes.asked(), true);
+		return running() != null && this.changes.isPending();
 	}
 
 	/** An operator has stated that the missing voters have ended. */
 	void takeOver(long now) {
-		this.takeOverUntil = (running() == null) ? now + TAKE_OVER_MS : Validity.NEVER;
+		if (running() == null) {
+			this.changes.takeOver(now);
+		}
 	}
 
 	/**
@@ -131,8 +119,8 @@ final class KeyAuthority {
 		boolean waits = leads && running() == null && !hasQuorum(this.election.votes.asked(), now);
 		this.waitsSince = waits ? Math.min(this.waitsSince, now) : Long.MAX_VALUE;
 		this.membership.announce(Announcement.Flag.KEYS_WAIT, now - SHOW_WAIT_AFTER_MS >= this.waitsSince);
-		if (waits && (now < this.takeOverUntil || haveMissingVotersEnded())) {
-			shrink(now);
+		if (waits) {
+			this.changes.shrinkIfEnded(now);
 		}
 	}
 
@@ -168,7 +156,7 @@ final class KeyAuthority {
 		boolean tooEarly = (this.term != null && now <= this.term.since())
 				|| (tenure != null && now < tenure.vacantSince());
 		if (tooEarly || !this.election.mayAct(now)
-				|| !hasQuorum(voters(votes, (vote) -> this.membership.hasSeen(vote.voter())), now)) {
+				|| !hasQuorum(Votes.voters(votes, (vote) -> this.membership.hasSeen(vote.voter())), now)) {
 			return;
 		}
 		if (tenure != null && tenure.token() == this.usedToken && !this.askedForToken) {
@@ -181,7 +169,7 @@ final class KeyAuthority {
 		this.usedToken = (tenure != null && this.hadVotersAt > tenure.vacantSince()) ? tenure.token() : this.usedToken;
 		this.electors = this.election.own.keyVoters();
 		this.firstVotes.clear();
-		this.takeOverUntil = Validity.NEVER;
+		this.changes.onTermBegun();
 		long number = Math.max(this.membership.group().version(), this.election.witnesses.firstToken());
 		long vacantSince = vacantSince(votes, now);
 		if (tenure != null) {
@@ -201,7 +189,9 @@ final class KeyAuthority {
 		long majorityUntil = needsNoQuorum() ? now : before.until();
 		long renewedAt = before.renewedAt();
 		if (leads) {
-			adaptVoters(before, votes, now);
+			if (this.changes.adapt(before, votes, now)) {
+				this.lastVotes = -1;
+			}
 			majorityUntil = this.election.majorityUntil(now);
 			renewedAt = this.election.renewedAt(majorityUntil);
 		}
@@ -238,7 +228,7 @@ final class KeyAuthority {
 		return LongStream
 			.concat(votes.stream().mapToLong(Votes.KeyVote::until),
 					LongStream.of(this.election.witnesses.current().validUntil(), Long.MAX_VALUE))
-			.filter((end) -> hasQuorum(voters(votes, (vote) -> vote.until() >= end), end - 1))
+			.filter((end) -> hasQuorum(Votes.voters(votes, (vote) -> vote.until() >= end), end - 1))
 			.reduce(now, Math::max);
 	}
 
@@ -248,7 +238,7 @@ final class KeyAuthority {
 	private long vacantSince(List<Votes.KeyVote> votes, long now) {
 		return votes.stream()
 			.mapToLong(Votes.KeyVote::freeSince)
-			.filter((time) -> isProof(this.electors, voters(votes, (vote) -> vote.freeSince() <= time)))
+			.filter((time) -> isProof(this.electors, Votes.voters(votes, (vote) -> vote.freeSince() <= time)))
 			.reduce(now, Math::min);
 	}
 
@@ -260,7 +250,7 @@ final class KeyAuthority {
 		votes.forEach((vote) -> this.firstVotes.putIfAbsent(vote.voter().address(), vote));
 		List<Votes.KeyVote> first = List.copyOf(this.firstVotes.values());
 		return new Mandate(votes.stream().map(Votes.KeyVote::ballot).filter((ballot) -> ballot != 0).toList(),
-				(earlier) -> isProof(electors, voters(first, (vote) -> earlier.contains(vote.ballot() - 1))));
+				(earlier) -> isProof(electors, Votes.voters(first, (vote) -> earlier.contains(vote.ballot() - 1))));
 	}
 
 	/** Whether each other term has needed the vote of one of some voters. */
@@ -274,89 +264,6 @@ final class KeyAuthority {
 		return (settings.quorum() == QuorumMode.NONE && !first)
 				|| (!settings.seedNodes().isEmpty() && settings.seedNodes().stream().allMatch(NodeAddress::isLoopback)
 						&& !this.membership.hasSeenForwardedPort());
-	}
-
-	private static List<NodeId> voters(List<Votes.KeyVote> votes, Predicate<Votes.KeyVote> filter) {
-		return votes.stream().filter(filter).map(Votes.KeyVote::voter).toList();
-	}
-
-	/** Commits the last change of the key voters, or begins the next one. */
-	private void adaptVoters(KeyTerm term, List<Votes.KeyVote> votes, long now) {
-		KeyVoters known = this.election.own.keyVoters();
-		boolean witness = this.election.hasWitnessVote(now);
-		if (!known.holds(voters(votes, (vote) -> true), witness)) {
-			return;
-		}
-		// the changes of a later leader replace those that an earlier one has left undone
-		long version = Math.max(known.version() + 1, term.number());
-		KeyVoters next = known;
-		if (known.former() != null) {
-			if (!known.mayCommit(voters(votes, (vote) -> vote.keyVersion() >= known.version()), witness)) {
-				return;
-			}
-			next = known.committed(version);
-		}
-		List<NodeId> staying = staying(votes, known);
-		next = next.next(version, this.membership.group().settings(), staying, leaving(votes), witness);
-		if (next.isTakenOver() || !next.areThoseOf(this.membership.wanted)) {
-			next = next.passedOn(version, staying, this.membership.self, witness);
-		}
-		if (next.version() != known.version()) {
-			this.election.own.learn(next);
-			this.election.votes.askFrom(now);
-			this.lastVotes = -1;
-		}
-	}
-
-	/**
-	 * The voter that decides a tie in the election comes first, or else the present one.
-	 */
-	private List<NodeId> staying(List<Votes.KeyVote> votes, KeyVoters known) {
-		List<NodeAddress> order = this.membership.group().voters().addresses();
-		List<NodeId> core = known.current().core();
-		return voters(votes,
-				(vote) -> this.membership.isStaying(vote.voter()) && this.election.votes.asked().contains(vote.voter()))
-			.stream()
-			.sorted(Comparator.comparing((NodeId voter) -> order.indexOf(voter.address()) != 0)
-				.thenComparing((voter) -> core.indexOf(voter) != 0))
-			.toList();
-	}
-
-	private List<NodeAddress> leaving(List<Votes.KeyVote> votes) {
-		return votes.stream().map(Votes.KeyVote::voter).filter((voter) -> {
-			MemberRecord record = this.membership.get(voter);
-			return record != null
-					&& (record.status() == MemberStatus.LEAVING || record.status() == MemberStatus.EXITING);
-		}).map(NodeId::address).toList();
-	}
-
-	/** Whether seed nodes are missing, and each of them has provably ended. */
-	private boolean haveMissingVotersEnded() {
-		KeyVoters known = this.election.own.keyVoters();
-		List<NodeAddress> missing = known.current()
-			.seeds()
-			.addresses()
-			.stream()
-			.filter((voter) -> !this.election.votes.isAsked(voter))
-			.toList();
-		return !missing.isEmpty() && missing.stream().allMatch(this.missingVoters::hasEnded);
-	}
-
-	/** Lets the present seed nodes decide, or this node if there are none. */
-	private void shrink(long now) {
-		GroupState group = this.membership.group();
-		List<NodeId> seeds = this.election.votes.asked()
-			.stream()
-			.filter((voter) -> group.settings().seedNodes().contains(voter.address()))
-			.toList();
-		if (voters(this.election.votes.forKeys(now), (vote) -> true).containsAll(seeds)) {
-			this.takeOverUntil = Validity.NEVER;
-			this.election.own
-				.learn(KeyVoters.takenOver(Math.max(this.election.own.keyVoters().version() + 1, group.version()),
-						group.settings(), seeds.isEmpty() ? List.of(this.membership.self) : seeds));
-			// the ballots so far do not prove what the missing voters have done
-			this.election.votes.beginNextTerm(now);
-		}
 	}
 
 	/** When a term may begin, ends, or its absence is to be shown. */

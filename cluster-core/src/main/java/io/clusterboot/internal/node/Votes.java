@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -219,6 +220,11 @@ final class Votes {
 			}
 		});
 		return valid;
+	}
+
+	/** The voters of the votes that meet a condition. */
+	static List<NodeId> voters(List<KeyVote> votes, Predicate<KeyVote> filter) {
+		return votes.stream().filter(filter).map(KeyVote::voter).toList();
 	}
 
 	/**
