@@ -7,7 +7,6 @@ import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.agreement.Leader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ final class TwoLeases implements Witness {
 	/** The pause between two readings grows from the first to the second. */
 	private static final long FIRST_PAUSE_MS = 50;
 
-	private static final long LAST_PAUSE_MS = 1000;
+	static final long LAST_PAUSE_MS = 1000;
 
 	/** How long a deputy lets the candidate go first after a release. */
 	private static final long CANDIDATE_FIRST_MS = 250;
@@ -46,6 +45,8 @@ final class TwoLeases implements Witness {
 	private final OwnVote own;
 
 	private final Deputies deputies;
+
+	private final TwoLeasesStatus status;
 
 	private long requests;
 
@@ -81,22 +82,14 @@ final class TwoLeases implements Witness {
 
 	private long highestToken;
 
-	private @Nullable String lastRevision;
-
-	private long revisedAt;
-
 	private boolean supported = true;
-
-	/** Whether the present wait has been explained. */
-	private boolean reported;
-
-	private Voter.@Nullable State state;
 
 	TwoLeases(Membership membership, Votes votes, OwnVote own) {
 		this.membership = membership;
 		this.votes = votes;
 		this.own = own;
 		this.deputies = new Deputies(membership, votes);
+		this.status = new TwoLeasesStatus(membership);
 	}
 
 	/** False once the store has answered that it keeps no deputies. */
@@ -240,15 +233,11 @@ final class TwoLeases implements Witness {
 		HeldLease held = this.held;
 		if (held == null) {
 			this.askAt = now + LAST_PAUSE_MS;
-			report(Voter.State.SILENT, Output.Severity.ERROR, WitnessNotices.silent(failure));
+			this.status.onSilence(failure);
 			return;
 		}
 		this.askAt = Math.min(this.askAt, now + Votes.RENEWAL_MS);
-		if (now >= held.shortUntil() && this.state != Voter.State.SILENT) {
-			this.state = Voter.State.SILENT;
-			this.membership.notice(Output.Severity.WARN, "witness-renewal",
-					WitnessNotices.bridged(failure, Math.max(0, held.longUntil() - now), !held.deputies().isEmpty()));
-		}
+		this.status.onRenewalFailed(failure, held, now);
 	}
 
 	private void onReading(DeputyLeaseStore.@Nullable Reading reading, long now) {
@@ -279,7 +268,7 @@ final class TwoLeases implements Witness {
 		}
 		this.freeSince = Long.MAX_VALUE;
 		pause(left, now);
-		reportHolder(reading, now);
+		this.status.onOtherHolder(reading, now - this.neededSince >= SUCCESSION_MS, now);
 	}
 
 	/** Reads again when the lease may have become free. A release may come earlier. */
@@ -326,38 +315,7 @@ final class TwoLeases implements Witness {
 		else if (this.held != null) {
 			this.held.onConfirmed();
 		}
-		if (this.state == Voter.State.SILENT) {
-			this.membership.notice(Output.Severity.INFO, "witness-back", WitnessNotices.BACK);
-		}
-		this.state = Voter.State.VOTES_HERE;
-	}
-
-	/** Explains a wait that is longer than a succession. */
-	private void reportHolder(DeputyLeaseStore.Reading reading, long now) {
-		if (!reading.revision().equals(this.lastRevision)) {
-			this.lastRevision = reading.revision();
-			this.revisedAt = now;
-		}
-		if (this.membership.live().stream().noneMatch((member) -> member.id().toString().equals(reading.holder()))) {
-			// jobs must know at once that another group may run them
-			this.state = Voter.State.VOTES_ELSEWHERE;
-		}
-		if (now - this.neededSince >= SUCCESSION_MS) {
-			boolean abandoned = now - this.revisedAt > PlainLease.RENEWAL_MS + LAST_PAUSE_MS;
-			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN,
-					abandoned ? WitnessNotices.abandoned(reading) : WitnessNotices.ELSEWHERE);
-		}
-	}
-
-	private void report(Voter.State state, Output.Severity severity, String problem) {
-		// a deputy may merely be late, and after a take-over there is a leader
-		boolean hasLeader = Leader.of(this.membership.tables().members(),
-				this.membership.judge.verdict().unreachable()) != null;
-		if (!hasLeader && (state != this.state || !this.reported)) {
-			this.state = state;
-			this.reported = true;
-			this.membership.notice(severity, "witness", problem);
-		}
+		this.status.onWritten();
 	}
 
 	@Override
@@ -371,7 +329,7 @@ final class TwoLeases implements Witness {
 		}
 		this.taken = null;
 		this.neededSince = Long.MAX_VALUE;
-		this.state = null;
+		this.status.onReleased();
 		discard(now);
 	}
 
@@ -386,7 +344,7 @@ final class TwoLeases implements Witness {
 		this.held = null;
 		this.pending = null;
 		this.attempt = null;
-		this.reported = false;
+		this.status.onNewWait();
 		this.freeSince = Long.MAX_VALUE;
 		this.askAt = now;
 	}
@@ -417,7 +375,7 @@ final class TwoLeases implements Witness {
 
 	@Override
 	public Voter.@Nullable State state() {
-		return this.state;
+		return this.status.state();
 	}
 
 	@Override
