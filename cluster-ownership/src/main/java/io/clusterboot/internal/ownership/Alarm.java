@@ -50,6 +50,10 @@ final class Alarm {
 		}
 	}
 
+	void setForNow() {
+		setFor(this.clock.getAsLong());
+	}
+
 	private synchronized void schedule(long time) {
 		if (time >= this.nextAt || this.timer.isShutdown()) {
 			return;

@@ -374,6 +374,11 @@ public final class Coordinator {
 		return this.everyOwnerKnown;
 	}
 
+	/** Whether claims wait because this leader does not know all owners yet. */
+	boolean awaitsFormerOwners(long now) {
+		return !this.postponed.isEmpty() && leads(now) && !isEveryOwnerKnown(now);
+	}
+
 	/** Does what is due. */
 	public void tick(long now) {
 		if (now < this.checkAt) {

@@ -10,6 +10,8 @@ import java.util.function.LongFunction;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * the cluster. Safe for use by many threads.
  */
 final class CoordinatorRuntime {
+
+	/** Most members report to a new leader within this time. */
+	private static final long EXPLAIN_AFTER_MS = 1000;
 
 	private final ClusterRuntime cluster;
 
@@ -44,10 +49,13 @@ final class CoordinatorRuntime {
 
 	private @Nullable KeyTerm term;
 
+	/** The beginning of the last term whose wait was logged. */
+	private long explainedTerm = Validity.NEVER;
+
 	CoordinatorRuntime(ClusterRuntime cluster, Messenger messenger, Capacity capacity, Alarm alarm) {
 		this.cluster = cluster;
 		this.capacity = capacity;
-		this.outbox = new Outbox(messenger);
+		this.outbox = new Outbox(messenger, alarm::setForNow);
 		this.alarm = alarm;
 		this.coordinator = new Coordinator(this.outbox::add, cluster::onTokensUsed, capacity);
 	}
@@ -59,7 +67,22 @@ final class CoordinatorRuntime {
 	}
 
 	void tick() {
-		run(this.coordinator::tick);
+		run((now) -> {
+			this.coordinator.tick(now);
+			explainWait(now);
+		});
+	}
+
+	private void explainWait(long now) {
+		KeyTerm term = this.term;
+		if (term != null && term.since() > this.explainedTerm && now >= term.since() + EXPLAIN_AFTER_MS
+				&& this.coordinator.awaitsFormerOwners(now)) {
+			this.explainedTerm = term.since();
+			Loggers.OWNERSHIP.info(
+					"Singletons and locks without an owner wait for at most {} s more. This node has become the "
+							+ "leader, and a member that it has not heard from may still work for them",
+					(term.since() + Lease.END - now + 999) / 1000);
+		}
 	}
 
 	boolean areKeysFree() {

@@ -19,7 +19,14 @@ import org.slf4j.event.Level;
  */
 final class Outbox {
 
+	/**
+	 * How many messages one call sends. Other threads may add further ones all the time.
+	 */
+	static final int TURN = 256;
+
 	private final Messenger messenger;
+
+	private final Runnable flushLater;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP);
 
@@ -27,25 +34,36 @@ final class Outbox {
 
 	private final AtomicBoolean sending = new AtomicBoolean();
 
-	Outbox(Messenger messenger) {
+	/**
+	 * Creates an outbox.
+	 * @param flushLater makes another thread call {@link #flush} soon
+	 */
+	Outbox(Messenger messenger, Runnable flushLater) {
 		this.messenger = messenger;
+		this.flushLater = flushLater;
 	}
 
 	void add(NodeId to, Message message) {
 		this.letters.add(new Letter(to, message));
 	}
 
-	/** Sends all messages, unless another call does that already. */
+	/** Sends the messages, unless another call does that already. */
 	void flush() {
-		while (!this.letters.isEmpty() && this.sending.compareAndSet(false, true)) {
+		int left = TURN;
+		while (left > 0 && !this.letters.isEmpty() && this.sending.compareAndSet(false, true)) {
 			try {
-				for (Letter letter = this.letters.poll(); letter != null; letter = this.letters.poll()) {
+				Letter letter = this.letters.poll();
+				if (letter != null) {
+					left--;
 					send(letter.to(), letter.message());
 				}
 			}
 			finally {
 				this.sending.set(false);
 			}
+		}
+		if (left == 0) {
+			this.flushLater.run();
 		}
 	}
 

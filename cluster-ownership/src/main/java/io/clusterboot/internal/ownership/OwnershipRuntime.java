@@ -97,8 +97,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.cluster = cluster;
 		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
-		this.outbox = new Outbox(messenger);
 		this.alarm = new Alarm(cluster::now, this::tick);
+		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
 				(output) -> output.passTo(receiver));

@@ -97,6 +97,21 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	void aNewLeaderKnowsWhetherClaimsWaitForFormerOwners() {
+		this.processes.get(1).claim(SINGLETON, "job");
+		this.processes.kill(1);
+		this.processes.lead(2);
+		Coordinator leader = this.processes.get(2).coordinator;
+		assertThat(leader.awaitsFormerOwners(this.processes.now)).as("without a claim").isFalse();
+		long claim = this.processes.get(3).claim(SINGLETON, "job");
+		this.processes.pass(Lease.END - 100);
+		assertThat(leader.awaitsFormerOwners(this.processes.now)).isTrue();
+		this.processes.pass(200);
+		assertThat(leader.awaitsFormerOwners(this.processes.now)).isFalse();
+		assertThat(this.processes.get(3).token(claim)).isPositive();
+	}
+
+	@Test
 	void anOwnerTurnsToANewLeaderEvenIfItsFirstReportIsLost() {
 		long claim = this.processes.get(2).claim(SINGLETON, "job");
 		this.processes.hold();
