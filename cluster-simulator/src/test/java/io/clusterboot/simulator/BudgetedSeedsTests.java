@@ -45,6 +45,7 @@ class BudgetedSeedsTests {
 		runs.addAll(runs("random", 300, 0, 10 * MINUTE));
 		runs.addAll(runs("random-liveness", 200, 0, 10 * MINUTE));
 		runs.addAll(runs("random-seedless", 100, 4, 10 * MINUTE));
+		runs.addAll(runs("random-succession", 100, 0, 5 * MINUTE));
 		assertThat(failures(runs)).isEmpty();
 	}
 

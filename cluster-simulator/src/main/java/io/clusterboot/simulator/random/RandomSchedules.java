@@ -30,9 +30,9 @@ public final class RandomSchedules {
 
 	static final String OBSERVERS = "clusterboot.failure-detector.observers";
 
-	private static final String QUORUM_MODE = "clusterboot.quorum.mode";
+	static final String QUORUM_MODE = "clusterboot.quorum.mode";
 
-	private static final String STORE = "clusterboot.quorum.store";
+	static final String STORE = "clusterboot.quorum.store";
 
 	private static final List<String> STORES = List.of("database", "database", "database", "kubernetes", "kubernetes",
 			"plain");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.clusterboot.simulator.random.RandomSchedules;
+import io.clusterboot.simulator.random.SuccessionSchedules;
 import io.clusterboot.simulator.schedule.ScheduleReader;
 
 /**
@@ -33,7 +34,8 @@ public final class Scenarios {
 			"lighthouse-restarts", "lighthouse-leaves", "lighthouses-gone", "owners-crash", "owners-restart",
 			"owners-leave", "owners-pause", "owners-freeze", "owners-cut-off", "owners-cut-during-join",
 			"owners-cut-during-hand-over", "owners-cut-between-removals", "owners-without-voters",
-			"owners-with-witness", "machine-lost-and-restarts", "join-and-crash", "scale-up-and-crash", "leader-crash",
+			"owners-with-witness", "owners-restart-behind-cut", "owners-leave-in-cut", "owners-cut-after-hand-over",
+			"machine-lost-and-restarts", "join-and-crash", "scale-up-and-crash", "leader-crash",
 			"leader-removed-in-cut", "voters-restart-in-cut", "pause-2s", "pause-5s", "pause-15s", "pause-60s",
 			"starvation", "clock-jump", "bad-link", "leader-without-voters", "bridge", "half-cut-healed", "split-60-40",
 			"split-after-loss", "split-50-50", "split-three-ways", "split-all-seed-nodes", "split-2-2-1",
@@ -57,6 +59,8 @@ public final class Scenarios {
 				"Random faults that end early; all live nodes form one cluster again", RandomSchedules::liveness));
 		all.add(new RandomScenario("random-seedless", "Random faults in a cluster with contact points and a witness",
 				RandomSchedules::seedless));
+		all.add(new RandomScenario("random-succession",
+				"Several faults at once hit the leader, a member and the witness", SuccessionSchedules::draw));
 		return all;
 	}
 

@@ -28,7 +28,8 @@ class ScenariosTests {
 
 	/** The scenarios that take more than a second even with their smallest size. */
 	private static final List<String> EXPENSIVE = List.of("bootstrap-storm", "scale-up-and-crash", "starvation",
-			"split-for-an-hour", "egress-loss", "ingress-loss", "loss-50-percent", "churn", "scale", "random-seedless");
+			"split-for-an-hour", "egress-loss", "ingress-loss", "loss-50-percent", "churn", "scale", "random-seedless",
+			"random-succession");
 
 	@ParameterizedTest
 	@MethodSource("cheapNames")
@@ -66,9 +67,9 @@ class ScenariosTests {
 		try (Stream<Path> files = Files.list(Path.of("src/main/resources/scenarios"))) {
 			List<String> written = files.map((file) -> file.getFileName().toString().replace(".yaml", "")).toList();
 			assertThat(names()).containsAll(written)
-				.contains("random", "random-liveness", "random-seedless")
+				.contains("random", "random-liveness", "random-seedless", "random-succession")
 				.doesNotHaveDuplicates();
-			assertThat(names()).hasSize(written.size() + 3);
+			assertThat(names()).hasSize(written.size() + 4);
 		}
 	}
 

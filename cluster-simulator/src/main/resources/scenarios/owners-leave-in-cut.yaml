@@ -1,0 +1,20 @@
+name: owners-leave-in-cut
+description: One of three seed nodes leaves while another one is cut off, and starts again on its side; only these two get the keys
+nodes: 3
+minutes: 3
+ownership: true
+faults:
+  - cut: 2
+    refuses: true
+    at: 20s
+    for: 25s
+  - leave: 1
+    at: 30s
+  - cut: 0
+    refuses: true
+    at: 44s
+  - start: 1
+    at: 50s
+expectations:
+  - owned: "[1-2]"
+    at: end

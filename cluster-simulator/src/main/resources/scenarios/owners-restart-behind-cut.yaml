@@ -1,0 +1,16 @@
+name: owners-restart-behind-cut
+description: The first of two seed nodes leaves and starts again behind a cut; it gets a leader, but does not win the tie for the keys
+nodes: 2
+minutes: 2
+ownership: true
+faults:
+  - leave: 0
+    at: 20s
+  - cut: 0
+    refuses: true
+    at: 35s
+  - start: 0
+    at: 36s
+expectations:
+  - owned: 1
+    at: end
