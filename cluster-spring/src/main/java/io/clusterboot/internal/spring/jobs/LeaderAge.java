@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.jobs;
 
 import java.time.Duration;
 
+import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,12 @@ final class LeaderAge {
 
 	private long since;
 
-	/** Returns the age of the present leader; zero if there is none. */
-	Duration observe(@Nullable NodeId present, long now) {
+	/**
+	 * Returns the age of the present leader; zero if there is none. A leader whose keys
+	 * wait does not count, as another group may run the jobs.
+	 */
+	Duration observe(ClusterState state, long now) {
+		NodeId present = state.keysWait() ? null : state.leader();
 		if (present == null || !present.equals(this.leader)) {
 			this.leader = present;
 			this.since = now;

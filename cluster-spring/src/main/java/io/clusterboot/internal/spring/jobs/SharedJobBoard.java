@@ -127,7 +127,7 @@ final class SharedJobBoard implements AutoCloseable {
 
 	/** See {@link JobReports#leaderAge}. */
 	synchronized Duration leaderAge() {
-		return this.leaderAge.observe(this.cluster.state().leader(), System.nanoTime());
+		return this.leaderAge.observe(this.cluster.state(), System.nanoTime());
 	}
 
 	/** A message may arrive before the event about the state that it depends on. */
@@ -135,7 +135,7 @@ final class SharedJobBoard implements AutoCloseable {
 		ClusterState present = this.cluster.state();
 		boolean changed = !present.equals(this.state);
 		this.state = present;
-		this.leaderAge.observe(present.leader(), System.nanoTime());
+		this.leaderAge.observe(present, System.nanoTime());
 		if (changed) {
 			this.board.onState(present);
 			this.withoutBoard.removeIf((member) -> present.member(member).isEmpty() && this.busy.remove(member));
