@@ -22,7 +22,11 @@ public interface Cluster {
 		return state().self();
 	}
 
-	/** Returns whether this node is the leader in the last published state. */
+	/**
+	 * Returns whether this node is the leader in the last published state. After a pause
+	 * of the process or a suspension of the machine, it is not until other members have
+	 * confirmed it.
+	 */
 	default boolean isLeader() {
 		ClusterState state = state();
 		return state.self().equals(state.leader());

@@ -10,8 +10,8 @@ public enum QuorumMode {
 
 	/**
 	 * The seed nodes and a {@link LeaseStore} vote: any seed node together with the store
-	 * makes a group primary, as do all seed nodes without it. With contact points and no
-	 * seed nodes, the store is the only voter.
+	 * makes a group primary, as do all seed nodes without it. Without seed nodes, or with
+	 * only one on loopback, the store is the only voter.
 	 */
 	WITNESS,
 

@@ -60,6 +60,7 @@ class PrimaryGroupLogTests {
 			.containsExactly("WARN No longer in the primary group: 1 of 3 seed nodes is in this group. This node "
 					+ "continues to serve, without a leader. 10.0.0.1:7946 refuses connections, 10.0.0.2:7946 does "
 					+ "not answer. " + "This group takes over at 10:52:00, but jobs and locks keep waiting unless "
+					+ "these seed nodes have stopped in order or "
 					+ "clusterboot.quorum.keys-after-expiry is true. Start the missing seed nodes or, if they have "
 					+ "certainly ended, use take-over");
 		passes(8);

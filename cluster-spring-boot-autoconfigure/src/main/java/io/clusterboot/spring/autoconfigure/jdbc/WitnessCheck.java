@@ -56,7 +56,8 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 		catch (ExecutionException | TimeoutException ex) {
 			if (ex.getCause() instanceof UnsupportedDatabaseException unsupported) {
 				throw new InvalidSettingException("clusterboot.quorum.mode",
-						"without seed nodes, the witness is the only voter. " + unsupported.getMessage());
+						"without seed nodes, or with only one on loopback, the witness is the only voter. "
+								+ unsupported.getMessage());
 			}
 			Loggers.MEMBERSHIP.debug("The application starts without the database of the witness", ex);
 		}
