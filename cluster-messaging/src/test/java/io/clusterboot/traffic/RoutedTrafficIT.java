@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a round-robin router while some of them are killed or terminated. The sender, its
  * connections and the receivers record each message.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-16")
 class RoutedTrafficIT {
 
 	private static final int RECEIVERS = 9;

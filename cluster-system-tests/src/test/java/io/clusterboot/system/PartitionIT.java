@@ -43,6 +43,8 @@ class PartitionIT {
 
 	@ParameterizedTest
 	@MethodSource("splits")
+	@Tag("long")
+	@Tag("turn-15")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
 			fleet.startAndAgree();

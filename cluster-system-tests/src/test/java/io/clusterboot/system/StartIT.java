@@ -18,6 +18,8 @@ class StartIT {
 	private static final int ROUNDS = Integer.getInteger("start.rounds", 1);
 
 	@Test
+	@Tag("long")
+	@Tag("turn-15")
 	void tenNodesThatStartTogetherFormOneCluster() {
 		Duration bound = Duration.ofSeconds(3);
 		try (Fleet fleet = new Fleet(samples("ten", 10))) {
