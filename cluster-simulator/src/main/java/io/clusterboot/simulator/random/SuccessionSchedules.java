@@ -30,6 +30,8 @@ public final class SuccessionSchedules {
 
 	private static final Selector FOLLOWER = new Selector("random 1 of not leader");
 
+	private static final List<Direction> DIRECTIONS = List.of(Direction.values());
+
 	private final Random random;
 
 	private SuccessionSchedules(long seed) {
@@ -91,7 +93,7 @@ public final class SuccessionSchedules {
 	private Fault fault(boolean hasWitness) {
 		Selector node = this.random.nextBoolean() ? LEADER : FOLLOWER;
 		Direction direction = this.random.nextBoolean() ? Direction.BOTH
-				: Direction.values()[this.random.nextInt(Direction.values().length)];
+				: DIRECTIONS.get(this.random.nextInt(DIRECTIONS.size()));
 		Traffic traffic = new Traffic(node, Selector.OTHERS, direction);
 		return switch (this.random.nextInt(hasWitness ? 12 : 8)) {
 			case 0, 1, 2 -> new NetworkFault.Cut(traffic, this.random.nextBoolean());
