@@ -1,5 +1,5 @@
 name: owners-cut-after-hand-over
-description: The leader leaves, and its successor is cut off at once; the third leader does not rely on the handover of the first
+description: The leader leaves, and its successor is cut off at once; the third leader waits
 nodes: 5
 minutes: 1
 ownership: true

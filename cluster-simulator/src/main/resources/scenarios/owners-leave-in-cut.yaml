@@ -1,5 +1,5 @@
 name: owners-leave-in-cut
-description: One of three seed nodes leaves while another one is cut off, and starts again on its side; only these two get the keys
+description: A seed node leaves while another is cut off, and starts on its side; these two get the keys
 nodes: 3
 minutes: 3
 ownership: true

@@ -1,5 +1,5 @@
 name: owners-restart-behind-cut
-description: The first of two seed nodes leaves and starts again behind a cut; it gets a leader, but does not win the tie for the keys
+description: The first of two seed nodes leaves and starts again behind a cut; it gets no keys
 nodes: 2
 minutes: 2
 ownership: true
