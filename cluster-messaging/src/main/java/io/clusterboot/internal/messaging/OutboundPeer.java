@@ -258,6 +258,7 @@ final class OutboundPeer implements Conversation.Listener {
 			this.pausing = false;
 			this.backoff.reset();
 		}
+		this.asks.setDialFailure(null);
 		if (open != null) {
 			this.queue.open(open);
 			open.next();
@@ -312,6 +313,7 @@ final class OutboundPeer implements Conversation.Listener {
 				this.pausing = false;
 			}
 		}
+		this.asks.setDialFailure(refused ? detail : null);
 		this.asks.failIf(Ask::wasSent, Reason.CONNECTION_LOST, "the connection to " + id() + " broke: " + detail);
 		if (givesUp) {
 			loseAll(new UndeliveredException(Reason.NOT_CONNECTED, "no connection to " + id() + ": " + detail));

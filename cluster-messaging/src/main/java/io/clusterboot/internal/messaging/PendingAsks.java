@@ -35,16 +35,28 @@ final class PendingAsks {
 
 	private final AtomicBoolean sweeping = new AtomicBoolean();
 
-	private final String timeoutDetail;
+	private final NodeId peer;
+
+	private volatile String timeoutDetail;
 
 	private final int limit;
 
 	private final ScheduledExecutorService timer;
 
 	PendingAsks(NodeId peer, int limit, ScheduledExecutorService timer) {
-		this.timeoutDetail = peer + " did not answer in time";
+		this.peer = peer;
+		this.timeoutDetail = timeoutDetail(peer, null);
 		this.limit = limit;
 		this.timer = timer;
+	}
+
+	/** Sets why no connection can be opened, so that timeouts name it; null if one is. */
+	void setDialFailure(@Nullable String cause) {
+		this.timeoutDetail = timeoutDetail(this.peer, cause);
+	}
+
+	private static String timeoutDetail(NodeId peer, @Nullable String cause) {
+		return peer + " did not answer in time" + ((cause != null) ? ": this node cannot connect to it: " + cause : "");
 	}
 
 	long nextCorrelation() {
