@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.discovery;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MemberUpEvent;
 import io.clusterboot.MetadataChangedEvent;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.internal.spring.discovery.ClusterDiscoveryClient;
 import io.clusterboot.internal.spring.discovery.ClusterServiceInstances;
@@ -37,6 +40,7 @@ import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryCl
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
@@ -91,6 +95,23 @@ class ClusterDiscoveryAutoConfigurationTests {
 				assertThat(instance.isSecure()).isTrue();
 				assertThat(instance.getUri()).hasToString("https://127.0.0.1:8443");
 			});
+		});
+	}
+
+	@Test
+	void anIpv6AddressHasBracketsInUris() {
+		Member member = Member.builder(new NodeId(new NodeAddress("fd00::5", 7946), 1))
+			.roles("pricing")
+			.metadata(Map.of("http-port", "8080"))
+			.build();
+		this.cluster.show(FakeCluster.state(2, SELF, member));
+		this.contextRunner.run((context) -> {
+			ServiceInstance instance = context.getBean(DiscoveryClient.class).getInstances("pricing").get(0);
+			assertThat(instance.getUri()).hasHost("[fd00::5]").hasPort(8080);
+			for (String path : List.of("/quotes", "/quotes/a%20b")) {
+				assertThat(LoadBalancerUriTools.reconstructURI(instance, URI.create("http://pricing" + path)))
+					.hasToString("http://[fd00::5]:8080" + path);
+			}
 		});
 	}
 

@@ -77,8 +77,17 @@ public final class ClusterServiceInstances {
 	private static ServiceInstance instance(String service, Member member) {
 		Map<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put(ADDRESS, member.address().toString());
-		return new DefaultServiceInstance(member.address().toString(), service, member.address().host(), port(member),
+		return new DefaultServiceInstance(member.address().toString(), service, host(member), port(member),
 				Boolean.parseBoolean(member.metadata().get(PortPublisher.HTTP_SECURE)), metadata);
+	}
+
+	/**
+	 * Spring Cloud puts the host into URIs as it is, so an IPv6 address needs its
+	 * brackets.
+	 */
+	private static String host(Member member) {
+		String host = member.address().host();
+		return host.contains(":") ? "[" + host + "]" : host;
 	}
 
 	private static int port(Member member) {
