@@ -3,8 +3,8 @@ package io.clusterboot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Published when the status of a member has changed. There is no event for a status that
- * this node has not seen.
+ * Published when the status of a member has changed, even if it has changed again before
+ * any state showed it. There is no event for a status that this node has not seen.
  */
 public sealed interface MemberEvent extends ClusterEvent permits MemberJoiningEvent, MemberWeaklyUpEvent, MemberUpEvent,
 		MemberLeavingEvent, MemberExitingEvent, MemberDownEvent, MemberRemovedEvent {

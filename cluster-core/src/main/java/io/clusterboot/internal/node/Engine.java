@@ -1,9 +1,11 @@
 package io.clusterboot.internal.node;
 
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
@@ -51,6 +53,16 @@ public interface Engine {
 	 * @return an immutable snapshot
 	 */
 	ClusterState snapshot(long view);
+
+	/**
+	 * Returns the members that were removed since the last {@link #snapshot}, with the
+	 * status that they had then. A leader may declare a member DOWN and remove it in one
+	 * step, so that no snapshot shows that status.
+	 * @return the statuses, immutable
+	 */
+	default Map<NodeId, MemberStatus> lastStatuses() {
+		return Map.of();
+	}
 
 	/**
 	 * Returns until when this node is the leader, even if it receives no further vote.

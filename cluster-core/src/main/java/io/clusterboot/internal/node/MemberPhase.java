@@ -360,6 +360,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 
 	ClusterState snapshot(long view) {
 		this.changed = false;
+		this.membership.lastStatuses.clear();
 		this.shownWitness = this.election.witnesses.current().state();
 		Agreement agreement = this.leadership.agreement();
 		MembershipView membershipView = this.membership.membershipView();

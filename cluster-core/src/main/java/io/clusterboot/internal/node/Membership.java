@@ -60,6 +60,9 @@ final class Membership {
 
 	final ProtocolListener listener;
 
+	/** See {@link Engine#lastStatuses}. */
+	final Map<NodeId, MemberStatus> lastStatuses = new TreeMap<>();
+
 	private final ChangeListener changeListener;
 
 	/** The time of day minus the monotonic time, in ms. */
@@ -306,6 +309,12 @@ final class Membership {
 			return;
 		}
 		this.tables = merged.tables();
+		for (NodeId id : merged.changes().removed()) {
+			MemberRecord last = before.members().get(id);
+			if (last != null) {
+				this.lastStatuses.put(id, last.status());
+			}
+		}
 		for (NodeData data : news.data()) {
 			this.forwardedPort |= Announcement.has(data.metadata(), Announcement.Flag.FORWARDED);
 		}

@@ -1,11 +1,13 @@
 package io.clusterboot.internal.node;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
@@ -322,6 +324,11 @@ public final class MembershipProtocol implements Engine {
 		}
 		this.shownBlockedBy = blockedBy();
 		return ClusterState.outside(this.settings.name(), this.joining.self(), view, this.shownBlockedBy);
+	}
+
+	@Override
+	public Map<NodeId, MemberStatus> lastStatuses() {
+		return (this.member != null) ? Map.copyOf(this.member.membership.lastStatuses) : Map.of();
 	}
 
 	private List<String> blockedBy() {

@@ -15,6 +15,7 @@ import io.clusterboot.DowningDecision;
 import io.clusterboot.ForeignClusterDetectedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
@@ -154,12 +155,12 @@ final class NodeSupervisor {
 		Output.Terminated termination = this.termination;
 		this.termination = null;
 		if (termination != null) {
-			boolean left = termination.cause() == Output.Cause.LEFT;
-			this.publisher.publishOutside(this.node.self(), left ? List.of() : List.of(termination.message()));
+			this.publisher.publishOutside(this.node.self(), termination);
 		}
 		else if (!this.ended && this.node.hasChanged()) {
+			Map<NodeId, MemberStatus> lastStatuses = this.node.lastStatuses();
 			ClusterState state = this.node.snapshot(this.publisher.state().view() + 1);
-			this.publisher.publish(state);
+			this.publisher.publish(state, lastStatuses);
 			if (this.upSince == Long.MAX_VALUE && isUp(state)) {
 				this.upSince = now;
 			}

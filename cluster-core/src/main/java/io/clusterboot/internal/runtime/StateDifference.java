@@ -2,6 +2,7 @@ package io.clusterboot.internal.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,10 +38,11 @@ import org.jspecify.annotations.Nullable;
  * leaders, metadata, loads.
  *
  * <p>
- * The removal of an older incarnation precedes the events of its successor. For a skipped
- * status, there is an event only if listeners rely on it: LEAVING before EXITING, and
- * EXITING before the removal of a LEAVING member. A membership ends with
- * {@link MembershipEndedEvent}, the removal of all members, and no leader.
+ * The removal of an older incarnation precedes the events of its successor. A status that
+ * neither state shows has its event if the member certainly had it: UP if it has an up
+ * number, LEAVING before EXITING, its last status before a removal, and EXITING if that
+ * was LEAVING. A membership ends with {@link MembershipEndedEvent}, the removal of all
+ * members, and no leader.
  */
 public final class StateDifference {
 
@@ -48,20 +50,32 @@ public final class StateDifference {
 
 	private final ClusterState after;
 
+	private final Map<NodeId, MemberStatus> lastStatuses;
+
 	private final List<ClusterEvent> events = new ArrayList<>();
 
 	private final List<ClusterEvent> metadata = new ArrayList<>();
 
 	private final List<ClusterEvent> loads = new ArrayList<>();
 
-	private StateDifference(ClusterState before, ClusterState after) {
+	private StateDifference(ClusterState before, ClusterState after, Map<NodeId, MemberStatus> lastStatuses) {
 		this.before = before;
 		this.after = after;
+		this.lastStatuses = lastStatuses;
 	}
 
 	/** Returns the events that lead from one state to the next one, in order. */
 	public static List<ClusterEvent> between(ClusterState before, ClusterState after) {
-		StateDifference difference = new StateDifference(before, after);
+		return between(before, after, Map.of());
+	}
+
+	/**
+	 * Returns the events that lead from one state to the next one, in order.
+	 * @param lastStatuses the status that members had when they were removed between the
+	 * two states, as far as it is known
+	 */
+	static List<ClusterEvent> between(ClusterState before, ClusterState after, Map<NodeId, MemberStatus> lastStatuses) {
+		StateDifference difference = new StateDifference(before, after, lastStatuses);
 		boolean ended = before.clusterId() != null && !before.clusterId().equals(after.clusterId());
 		if (ended) {
 			difference.end();
@@ -77,8 +91,12 @@ public final class StateDifference {
 	}
 
 	private void end() {
-		this.events.add(new MembershipEndedEvent(this.after));
+		List<Member> members = new ArrayList<>();
 		for (Member member : this.before.members()) {
+			members.add(enterLastStatus(member));
+		}
+		this.events.add(new MembershipEndedEvent(this.after));
+		for (Member member : members) {
 			this.events.add(new MemberRemovedEvent(member, member.status(), this.after));
 		}
 		if (this.before.isPrimary()) {
@@ -143,6 +161,11 @@ public final class StateDifference {
 	private void change(Change change) {
 		Member member = change.member();
 		MemberStatus previous = change.previous();
+		if (previous != null && previous.compareTo(MemberStatus.UP) < 0 && member.upNumber() > 0
+				&& member.status().compareTo(MemberStatus.UP) > 0) {
+			enter(in(member, MemberStatus.UP), previous);
+			previous = MemberStatus.UP;
+		}
 		if (member.status() == MemberStatus.EXITING && previous != null
 				&& previous.compareTo(MemberStatus.LEAVING) < 0) {
 			enter(in(member, MemberStatus.LEAVING), previous);
@@ -164,12 +187,23 @@ public final class StateDifference {
 	}
 
 	private void remove(Member member) {
-		Member last = member;
-		if (member.status() == MemberStatus.LEAVING) {
+		Member last = enterLastStatus(member);
+		if (last.status() == MemberStatus.LEAVING) {
 			last = in(member, MemberStatus.EXITING);
 			enter(last, MemberStatus.LEAVING);
 		}
 		this.events.add(new MemberRemovedEvent(last, last.status(), this.after));
+	}
+
+	/** Adds the events up to the last status of a member, and returns it with that. */
+	private Member enterLastStatus(Member member) {
+		MemberStatus status = this.lastStatuses.get(member.id());
+		if (status == null || status.compareTo(member.status()) <= 0) {
+			return member;
+		}
+		Member last = in(member, status);
+		change(new Change(last, member.status()));
+		return last;
 	}
 
 	private void compareReachability() {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.runtime;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +15,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecision;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
@@ -97,11 +99,20 @@ final class StatePublisher implements Executor {
 
 	/** Publishes a state, which can be read before any listener receives its events. */
 	void publish(ClusterState next) {
+		publish(next, Map.of());
+	}
+
+	/**
+	 * Publishes a state.
+	 * @param lastStatuses the status of the members that it no longer lists, when they
+	 * were removed
+	 */
+	void publish(ClusterState next, Map<NodeId, MemberStatus> lastStatuses) {
 		ClusterState state = next.toBuilder().lastDecision(this.lastDecision).build();
 		measureAgreement(this.state, state);
 		this.state = state;
 		execute(() -> {
-			List<ClusterEvent> events = StateDifference.between(this.seen, state);
+			List<ClusterEvent> events = StateDifference.between(this.seen, state, lastStatuses);
 			this.seen = state;
 			events.forEach(this::deliver);
 			this.log.observe(state);
@@ -119,7 +130,22 @@ final class StatePublisher implements Executor {
 
 	/** Publishes that the node is in no cluster, with the reasons; none if it left. */
 	void publishOutside(NodeId self, List<String> blockedBy) {
-		publish(ClusterState.outside(this.state.name(), self, this.state.view() + 1, blockedBy));
+		publish(outside(self, blockedBy));
+	}
+
+	/** Publishes the state after the end of an incarnation, and how it has ended. */
+	void publishOutside(NodeId self, Output.Terminated termination) {
+		ClusterState outside = outside(self,
+				(termination.cause() == Output.Cause.LEFT) ? List.of() : List.of(termination.message()));
+		publish(outside, switch (termination.cause()) {
+			case LEFT -> Map.of(self, MemberStatus.EXITING);
+			case REMOVED -> Map.of(self, MemberStatus.DOWN);
+			case DISSOLVED, JOIN_TIMEOUT, FAILED -> Map.of();
+		});
+	}
+
+	private ClusterState outside(NodeId self, List<String> blockedBy) {
+		return ClusterState.outside(this.state.name(), self, this.state.view() + 1, blockedBy);
 	}
 
 	/** Publishes an event that is not a difference between two states. */

@@ -37,6 +37,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,6 +93,29 @@ class StateDifferenceTests {
 			assertThat(eventsBetween(inside(A, member(B, status)), inside(A)))
 				.containsExactly("MemberRemovedEvent b " + status);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UP, DOWN, DOWN REMOVED", "LEAVING, DOWN, DOWN REMOVED", "DOWN, DOWN, REMOVED", "UP, UP, REMOVED",
+			"UP, LEAVING, LEAVING EXITING REMOVED", "UP, EXITING, LEAVING EXITING REMOVED",
+			"EXITING, EXITING, REMOVED" })
+	void aRemovalFollowsTheStatusesThatNoStateShowed(MemberStatus shown, MemberStatus last, String expected) {
+		ClusterState before = unreachable(inside(A, member(B, shown)), B);
+		List<ClusterEvent> events = StateDifference.between(before, inside(A), Map.of(B, last));
+		assertThat(events).map((event) -> ((MemberEvent) event).status().name()).containsExactly(expected.split(" "));
+		EventReplay replay = new EventReplay();
+		StateDifference.between(outside(), before).forEach(replay::apply);
+		events.forEach(replay::apply);
+	}
+
+	@Test
+	void upIsPublishedForAMemberThatWasUpBetweenTwoStates() {
+		Member joining = Member.builder(B).status(MemberStatus.JOINING).build();
+		assertThat(eventsBetween(inside(A, joining), inside(A, member(B, MemberStatus.LEAVING))))
+			.containsExactly("MemberUpEvent b JOINING", "MemberLeavingEvent b UP");
+		assertThat(
+				eventsBetween(inside(A, joining), inside(A, joining.toBuilder().status(MemberStatus.LEAVING).build())))
+			.containsExactly("MemberLeavingEvent b JOINING");
 	}
 
 	@Test
