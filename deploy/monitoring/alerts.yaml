@@ -1,5 +1,6 @@
 # Prometheus rules for a scrape interval of up to 30 s.
 # The labels "namespace" and "name" identify a cluster. Add yours if they are not sufficient.
+# A meter without "name" takes it from clusterboot_node. topk leaves one series for each node, as the join requires.
 groups:
   - name: clusterboot
     rules:
@@ -36,19 +37,23 @@ groups:
           runbook: docs/reference/troubleshooting.md#clusternodeoutside
 
       - alert: ClusterMembersUnreachable
-        expr: max by (namespace, job) (increase(clusterboot_events_total{type="MemberUnreachableEvent"}[30m])) > 2.5
+        expr: >
+          max by (namespace, job, name) (increase(clusterboot_events_total{type="MemberUnreachableEvent"}[30m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 2.5
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "Members of {{ $labels.job }} become unreachable repeatedly"
+          summary: "Members of {{ $labels.name }} become unreachable repeatedly"
           runbook: docs/reference/troubleshooting.md#clustermembersunreachable
 
       - alert: ClusterJoinsRejected
-        expr: sum by (namespace, job, reason) (increase(clusterboot_joins_rejected_total[2m])) > 0
+        expr: >
+          sum by (namespace, job, name, reason) (increase(clusterboot_joins_rejected_total[2m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
         for: 3m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.job }} keeps rejecting a node, with the reason {{ $labels.reason }}"
+          summary: "{{ $labels.name }} keeps rejecting a node, with the reason {{ $labels.reason }}"
           runbook: docs/reference/troubleshooting.md#clusterjoinsrejected
 
       - alert: ClusterNodeStalls

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.stores.lease.ServerProcess;
 import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -72,13 +73,9 @@ class AlertsIT {
 	}
 
 	@Test
-	void aJobHasOneAlertWhicheverMembersReportIt() throws Exception {
-		Assumptions.assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
-		Process test = new ProcessBuilder("promtool", "test", "rules", "src/test/resources/job-alerts.yaml")
-			.redirectErrorStream(true)
-			.start();
-		String output = new String(test.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-		assertThat(test.waitFor()).as(output).isZero();
+	void aJobHasOneAlertWhicheverMembersReportIt() {
+		ClusterProcess.command(ServerProcess.find("promtool").toString(), "test", "rules",
+				"src/test/resources/job-alerts.yaml");
 	}
 
 	@Test
@@ -105,11 +102,8 @@ class AlertsIT {
 			assertThat(query(FIRED)).isEmpty();
 			// A job is overdue after a real minute, which passes during the other alerts.
 			startBilling();
-			for (String expression : JsonMapper.shared()
-				.readTree(MONITORING.resolve("grafana-dashboard.json"))
-				.findValuesAsString("expr")) {
-				assertThat(query(expression.replace("$job", "shop").replace("$__rate_interval", "1h"))).as(expression)
-					.isNotEmpty();
+			for (String expression : GrafanaDashboard.expressions("shop", "", "processes")) {
+				assertThat(query(expression)).as(expression).isNotEmpty();
 			}
 
 			authority.install("node", authority.issue("node", 3));

@@ -1,0 +1,36 @@
+# For "promtool test rules". A value of a series lasts one minute.
+rule_files: [ ../../../../deploy/monitoring/alerts.yaml ]
+evaluation_interval: 30s
+tests:
+  - name: two of three clusters in one job and namespace have problems, and each has its own alerts
+    interval: 1m
+    input_series:
+      # While the leader changes, a node can have two series.
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="z"}
+        values: _x8 1
+      - series: clusterboot_node{job="pods", namespace="prod", instance="b", name="billing", status="UP", cluster_id="2", leader="b"}
+        values: 1x9
+      - series: clusterboot_node{job="pods", namespace="prod", instance="c", name="stock", status="UP", cluster_id="3", leader="c"}
+        values: 1x9
+      - series: clusterboot_events_total{job="pods", namespace="prod", instance="a", type="MemberUnreachableEvent"}
+        values: 0+1x9
+      - series: clusterboot_events_total{job="pods", namespace="prod", instance="b", type="MemberUnreachableEvent"}
+        values: 0+1x9
+      - series: clusterboot_events_total{job="pods", namespace="prod", instance="c", type="MemberUnreachableEvent"}
+        values: 0x9
+      - series: clusterboot_joins_rejected_total{job="pods", namespace="prod", instance="a", reason="tls"}
+        values: 0+1x9
+      - series: clusterboot_joins_rejected_total{job="pods", namespace="prod", instance="b", reason="tls"}
+        values: 0+1x9
+      - series: clusterboot_joins_rejected_total{job="pods", namespace="prod", instance="c", reason="tls"}
+        values: 0x9
+    promql_expr_test:
+      - expr: count by (alertname, job, name) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{alertname="ClusterMembersUnreachable", job="pods", name="shop"}', value: 1 }
+          - { labels: '{alertname="ClusterMembersUnreachable", job="pods", name="billing"}', value: 1 }
+          - { labels: '{alertname="ClusterJoinsRejected", job="pods", name="shop"}', value: 1 }
+          - { labels: '{alertname="ClusterJoinsRejected", job="pods", name="billing"}', value: 1 }
