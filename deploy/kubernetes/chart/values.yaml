@@ -12,8 +12,27 @@ contactPoints: dns
 
 lighthouseImage: lighthouse:0.1.0
 
-# Mutual TLS, which needs cert-manager. Without it, only the NetworkPolicy protects the cluster port.
+# Mutual TLS, which needs cert-manager or "secret". Without it, only the NetworkPolicy protects the cluster port.
 tls: true
+
+# A shared secret instead of certificates. These values name it and never contain it.
+secret:
+  # A Secret that you have created in the namespace of the release
+  name: ""
+  # Its key with the secret that the pods use
+  key: secret
+  # Its keys with further secrets that the pods accept, during a rotation
+  acceptedKeys: []
+
+# The port on which the gRPC server of the application listens, such as 9090. 0 if it has none.
+grpcPort: 0
+
+networkPolicy:
+  enabled: true
+  # Admits the tunnel and the probes of Istio's ambient mode, and adds an AuthorizationPolicy for the tunnel.
+  istioAmbient: false
+  # Further rules, as in spec.ingress of a NetworkPolicy
+  extraIngress: []
 
 # Of a Deployment. A StatefulSet replaces one pod at a time.
 rollingUpdate:

@@ -3,6 +3,8 @@
 {{- $cluster := .Release.Name }}
 {{- $name := ternary (print $cluster "-lighthouse") $cluster .lighthouse }}
 {{- $stateful := or .lighthouse (eq .Values.topology "statefulset") }}
+{{- $secret := .Values.secret | default dict }}
+{{- $certificates := include "cluster-boot.usesCertificates" . }}
 {{- $lease := eq .Values.topology "deployment" }}
 {{- $seed := ternary (print $cluster "-lighthouse") $cluster (eq .Values.topology "lighthouses") -}}
 apiVersion: apps/v1
@@ -63,7 +65,14 @@ spec:
             {{- else if $lease }}
             - { name: CLUSTERBOOT_CONTACTPOINTS_DNSNAME, value: {{ $cluster }}-nodes }
             {{- end }}
-            {{- if .Values.tls }}
+            {{- if $secret.name }}
+            - name: CLUSTERBOOT_SECURITY_SECRET
+              valueFrom: { secretKeyRef: { name: {{ quote $secret.name }}, key: {{ $secret.key | default "secret" | quote }} } }
+            {{- range $i, $key := $secret.acceptedKeys }}
+            - name: CLUSTERBOOT_SECURITY_ACCEPTEDSECRETS_{{ $i }}
+              valueFrom: { secretKeyRef: { name: {{ quote $secret.name }}, key: {{ quote $key }} } }
+            {{- end }}
+            {{- else if $certificates }}
             - { name: CLUSTERBOOT_SSL_BUNDLE, value: cluster }
             - { name: CLUSTERBOOT_SSL_PEER_NAME, value: {{ $cluster }}-nodes }
             - { name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true" }
@@ -87,6 +96,9 @@ spec:
           ports:
             {{- if not .lighthouse }}
             - { name: http, containerPort: 8080 }
+            {{- with .Values.grpcPort }}
+            - { name: grpc, containerPort: {{ . }} }
+            {{- end }}
             {{- end }}
             - { name: management, containerPort: 8081 }
             - { name: cluster, containerPort: 7946 }
@@ -116,12 +128,12 @@ spec:
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ ALL ] } }
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
-            {{- if .Values.tls }}
+            {{- if $certificates }}
             - { name: tls, mountPath: /var/run/secrets/cluster, readOnly: true }
             {{- end }}
       volumes:
         - { name: tmp, emptyDir: {} }
-        {{- if .Values.tls }}
+        {{- if $certificates }}
         - { name: tls, secret: { secretName: {{ $cluster }}-nodes } }
         {{- end }}
 ---

@@ -1,4 +1,4 @@
-{{- if .Values.tls -}}
+{{- if include "cluster-boot.usesCertificates" . -}}
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -102,7 +102,7 @@ enum Build {
 		}
 	}
 
-	private Path file(String name) {
+	Path file(String name) {
 		Path file = this.root.resolve(name);
 		if (!Files.exists(file)) {
 			throw new IllegalStateException(file + " does not exist. Run this test with .ci/released");

@@ -1,0 +1,37 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares what the chart renders with what that of the release renders.
+ */
+class ReleasedChartIT {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "topology=deployment", "topology=statefulset,replicas=5", "topology=lighthouses",
+			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A" })
+	void valuesOfTheReleaseGiveTheSameResources(String values, @TempDir Path copy) throws IOException {
+		Path defaults = Build.RELEASED.file("deploy/kubernetes/chart/values.yaml");
+		List<JsonNode> released = new Chart(defaults.getParent()).render("--set=" + values);
+		assertThat(Chart.PRESENT.render("--set=" + values)).isNotEmpty().isEqualTo(released);
+
+		// "helm upgrade --reuse-values" keeps the defaults of the installed chart.
+		FileSystemUtils.copyRecursively(Chart.PRESENT.directory(), copy);
+		Files.copy(defaults, copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
+		assertThat(new Chart(copy).render("--set=" + values)).isEqualTo(released);
+	}
+
+}
