@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -43,9 +45,13 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private final int httpPort = Ports.free();
 
-	private final int clusterPort = Ports.free();
+	private final Map<String, String> environment = new HashMap<>();
 
 	private final List<String> arguments = new ArrayList<>();
+
+	private int clusterPort = Ports.free();
+
+	private boolean hasClusterArguments = true;
 
 	private Host host = Host.LOOPBACK;
 
@@ -113,6 +119,22 @@ public final class ClusterProcess implements AutoCloseable {
 		return this;
 	}
 
+	/** Adds environment variables for the next starts. */
+	ClusterProcess withEnvironment(Map<String, String> added) {
+		this.environment.putAll(added);
+		return this;
+	}
+
+	/**
+	 * Leaves all properties of the cluster to the configuration of the node.
+	 * @param port the port that this configuration gives it
+	 */
+	ClusterProcess withoutClusterArguments(int port) {
+		this.hasClusterArguments = false;
+		this.clusterPort = port;
+		return this;
+	}
+
 	/** Sets the seed nodes for the next starts. */
 	public ClusterProcess withSeeds(List<ClusterProcess> seeds) {
 		return with(
@@ -127,26 +149,34 @@ public final class ClusterProcess implements AutoCloseable {
 		command.addAll(this.jvmOptions);
 		command.addAll(List.of("-jar", this.jar.toString()));
 		command.addAll(List.of("--server.address=" + this.host, "--server.port=" + this.httpPort,
-				"--clusterboot.port=" + this.clusterPort, "--clusterboot.name=processes",
 				"--spring.main.banner-mode=off", "--management.endpoint.cluster.access=unrestricted"));
+		if (this.hasClusterArguments) {
+			command.addAll(clusterArguments());
+		}
+		command.addAll(this.arguments);
+		this.starts++;
+		try {
+			Files.createDirectories(LOGS);
+			ProcessBuilder builder = new ProcessBuilder(command);
+			builder.environment().putAll(this.environment);
+			this.process = builder.redirectErrorStream(true).redirectOutput(log(this.starts).toFile()).start();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return this;
+	}
+
+	private List<String> clusterArguments() {
+		List<String> command = new ArrayList<>(
+				List.of("--clusterboot.port=" + this.clusterPort, "--clusterboot.name=processes"));
 		if (this.hostIsSet) {
 			command.addAll(List.of("--clusterboot.host=" + advertisedHost(), "--clusterboot.bind-host=" + this.host));
 		}
 		if (this.host != Host.LOOPBACK) {
 			command.add("--clusterboot.security.insecure=true");
 		}
-		command.addAll(this.arguments);
-		this.starts++;
-		try {
-			Files.createDirectories(LOGS);
-			this.process = new ProcessBuilder(command).redirectErrorStream(true)
-				.redirectOutput(log(this.starts).toFile())
-				.start();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return this;
+		return command;
 	}
 
 	private String advertisedHost() {

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableScheduling
-@Import(Workload.class)
+@Import({ Workload.class, Checkout.class })
 public class Replica {
 
 	public static void main(String[] args) {
@@ -49,6 +49,7 @@ public class Replica {
 		}
 
 		@Bean
+		@ConditionalOnProperty("replica.contact-points")
 		ContactPointProvider contactPoints(@Value("${replica.contact-points}") List<String> addresses) {
 			return () -> addresses.stream().map(NodeAddress::parse).toList();
 		}
