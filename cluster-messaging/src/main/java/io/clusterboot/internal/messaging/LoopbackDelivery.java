@@ -1,7 +1,5 @@
 package io.clusterboot.internal.messaging;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.UndeliveredException;
@@ -17,25 +15,32 @@ final class LoopbackDelivery {
 
 	private final long maxBytes;
 
-	private final AtomicLong unhandledBytes = new AtomicLong();
+	/** The bytes that wait for each handler. Also the lock for itself. */
+	private final Shares unhandled;
 
 	LoopbackDelivery(Handlers handlers, long maxBytes) {
 		this.handlers = handlers;
 		this.maxBytes = maxBytes;
+		this.unhandled = Shares.ofQueue(maxBytes);
 	}
 
 	/**
 	 * Passes a message to its handler.
 	 * @param asks the pending asks of this node to itself; null if the message is not an
 	 * ask
-	 * @throws UndeliveredException if too many bytes wait for the handlers
+	 * @throws UndeliveredException if too many bytes wait for the handler
 	 */
 	void deliver(NodeId self, Envelope message, @Nullable OutboundPeer asks) {
-		long before = this.unhandledBytes.getAndAdd(message.weight());
-		if (before > 0 && before + message.weight() > this.maxBytes && !InternalHandlers.contains(message.handler())) {
-			this.unhandledBytes.addAndGet(-message.weight());
-			throw new UndeliveredException(Reason.QUEUE_FULL,
-					this.maxBytes + " bytes already wait for the handlers of this node");
+		int weight = message.weight();
+		synchronized (this.unhandled) {
+			if (InternalHandlers.contains(message.handler())) {
+				this.unhandled.add(message.handler(), weight);
+			}
+			else if (!this.unhandled.tryAdd(message.handler(), weight)) {
+				throw new UndeliveredException(Reason.QUEUE_FULL,
+						"too many bytes already wait for handler '" + message.handler()
+								+ "' of this node (clusterboot.messaging.queue-size is " + this.maxBytes + " bytes)");
+			}
 		}
 		this.handlers.deliver(self, message, new Handlers.Origin() {
 
@@ -48,7 +53,9 @@ final class LoopbackDelivery {
 
 			@Override
 			public void onDone(Envelope handled) {
-				LoopbackDelivery.this.unhandledBytes.addAndGet(-handled.weight());
+				synchronized (LoopbackDelivery.this.unhandled) {
+					LoopbackDelivery.this.unhandled.remove(handled.handler(), weight);
+				}
 			}
 
 		}, System.nanoTime());
@@ -56,7 +63,9 @@ final class LoopbackDelivery {
 
 	/** Whether all messages were handled. */
 	boolean isIdle() {
-		return this.unhandledBytes.get() == 0;
+		synchronized (this.unhandled) {
+			return this.unhandled.total() == 0;
+		}
 	}
 
 }

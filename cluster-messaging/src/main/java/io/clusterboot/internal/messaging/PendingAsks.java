@@ -5,7 +5,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -25,11 +24,8 @@ final class PendingAsks {
 
 	private final Map<Long, Ask> byCorrelation = new ConcurrentHashMap<>();
 
-	/**
-	 * The number of asks, because a concurrent map counts its entries for each call of
-	 * {@code size()}.
-	 */
-	private final AtomicInteger size = new AtomicInteger();
+	/** The number of asks for each handler. Also the lock for itself. */
+	private final Shares open;
 
 	private final AtomicLong lastCorrelation = new AtomicLong();
 
@@ -39,14 +35,12 @@ final class PendingAsks {
 
 	private volatile String timeoutDetail;
 
-	private final int limit;
-
 	private final ScheduledExecutorService timer;
 
 	PendingAsks(NodeId peer, int limit, ScheduledExecutorService timer) {
 		this.peer = peer;
 		this.timeoutDetail = timeoutDetail(peer, null);
-		this.limit = limit;
+		this.open = Shares.ofQueue(limit);
 		this.timer = timer;
 	}
 
@@ -63,11 +57,12 @@ final class PendingAsks {
 		return this.lastCorrelation.incrementAndGet();
 	}
 
-	/** Adds an ask; returns false if too many wait already. */
+	/** Adds an ask; returns false if too many wait for its handler already. */
 	boolean add(Ask ask) {
-		if (this.size.incrementAndGet() > this.limit) {
-			this.size.decrementAndGet();
-			return false;
+		synchronized (this.open) {
+			if (!this.open.tryAdd(ask.envelope.handler(), 1)) {
+				return false;
+			}
 		}
 		this.byCorrelation.put(ask.envelope.correlation(), ask);
 		sweepSoon();
@@ -82,7 +77,9 @@ final class PendingAsks {
 	private @Nullable Ask remove(long correlation) {
 		Ask removed = this.byCorrelation.remove(correlation);
 		if (removed != null) {
-			this.size.decrementAndGet();
+			synchronized (this.open) {
+				this.open.remove(removed.envelope.handler(), 1);
+			}
 		}
 		return removed;
 	}
