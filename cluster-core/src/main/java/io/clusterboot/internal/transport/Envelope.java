@@ -10,7 +10,7 @@ import java.util.Map;
  * @param type the alias of the payload type; for a {@link Kind#FAILURE} the kind of
  * failure
  * @param correlation the id of a request, which its answer repeats; 0 for a
- * {@link Kind#TELL}
+ * {@link Kind#TELL}; the weight of the handled messages for a {@link Kind#CREDIT}
  * @param headers the headers of the message
  * @param payload the encoded payload
  */
@@ -26,7 +26,10 @@ public record Envelope(Kind kind, String handler, String type, long correlation,
 	/** Approximate memory of a message or header in addition to its content. */
 	private static final int OVERHEAD = 64;
 
-	/** Returns the approximate memory of the message in bytes, which limits queues. */
+	/**
+	 * Returns the approximate memory of the message in bytes, which limits queues.
+	 * Windows count it too, so all versions must compute the same.
+	 */
 	public int weight() {
 		int headerLength = 0;
 		if (!this.headers.isEmpty()) {
@@ -50,7 +53,10 @@ public record Envelope(Kind kind, String handler, String type, long correlation,
 		REPLY,
 
 		/** The failure of a request. */
-		FAILURE
+		FAILURE,
+
+		/** Messages for a handler are handled, so that further ones may follow. */
+		CREDIT
 
 	}
 

@@ -108,7 +108,7 @@ class MessageBatchTests {
 	@Example
 	void unknownKindsAndInvalidNameReferencesAreRejected() {
 		Wire.Envelope.Builder message = Wire.Envelope.newBuilder();
-		assertIsRefused(batch(message.setKindValue(4)), "The kind of a message");
+		assertIsRefused(batch(message.setKindValue(5)), "The kind of a message");
 		assertIsRefused(batch(message.setKindValue(-1)), "The kind of a message");
 		assertIsRefused(batch(message.setKindValue(0).setHandler(1)), "The place of a name");
 		assertIsRefused(batch(message.setHandler(0).setType(-1)), "The place of a name");
