@@ -77,23 +77,24 @@ public final class MessagingSettings {
 	}
 
 	/**
-	 * Returns the maximum size of the messages that wait to be sent to a member, and of
-	 * the answers to it.
+	 * Returns the maximum size of the messages that wait to be sent to one handler of a
+	 * member, and of the answers to a member.
 	 */
 	public int queueBytes() {
 		return this.queueBytes;
 	}
 
 	/**
-	 * Returns the size of the messages from a member that may wait for handlers before
-	 * this node stops reading from it.
+	 * Returns the size of the messages from a member that may wait for one handler.
+	 * Further ones wait at the member.
 	 */
 	public int windowBytes() {
 		return this.windowBytes;
 	}
 
 	/**
-	 * Returns the maximum number of asks to a member that wait for an answer.
+	 * Returns the maximum number of asks to one handler of a member that wait for an
+	 * answer.
 	 */
 	public int maxOutstandingAsks() {
 		return this.maxOutstandingAsks;
@@ -183,8 +184,8 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the maximum size of the messages that wait to be sent to a member, and of
-		 * the answers to it.
+		 * Sets the maximum size of the messages that wait to be sent to one handler of a
+		 * member, and of the answers to a member.
 		 * @param queueBytes the size, from {@code maxPayloadBytes} to 1 GiB
 		 * @return this builder
 		 */
@@ -194,8 +195,8 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the size of the messages from a member that may wait for handlers before
-		 * this node stops reading from it.
+		 * Sets the size of the messages from a member that may wait for one handler.
+		 * Further ones wait at the member.
 		 * @param windowBytes the size, from 64 KiB to 1 GiB
 		 * @return this builder
 		 */
@@ -205,7 +206,8 @@ public final class MessagingSettings {
 		}
 
 		/**
-		 * Sets the maximum number of asks to a member that wait for an answer.
+		 * Sets the maximum number of asks to one handler of a member that wait for an
+		 * answer.
 		 * @param maxOutstandingAsks the number, from 1 to 1,000,000
 		 * @return this builder
 		 */

@@ -108,6 +108,15 @@ final class FakePeers implements Conversations, AutoCloseable {
 		}
 
 		@Override
+		public int windowBytes() {
+			return 0;
+		}
+
+		@Override
+		public void setReachable(boolean reachable) {
+		}
+
+		@Override
 		public boolean isReady() {
 			return true;
 		}

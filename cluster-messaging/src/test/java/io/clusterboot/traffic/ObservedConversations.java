@@ -56,6 +56,16 @@ final class ObservedConversations implements Conversations {
 		}
 
 		@Override
+		public int windowBytes() {
+			return this.conversation.windowBytes();
+		}
+
+		@Override
+		public void setReachable(boolean reachable) {
+			this.conversation.setReachable(reachable);
+		}
+
+		@Override
 		public boolean isReady() {
 			return this.conversation.isReady();
 		}

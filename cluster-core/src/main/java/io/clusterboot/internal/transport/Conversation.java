@@ -16,6 +16,20 @@ public interface Conversation {
 	int payloadBytes();
 
 	/**
+	 * Returns the {@link Envelope#weight weight} of the messages for one handler that may
+	 * be sent without {@link Envelope.Kind#CREDIT credit}. It is known once the
+	 * conversation is open, and 0 if one of the two members has no flow control.
+	 */
+	int windowBytes();
+
+	/**
+	 * Sets whether the other member is reachable, which it is at first. The side that
+	 * dialled ends a conversation that stays silent while the member is reachable.
+	 * @param reachable whether the members that observe it get answers
+	 */
+	void setReachable(boolean reachable);
+
+	/**
 	 * Returns whether the next frame can be sent without a long delay. If too much data
 	 * is waiting for the other side, {@link Listener#onReady} is called once it has been
 	 * read.

@@ -49,9 +49,11 @@ public interface Conversations {
 		/**
 		 * Accepts the conversation. Frames arrive after {@link Conversation#next}.
 		 * @param listener handles the events of the conversation
+		 * @param windowBytes the {@link Conversation#windowBytes window} to offer; 0 for
+		 * none
 		 * @return the conversation
 		 */
-		Conversation accept(Conversation.Listener listener);
+		Conversation accept(Conversation.Listener listener, int windowBytes);
 
 		/**
 		 * Rejects the conversation.

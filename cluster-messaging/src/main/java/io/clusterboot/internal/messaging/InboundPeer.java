@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.transport.Conversation;
@@ -15,12 +14,19 @@ import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another member that sends messages to this node. Stops reading while too many bytes
- * wait for handlers, and sends the replies in the same conversation.
+ * Another member that sends messages to this node. Passes them to their handlers, and
+ * sends replies and {@link Credits} in the same conversation. It stops reading only if
+ * the member sends more than its windows allow, as one without flow control does.
  */
-final class InboundPeer implements Conversation.Listener, Handlers.Origin {
+final class InboundPeer implements Conversation.Listener {
+
+	/** Keeps a frame small even if all handlers have the longest names. */
+	private static final int CREDITS_PER_FRAME = 256;
 
 	final ConversationHello hello;
+
+	/** Higher for a conversation that was accepted later. */
+	final long number;
 
 	private final StreamAcceptor acceptor;
 
@@ -32,7 +38,10 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	private final SendQueue replies;
 
-	private final AtomicLong unhandledBytes = new AtomicLong();
+	private final Credits credits;
+
+	/** Whether a report of credit waits for the thread of the conversation. */
+	private final AtomicBoolean reporting = new AtomicBoolean();
 
 	/** Whether the next frame was requested. */
 	private final AtomicBoolean reading = new AtomicBoolean(true);
@@ -44,12 +53,17 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	private volatile boolean internal;
 
-	InboundPeer(ConversationHello hello, StreamAcceptor acceptor, MessagingSettings settings, Handlers handlers,
-			TrafficCounter counter) {
+	/** Null until a message has shown whether the conversation is an internal one. */
+	private @Nullable LatestConversation order;
+
+	InboundPeer(ConversationHello hello, long number, StreamAcceptor acceptor, MessagingSettings settings,
+			Handlers handlers, TrafficCounter counter) {
 		this.hello = hello;
+		this.number = number;
 		this.acceptor = acceptor;
 		this.settings = settings;
 		this.handlers = handlers;
+		this.credits = new Credits(settings.windowBytes());
 		this.counter = new TrafficCounter(counter);
 		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge);
 	}
@@ -65,7 +79,7 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	void begin(Conversation opened) {
 		this.conversation = opened;
-		this.replies.open(opened);
+		this.replies.open(opened, 0);
 		opened.next();
 	}
 
@@ -75,6 +89,12 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 		if (open != null) {
 			open.close(reason);
 		}
+	}
+
+	/** The sender has given up this conversation, and uses a later one. */
+	void onReplaced() {
+		this.acceptor.onEnded(this);
+		end("a later connection has replaced this one");
 	}
 
 	@Override
@@ -89,35 +109,80 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 
 	@Override
 	public void onMessages(List<Envelope> messages) {
-		if (!messages.isEmpty() && InternalHandlers.contains(messages.get(0).handler())) {
-			this.internal = true;
-			this.counter.detach();
+		String handler = messages.get(0).handler();
+		if (this.order == null && !handler.isEmpty()) {
+			this.internal = InternalHandlers.contains(handler);
+			if (this.internal) {
+				this.counter.detach();
+			}
+			this.order = this.acceptor.orderOf(this);
 		}
-		this.counter.onReceived(messages);
-		this.reading.set(false);
-		long bytes = 0;
-		for (Envelope message : messages) {
-			bytes += message.weight();
+		if (this.order != null) {
+			this.order.deliver(this, () -> deliver(messages));
 		}
-		this.unhandledBytes.addAndGet(bytes);
-		long now = System.nanoTime();
-		for (Envelope message : messages) {
-			this.handlers.deliver(id(), message, this, now);
+		else {
+			deliver(messages);
 		}
-		readMore();
 	}
 
-	private void readMore() {
-		if (this.unhandledBytes.get() < this.settings.windowBytes() && this.reading.compareAndSet(false, true)) {
-			Conversation open = this.conversation;
-			if (open != null) {
-				open.next();
+	private void deliver(List<Envelope> messages) {
+		this.counter.onReceived(messages);
+		long now = System.nanoTime();
+		int start = 0;
+		while (start < messages.size()) {
+			start = deliverRun(messages, start, now);
+		}
+		this.reading.set(false);
+		onProgress();
+	}
+
+	/**
+	 * Counts and delivers consecutive messages for one handler.
+	 * @return the index after the last of them
+	 */
+	private int deliverRun(List<Envelope> messages, int start, long now) {
+		String handler = messages.get(start).handler();
+		long weight = 0;
+		int end = start;
+		while (end < messages.size() && messages.get(end).handler().equals(handler)) {
+			weight += messages.get(end++).weight();
+		}
+		Handlers.Origin origin = new AccountOrigin(this.credits.onArrived(handler, weight));
+		for (int i = start; i < end; i++) {
+			this.handlers.deliver(id(), messages.get(i), origin, now);
+		}
+		return end;
+	}
+
+	private void onProgress() {
+		Conversation open = this.conversation;
+		if (open == null) {
+			return;
+		}
+		if (!this.reporting.get() && this.credits.isReportDue() && this.reporting.compareAndSet(false, true)) {
+			open.execute(() -> report(open));
+		}
+		if (!this.reading.get() && this.credits.unhandled() < readLimit(open)
+				&& this.reading.compareAndSet(false, true)) {
+			open.next();
+		}
+	}
+
+	private long readLimit(Conversation open) {
+		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes()) : this.settings.windowBytes();
+	}
+
+	private void report(Conversation open) {
+		this.reporting.set(false);
+		while (this.credits.isReportDue()) {
+			List<Envelope> report = this.credits.report();
+			for (int i = 0; open.windowBytes() > 0 && i < report.size(); i += CREDITS_PER_FRAME) {
+				open.send(report.subList(i, Math.min(report.size(), i + CREDITS_PER_FRAME)));
 			}
 		}
 	}
 
-	@Override
-	public void reply(Envelope reply) {
+	private void reply(Envelope reply) {
 		if (reply.kind() == Envelope.Kind.FAILURE) {
 			this.replies.force(new QueuedMessage(reply));
 		}
@@ -137,13 +202,6 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 	}
 
 	@Override
-	public void onDone(Envelope message) {
-		this.unhandledBytes.addAndGet(-message.weight());
-		readMore();
-		endIfFinished();
-	}
-
-	@Override
 	public void onSendingStopped() {
 		this.finishing = true;
 		endIfFinished();
@@ -154,7 +212,7 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 	 * its messages were handled.
 	 */
 	private void endIfFinished() {
-		if (this.finishing && this.unhandledBytes.get() == 0) {
+		if (this.finishing && this.credits.unhandled() == 0) {
 			this.replies.finish((open) -> {
 				open.close("");
 				this.acceptor.onEnded(this);
@@ -167,6 +225,29 @@ final class InboundPeer implements Conversation.Listener, Handlers.Origin {
 		this.replies.closed();
 		this.replies.clear();
 		this.acceptor.onEnded(this);
+	}
+
+	/** The origin of the messages for one handler. */
+	private final class AccountOrigin implements Handlers.Origin {
+
+		private final Credits.Account account;
+
+		private AccountOrigin(Credits.Account account) {
+			this.account = account;
+		}
+
+		@Override
+		public void reply(Envelope reply) {
+			InboundPeer.this.reply(reply);
+		}
+
+		@Override
+		public void onDone(Envelope message) {
+			this.account.onHandled(message.weight());
+			onProgress();
+			endIfFinished();
+		}
+
 	}
 
 }

@@ -140,19 +140,19 @@ final class OutboundPeer implements Conversation.Listener {
 		boolean mayWait = this.settings.whenFull() == MessagingSettings.WhenFull.BLOCK
 				&& !this.conversations.isEventLoopThread();
 		try {
-			while (mayWait && this.ending == null && System.nanoTime() - deadline < 0) {
-				this.queue.awaitRoom(message, deadline - System.nanoTime());
-				if (this.queue.offer(message)) {
-					return;
-				}
+			if (mayWait && this.queue.offer(message, deadline, () -> this.ending != null)) {
+				return;
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
 		UndeliveredException meanwhile = this.ending;
-		throw (meanwhile != null) ? meanwhile : new UndeliveredException(Reason.QUEUE_FULL, this.settings.queueBytes()
-				+ " bytes already wait for " + id() + ", which does not read as fast as this node sends");
+		throw (meanwhile != null) ? meanwhile
+				: new UndeliveredException(Reason.QUEUE_FULL,
+						"too many bytes already wait for handler '" + message.envelope.handler() + "' at " + id()
+								+ ", which is slower than this node sends (clusterboot.messaging.queue-size is "
+								+ this.settings.queueBytes() + " bytes)");
 	}
 
 	private UndeliveredException notConnected() {
@@ -193,7 +193,9 @@ final class OutboundPeer implements Conversation.Listener {
 	private void expectReply(Ask ask) {
 		if (!this.asks.add(ask)) {
 			throw new UndeliveredException(Reason.QUEUE_FULL,
-					this.settings.maxOutstandingAsks() + " asks to " + id() + " already wait for an answer");
+					"too many asks for handler '" + ask.envelope.handler() + "' at " + id()
+							+ " already wait for an answer (clusterboot.messaging.max-outstanding-asks is "
+							+ this.settings.maxOutstandingAsks() + ")");
 		}
 	}
 
@@ -234,6 +236,7 @@ final class OutboundPeer implements Conversation.Listener {
 				throw new UndeliveredException(Reason.STOPPED, "this node has stopped", false);
 			}
 			this.conversation = dialled;
+			dialled.setReachable(!this.unreachable);
 			this.timer.schedule(() -> onSlow(dialled), REPLACEABLE_WAIT_MS, TimeUnit.MILLISECONDS);
 		}
 	}
@@ -260,7 +263,7 @@ final class OutboundPeer implements Conversation.Listener {
 		}
 		this.asks.setDialFailure(null);
 		if (open != null) {
-			this.queue.open(open);
+			this.queue.open(open, open.windowBytes());
 			open.next();
 		}
 	}
@@ -272,9 +275,13 @@ final class OutboundPeer implements Conversation.Listener {
 
 	@Override
 	public void onMessages(List<Envelope> replies) {
-		this.counter.onReceived(replies);
-		for (Envelope reply : replies) {
-			this.asks.onReply(reply);
+		// credit has frames of its own
+		if (!replies.isEmpty() && replies.get(0).kind() == Envelope.Kind.CREDIT) {
+			this.queue.onCredit(replies);
+		}
+		else {
+			this.counter.onReceived(replies);
+			replies.forEach(this.asks::onReply);
 		}
 		Conversation open = conversation();
 		if (open != null) {
@@ -335,6 +342,9 @@ final class OutboundPeer implements Conversation.Listener {
 		synchronized (this) {
 			this.unreachable = !reachable;
 			givesUp = this.unreachable && this.pausing;
+			if (this.conversation != null) {
+				this.conversation.setReachable(reachable);
+			}
 		}
 		if (givesUp) {
 			loseAll(new UndeliveredException(Reason.NOT_CONNECTED, id() + " is unreachable and accepts no connection"));

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.messaging;
 
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
@@ -37,6 +39,10 @@ final class StreamAcceptor implements Conversations.Acceptor {
 
 	/** The peers that left and may finish sending. */
 	private final Set<InboundPeer> finishing = ConcurrentHashMap.newKeySet();
+
+	private final Map<Sender, LatestConversation> latest = new ConcurrentHashMap<>();
+
+	private final AtomicLong accepted = new AtomicLong();
 
 	private final Cluster cluster;
 
@@ -102,13 +108,20 @@ final class StreamAcceptor implements Conversations.Acceptor {
 		if (!stream.accepted.compareAndSet(false, true)) {
 			return true;
 		}
-		InboundPeer peer = new InboundPeer(hello, this, this.settings, this.handlers, this.counters.of(hello.from()));
+		InboundPeer peer = new InboundPeer(hello, this.accepted.incrementAndGet(), this, this.settings, this.handlers,
+				this.counters.of(hello.from()));
 		this.peers.add(peer);
-		peer.begin(conversation.accept(peer));
-		if (!isPresent(peer)) {
+		peer.begin(conversation.accept(peer, this.settings.windowBytes()));
+		if (!isPresent(hello)) {
 			end(peer);
 		}
 		return true;
+	}
+
+	/** Returns what orders the conversations of the sender of a peer. */
+	LatestConversation orderOf(InboundPeer peer) {
+		return this.latest.computeIfAbsent(new Sender(peer.hello, peer.isInternal()),
+				(sender) -> new LatestConversation());
 	}
 
 	private ClusterState state() {
@@ -116,17 +129,18 @@ final class StreamAcceptor implements Conversations.Acceptor {
 		return (last != null) ? last : this.cluster.state();
 	}
 
-	private boolean isPresent(InboundPeer peer) {
+	private boolean isPresent(ConversationHello hello) {
 		ClusterState state = state();
-		return peer.hello.clusterId().equals(state.clusterId()) && peer.hello.to().equals(state.self())
-				&& state.member(peer.id()).isPresent();
+		return hello.clusterId().equals(state.clusterId()) && hello.to().equals(state.self())
+				&& state.member(hello.from()).isPresent();
 	}
 
 	/** Handles a change of the members. */
 	void onMembersChanged(ExitClassifier exits) {
 		this.waiting.removeIf((stream) -> stream.conversation.isEnded() || decide(stream));
+		this.latest.keySet().removeIf((sender) -> !isPresent(sender.hello));
 		for (InboundPeer peer : this.peers) {
-			if (isPresent(peer) || this.finishing.contains(peer)) {
+			if (isPresent(peer.hello) || this.finishing.contains(peer)) {
 				continue;
 			}
 			if (peer.hello.to().equals(state().self()) && exits.hasLeft(peer.id())) {
@@ -173,6 +187,10 @@ final class StreamAcceptor implements Conversations.Acceptor {
 		this.peers.forEach((peer) -> peer.end(reason));
 		this.peers.clear();
 		this.finishing.clear();
+	}
+
+	/** An {@link OutboundPeer} of another member. */
+	private record Sender(ConversationHello hello, boolean internal) {
 	}
 
 	private record Waiting(ConversationHello hello, Conversations.PendingConversation conversation,

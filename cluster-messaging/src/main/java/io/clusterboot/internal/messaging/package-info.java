@@ -4,7 +4,9 @@
  * {@code SendQueue} puts it into a frame. At the member, {@code InboundPeer} takes the
  * frame and {@code Handlers} runs the handler on a worker thread. The reply goes back
  * through the {@code InboundPeer} to the {@code PendingAsks} of the sender.
- * {@code StreamAcceptor} decides which nodes may send.
+ * {@code StreamAcceptor} decides which nodes may send. Flow control is for each handler:
+ * {@code Backlog} holds back what exceeds its {@code Shares}, until {@code Credits}
+ * report progress.
  */
 @NullMarked
 package io.clusterboot.internal.messaging;

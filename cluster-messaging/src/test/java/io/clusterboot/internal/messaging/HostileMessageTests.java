@@ -94,8 +94,11 @@ class HostileMessageTests {
 
 	@Test
 	void otherMembersAreServedWhileAPeerSendsBrokenMessages() throws Exception {
-		this.testPeer.dial(address(), hello());
-		for (int i = 0; i < 1000; i++) {
+		NodeId hostile = this.nodes.add().id();
+		this.nodes.awaitUp(3);
+		ConversationHello ours = hello();
+		this.testPeer.dial(address(), new ConversationHello(ours.clusterId(), hostile, ours.to()));
+		for (int i = 1; i <= 1000; i++) {
 			this.testPeer.send(ask(i, "echo", "String", NO_UTF_8));
 		}
 		assertThat(this.nodes.node(0)

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.MessagingSettings;
@@ -60,6 +62,11 @@ public final class Nodes implements AutoCloseable {
 
 	/** Adds a node with other settings. */
 	public Node add(MessagingSettings settings) {
+		return add(settings, UnaryOperator.identity());
+	}
+
+	/** Adds a node whose conversations are decorated. */
+	public Node add(MessagingSettings settings, UnaryOperator<Conversations> decorator) {
 		GrpcTransport transport = new GrpcTransport(this.tls, (server) -> {
 		}, (channel) -> {
 		}, settings.maxPayloadBytes());
@@ -69,8 +76,8 @@ public final class Nodes implements AutoCloseable {
 			.seedNodes(seeds)
 			.build();
 		ClusterRuntime runtime = new ClusterRuntime(cluster, transport);
-		Messenger messenger = new DefaultMessenger(runtime, transport.conversations(), settings, new Codecs(List.of()),
-				this.executor);
+		Messenger messenger = new DefaultMessenger(runtime, decorator.apply(transport.conversations()), settings,
+				new Codecs(List.of()), this.executor);
 		runtime.join();
 		Node node = new Node(runtime, messenger);
 		this.nodes.add(node);

@@ -52,8 +52,18 @@ final class TestPeer implements AutoCloseable {
 		return this.closed.join();
 	}
 
-	void send(Envelope... envelopes) {
+	void awaitOpen() {
 		assertThat(this.opened).succeedsWithin(SOON);
+	}
+
+	/** Returns the reason why the node ended the conversation. */
+	String awaitEnd() {
+		assertThat(this.closed).succeedsWithin(SOON);
+		return this.closed.join();
+	}
+
+	void send(Envelope... envelopes) {
+		awaitOpen();
 		Conversation open = this.opened.join();
 		open.execute(() -> open.send(List.of(envelopes)));
 	}

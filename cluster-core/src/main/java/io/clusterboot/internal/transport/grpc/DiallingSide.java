@@ -2,10 +2,12 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.internal.node.Disconnect;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -25,6 +27,8 @@ final class DiallingSide implements PeerStream.Side {
 
 	private final ClientCall<byte[], byte[]> call;
 
+	private final ByteCounter received = new ByteCounter();
+
 	private boolean sendingStopped;
 
 	/**
@@ -42,6 +46,7 @@ final class DiallingSide implements PeerStream.Side {
 			.newCall(method,
 					CallOptions.DEFAULT.withExecutor(EventLoops.inlineExecutor(this.loop))
 						.withMaxInboundMessageSize(maxMessageBytes)
+						.withStreamTracerFactory(this.received)
 						.withOnReadyThreshold(PeerStream.READY_BYTES));
 	}
 
@@ -79,6 +84,11 @@ final class DiallingSide implements PeerStream.Side {
 	}
 
 	@Override
+	public long receivedBytes() {
+		return this.received.bytes.get();
+	}
+
+	@Override
 	public void stopSending() {
 		if (!this.sendingStopped) {
 			this.sendingStopped = true;
@@ -96,6 +106,25 @@ final class DiallingSide implements PeerStream.Side {
 	public void abort(Disconnect reason, String detail) {
 		this.connection.release(true);
 		this.call.cancel(detail, null);
+	}
+
+	/** Counts bytes as they arrive, long before a large message is complete. */
+	private static final class ByteCounter extends ClientStreamTracer.Factory {
+
+		private final AtomicLong bytes = new AtomicLong();
+
+		@Override
+		public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+			return new ClientStreamTracer() {
+
+				@Override
+				public void inboundWireSize(long bytes) {
+					ByteCounter.this.bytes.addAndGet(bytes);
+				}
+
+			};
+		}
+
 	}
 
 	/** Forwards the events of grpc. */

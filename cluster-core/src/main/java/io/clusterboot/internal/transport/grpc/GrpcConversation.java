@@ -1,9 +1,15 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
@@ -11,15 +17,26 @@ import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.v1.Wire;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * The stream between two members that carries application messages. The dialling side
- * starts with a {@code ConversationHello}, which the other side accepts or rejects.
+ * starts with a {@code ConversationHello}, which the other side accepts or rejects. The
+ * accepting side then sends heartbeats, which keep the connection open in firewalls, and
+ * without which the {@link SilenceWatch} of the dialling side ends the conversation.
  */
 final class GrpcConversation extends PeerStream implements Conversation, Conversations.PendingConversation {
 
 	/** Timeout to connect and to be accepted. */
 	static final long OPEN_TIMEOUT_MS = 5000;
+
+	/** An answer to no ask, which every version ignores. Asks count from 1. */
+	private static final List<Envelope> HEARTBEAT = signal(Envelope.Kind.REPLY);
+
+	/** An ask for no handler, which every version rejects at once. */
+	private static final List<Envelope> PROBE = signal(Envelope.Kind.ASK);
+
+	private static final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
 
 	private final int ownPayloadBytes;
 
@@ -30,6 +47,21 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private final MessageBatchDecoder decoder = new MessageBatchDecoder();
 
 	private volatile int payloadBytes = Integer.MAX_VALUE;
+
+	private volatile int windowBytes;
+
+	private volatile boolean reachable = true;
+
+	/** Whether the side that dialled has flow control. */
+	private volatile boolean flowControl;
+
+	/** Null until the conversation is open, and on the accepting side. */
+	private @Nullable SilenceWatch watch;
+
+	private long receivedAtLastTick;
+
+	/** Null on the accepting side. */
+	private volatile @Nullable NodeAddress dialled;
 
 	private boolean introduced;
 
@@ -51,21 +83,28 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		this.listener = listener;
 	}
 
+	private static List<Envelope> signal(Envelope.Kind kind) {
+		return List.of(new Envelope(kind, "", "", 0, Map.of(), new byte[0]));
+	}
+
 	/** Sends the first message of the dialling side. May be called by any thread. */
 	void introduce(ConversationHello hello) {
+		this.dialled = hello.to().address();
 		byte[] message = Wire.MessageBatch.newBuilder()
 			.setHello(Wire.ConversationHello.newBuilder()
 				.setClusterId(ValueCodec.write(hello.clusterId()))
 				.setFrom(ValueCodec.write(hello.from()))
 				.setTo(ValueCodec.write(hello.to()))
-				.setPayloadBytes(this.ownPayloadBytes))
+				.setPayloadBytes(this.ownPayloadBytes)
+				.setFlowControl(true))
 			.build()
 			.toByteArray();
 		onLoop(() -> transmit(message));
 	}
 
 	@Override
-	public Conversation accept(Listener listener) {
+	public Conversation accept(Listener listener, int windowBytes) {
+		this.windowBytes = this.flowControl ? windowBytes : 0;
 		onLoop(() -> {
 			if (hasEnded()) {
 				listener.onClosed("the other side has closed the stream");
@@ -74,9 +113,14 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			accept();
 			this.listener = listener;
 			transmit(Wire.MessageBatch.newBuilder()
-				.setAccepted(Wire.ConversationAccepted.newBuilder().setPayloadBytes(this.ownPayloadBytes))
+				.setAccepted(Wire.ConversationAccepted.newBuilder()
+					.setPayloadBytes(this.ownPayloadBytes)
+					.setWindowBytes(this.windowBytes))
 				.build()
 				.toByteArray());
+			if (windowBytes > 0) {
+				repeat(this::sendHeartbeat, SilenceWatch.HEARTBEAT_TICKS);
+			}
 		});
 		return this;
 	}
@@ -97,6 +141,16 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	}
 
 	@Override
+	public int windowBytes() {
+		return this.windowBytes;
+	}
+
+	@Override
+	public void setReachable(boolean reachable) {
+		this.reachable = reachable;
+	}
+
+	@Override
 	public boolean isReady() {
 		return isAccepted() && super.isReady();
 	}
@@ -104,8 +158,59 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	public void send(List<Envelope> envelopes) {
 		if (!hasEnded()) {
+			if (this.watch != null) {
+				take(this.watch.beforeMessages());
+			}
 			transmit(this.encoder.write(envelopes));
 		}
+	}
+
+	@Override
+	public void stopSending() {
+		onLoop(() -> {
+			if (this.watch != null) {
+				this.watch.onSendingStopped();
+			}
+			super.stopSending();
+		});
+	}
+
+	/** Runs a task in intervals, until the conversation has ended. */
+	private void repeat(Runnable task, int ticks) {
+		Future<?> unused = loop().schedule(() -> {
+			if (!hasEnded()) {
+				task.run();
+				repeat(task, ticks);
+			}
+		}, ticks * SilenceWatch.TICK_MS, TimeUnit.MILLISECONDS);
+	}
+
+	private void sendHeartbeat() {
+		if (isReady()) {
+			send(HEARTBEAT);
+		}
+	}
+
+	private void onTick(SilenceWatch watch) {
+		long received = receivedBytes();
+		take(watch.onTick(received != this.receivedAtLastTick, this.reachable));
+		this.receivedAtLastTick = received;
+	}
+
+	private void take(SilenceWatch.Step step) {
+		switch (step) {
+			case PROBE -> transmit(this.encoder.write(PROBE));
+			case END -> endSilent();
+			case NONE -> {
+			}
+		}
+	}
+
+	private void endSilent() {
+		String reason = "nothing arrived for " + SilenceWatch.SILENT_TICKS + " s although the member is reachable";
+		log.log(Level.WARN, "silent", "Closed a silent connection for messages to " + this.dialled + ": " + reason
+				+ ". The next message opens a new one. If this repeats, look for a firewall that drops connections");
+		fail(Disconnect.UNREACHABLE, reason);
 	}
 
 	@Override
@@ -121,7 +226,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	void onMessage(byte[] message) throws MalformedFrameException {
 		if (isAccepted() && this.listener != null) {
-			this.listener.onMessages(this.decoder.read(message));
+			onBatch(this.decoder.read(message), this.listener);
 			return;
 		}
 		Wire.MessageBatch first = parse(message);
@@ -129,12 +234,34 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			onIntroduction(first, this.acceptor);
 		}
 		else if (first.hasAccepted() && this.listener != null) {
-			limitPayloads(first.getAccepted().getPayloadBytes());
-			accept();
+			onAccepted(first.getAccepted());
 			this.listener.onOpened();
 		}
 		else {
 			throw new MalformedFrameException("The first frame must accept the conversation");
+		}
+	}
+
+	private void onAccepted(Wire.ConversationAccepted accepted) throws MalformedFrameException {
+		limitPayloads(accepted.getPayloadBytes());
+		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
+		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0);
+		this.watch = watch;
+		accept();
+		this.receivedAtLastTick = receivedBytes();
+		repeat(() -> onTick(watch), 1);
+	}
+
+	private void onBatch(List<Envelope> batch, Listener listener) {
+		// the answer to a probe may share its frame with other answers
+		if (this.watch != null && batch.removeIf((answer) -> answer.correlation() == 0)) {
+			this.watch.onHeartbeat();
+		}
+		if (batch.isEmpty()) {
+			next();
+		}
+		else {
+			listener.onMessages(batch);
 		}
 	}
 
@@ -145,6 +272,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		}
 		Wire.ConversationHello wire = first.getHello();
 		limitPayloads(wire.getPayloadBytes());
+		this.flowControl = wire.getFlowControl();
 		ConversationHello hello = new ConversationHello(ValueCodec.read(wire.getClusterId()),
 				ValueCodec.read(wire.getFrom()), ValueCodec.read(wire.getTo()));
 		this.introduced = true;

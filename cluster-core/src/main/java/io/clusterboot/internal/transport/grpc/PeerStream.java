@@ -126,6 +126,11 @@ abstract class PeerStream {
 		this.side.send(message);
 	}
 
+	/** See {@link Side#receivedBytes}. */
+	final long receivedBytes() {
+		return this.side.receivedBytes();
+	}
+
 	/**
 	 * Requests further messages. May be called by any thread once the stream has started.
 	 */
@@ -137,7 +142,7 @@ abstract class PeerStream {
 	 * Ends the sending direction of a dialled stream after all sent messages. May be
 	 * called by any thread.
 	 */
-	public final void stopSending() {
+	public void stopSending() {
 		onLoop(() -> {
 			if (!this.ended) {
 				this.side.stopSending();
@@ -234,6 +239,14 @@ abstract class PeerStream {
 		/** Ends the sending direction only. Only the dialling side can do that. */
 		default void stopSending() {
 			throw new IllegalStateException("The accepting side can only close the stream");
+		}
+
+		/**
+		 * Returns how many bytes have arrived, including those of an incomplete message.
+		 * Only the dialling side counts them.
+		 */
+		default long receivedBytes() {
+			throw new IllegalStateException("The accepting side does not count bytes");
 		}
 
 		/** The handshake is complete. */

@@ -1,0 +1,246 @@
+package io.clusterboot.internal.messaging;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.transport.Conversation;
+import io.clusterboot.internal.transport.ConversationHello;
+import io.clusterboot.internal.transport.Conversations;
+import io.clusterboot.internal.transport.Envelope;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessagingSettings;
+import io.clusterboot.messaging.UndeliveredException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests connections for messages that a firewall drops while the members stay reachable.
+ */
+class DroppedConnectionTests {
+
+	private static final Duration SOON = Duration.ofSeconds(10);
+
+	private final List<AutoCloseable> resources = new ArrayList<>();
+
+	private final CountDownLatch gate = new CountDownLatch(1);
+
+	@AfterEach
+	void close() throws Exception {
+		this.gate.countDown();
+		for (AutoCloseable resource : this.resources) {
+			resource.close();
+		}
+	}
+
+	/** One test for all cases, as each takes ten seconds. */
+	@Test
+	@Tag("slow")
+	void aDroppedConnectionIsReplacedWithinTenSecondsAndAWorkingOneIsKept() throws Exception {
+		List<Pair> idle = List.of(new Pair(true), new Pair(false));
+		List<Pair> used = List.of(new Pair(true), new Pair(false));
+		List<Pair> blocked = List.of(new Pair(true), new Pair(false));
+		for (Pair pair : blocked) {
+			pair.block();
+		}
+		Nodes.await("released members were probed", () -> idle.get(1).isProbed() && used.get(1).isProbed());
+		idle.forEach((pair) -> pair.proxy.drop());
+		used.forEach((pair) -> pair.proxy.drop());
+		long dropped = System.nanoTime();
+		List<CompletableFuture<String>> lost = used.stream().map((pair) -> pair.ask("echo")).toList();
+
+		Nodes.await("the silence is noticed",
+				() -> Stream.concat(idle.stream(), used.stream()).allMatch((pair) -> pair.closed.get() == 1));
+		assertThat(Duration.ofNanos(System.nanoTime() - dropped)).isLessThan(Duration.ofSeconds(10));
+		assertThat(lost).allSatisfy((answer) -> assertThat(answer).failsWithin(SOON)
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOf(UndeliveredException.class)
+			.withMessageContaining("nothing arrived for 8 s"));
+		Stream.concat(idle.stream(), used.stream())
+			.forEach((pair) -> assertThat(pair.ask("echo")).succeedsWithin(SOON));
+
+		this.gate.countDown();
+		for (Pair pair : blocked) {
+			assertThat(pair.ask("blocks")).succeedsWithin(SOON);
+			assertThat(pair.proxy.connections()).isEqualTo(1);
+		}
+	}
+
+	@Test
+	void lateFramesOfAConnectionDoNotFollowThoseOfItsSuccessor() throws Exception {
+		Nodes nodes = new Nodes(2);
+		TestPeer first = new TestPeer(null);
+		TestPeer second = new TestPeer(null);
+		this.resources.addAll(List.of(first, second, nodes));
+		List<Object> handled = new CopyOnWriteArrayList<>();
+		nodes.node(1)
+			.messenger()
+			.handle(HandlerRegistration.of("log", (message) -> String.valueOf(handled.add(message.payload())),
+					String.class));
+		NodeId to = nodes.node(1).id();
+		ConversationHello hello = new ConversationHello(nodes.node(0).runtime().state().clusterId(), nodes.node(0).id(),
+				to);
+		first.dial(to.address(), hello).awaitOpen();
+		second.dial(to.address(), hello).send(log("new"));
+		second.next();
+		first.send(log("late"));
+		assertThat(first.awaitEnd()).contains("replaced");
+		second.send(log("newer"));
+		second.next();
+		assertThat(handled).containsExactly("new", "newer");
+	}
+
+	private static Envelope log(String text) {
+		return new Envelope(Envelope.Kind.ASK, "log", "String", 1, Map.of(), text.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/** Two members, whose messages pass a proxy. */
+	private final class Pair {
+
+		private final Nodes nodes = new Nodes(0);
+
+		private final AtomicInteger closed = new AtomicInteger();
+
+		private final DroppingProxy proxy;
+
+		/**
+		 * Starts the members and opens their conversation.
+		 * @param current false for a receiver that, like a released one, has neither
+		 * heartbeats nor flow control
+		 */
+		private Pair(boolean current) throws IOException {
+			Nodes.Node receiver = this.nodes.add(MessagingSettings.DEFAULT,
+					(conversations) -> current ? conversations : new WithoutWindow(conversations));
+			this.proxy = new DroppingProxy(receiver.id().address());
+			DroppedConnectionTests.this.resources.addAll(List.of(this.nodes, this.proxy));
+			this.nodes.add(MessagingSettings.DEFAULT, (conversations) -> new Proxied(conversations, this));
+			this.nodes.awaitUp(2);
+			receiver.messenger().handle(HandlerRegistration.of("echo", IncomingMessage::payload, String.class));
+			receiver.messenger().handle(HandlerRegistration.of("blocks", (message) -> {
+				DroppedConnectionTests.this.gate.await();
+				return null;
+			}, String.class));
+			assertThat(ask("echo")).succeedsWithin(SOON);
+		}
+
+		/** Whether it has answered the probe before the first ask and one after it. */
+		private boolean isProbed() {
+			return this.nodes.node(0).messenger().totalTraffic().sent() >= 3;
+		}
+
+		private void block() {
+			for (int i = 0; i < 30; i++) {
+				this.nodes.node(1).messenger().tell(this.nodes.node(0).id(), "blocks", "x".repeat(100_000), Map.of());
+			}
+		}
+
+		private CompletableFuture<String> ask(String handler) {
+			return this.nodes.node(1)
+				.messenger()
+				.ask(this.nodes.node(0).id(), handler, "x", Map.of(), String.class, Duration.ofMinutes(1));
+		}
+
+	}
+
+	private record Proxied(Conversations conversations, Pair pair) implements Conversations {
+
+		@Override
+		public void serve(Acceptor acceptor) {
+			this.conversations.serve(acceptor);
+		}
+
+		@Override
+		public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
+			return this.conversations.dial(this.pair.proxy.address(), hello,
+					new CountingEnds(listener, this.pair.closed));
+		}
+
+		@Override
+		public boolean isEventLoopThread() {
+			return this.conversations.isEventLoopThread();
+		}
+
+	}
+
+	private record CountingEnds(Conversation.Listener listener, AtomicInteger closed) implements Conversation.Listener {
+
+		@Override
+		public void onOpened() {
+			this.listener.onOpened();
+		}
+
+		@Override
+		public void onReady() {
+			this.listener.onReady();
+		}
+
+		@Override
+		public void onMessages(List<Envelope> envelopes) {
+			this.listener.onMessages(envelopes);
+		}
+
+		@Override
+		public void onSendingStopped() {
+			this.listener.onSendingStopped();
+		}
+
+		@Override
+		public void onClosed(String detail) {
+			this.listener.onClosed(detail);
+			this.closed.incrementAndGet();
+		}
+
+	}
+
+	private record WithoutWindow(Conversations conversations) implements Conversations {
+
+		@Override
+		public void serve(Acceptor acceptor) {
+			this.conversations.serve((hello, pending) -> acceptor.onConversation(hello, new PendingConversation() {
+
+				@Override
+				public Conversation accept(Conversation.Listener listener, int windowBytes) {
+					return pending.accept(listener, 0);
+				}
+
+				@Override
+				public void reject(String reason) {
+					pending.reject(reason);
+				}
+
+				@Override
+				public boolean isEnded() {
+					return pending.isEnded();
+				}
+
+			}));
+		}
+
+		@Override
+		public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
+			return this.conversations.dial(address, hello, listener);
+		}
+
+		@Override
+		public boolean isEventLoopThread() {
+			return this.conversations.isEventLoopThread();
+		}
+
+	}
+
+}
