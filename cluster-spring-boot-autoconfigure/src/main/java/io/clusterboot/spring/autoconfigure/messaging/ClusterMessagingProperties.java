@@ -15,14 +15,16 @@ import org.springframework.util.unit.DataSize;
  * @param enabled Whether to enable messages between members.
  * @param maxPayloadSize Maximum size of the payload of a message. Use the same value on
  * all nodes.
- * @param queueSize Maximum size of the messages that wait to be sent to a member.
- * @param windowSize Maximum size of the messages from a member that wait for the
- * listeners of this node. The node then stops reading from that member.
- * @param maxOutstandingAsks Maximum number of asks to a member that wait for an answer.
+ * @param queueSize Maximum size of the messages that wait to be sent to one listener of a
+ * member.
+ * @param windowSize Maximum size of the messages from a member that wait for one listener
+ * of this node. Further ones wait at the member.
+ * @param maxOutstandingAsks Maximum number of asks to one listener of a member that wait
+ * for an answer.
  * @param askTimeout Time to wait for the answer to an ask.
  * @param connectTimeout Time to wait for a connection to a member before messages to it
  * fail.
- * @param whenFull Action to take when the queue of a member is full.
+ * @param whenFull Action to take when the queue for a listener is full.
  * @param listener Listener properties.
  * @param service Service properties.
  */
