@@ -58,12 +58,16 @@ class ModuleTests {
 			FailureAnalyzer.class, ImportBeanDefinitionRegistrar.class, Throwable.class);
 
 	/** Classes of the auto-configuration that are of no such kind, with their reason. */
-	private static final Map<String, String> FURTHER_WIRING = Map.of("ClusterPreinitializingApplicationListener",
-			"loads the classes of the beans", "ClusterTargetConfigurer", "configures Spring Boot's gRPC clients",
-			"JdbcLeaseStore", "is released in this package, and only delegates", "LegacyPrefixApplicationListener",
-			"translates properties", "LegacyProperties", "translates properties", "SourcedProperty", "is a property",
-			"LoopbackAddressCheck", "checks properties", "ResolvedSettings", "is the result of the properties",
-			"VoteExpiry", "is the type of a property", "WitnessCheck", "checks properties");
+	private static final Map<String, String> FURTHER_WIRING = Map.ofEntries(
+			Map.entry("ClusterPreinitializingApplicationListener", "loads the classes of the beans"),
+			Map.entry("ClusterTargetConfigurer", "configures Spring Boot's gRPC clients"),
+			Map.entry("JdbcLeaseStore", "is released in this package, and only delegates"),
+			Map.entry("LegacyPrefixApplicationListener", "translates properties"),
+			Map.entry("LegacyProperties", "translates properties"), Map.entry("SourcedProperty", "is a property"),
+			Map.entry("LoopbackAddressCheck", "checks properties"),
+			Map.entry("ResolvedSettings", "is the result of the properties"),
+			Map.entry("VoteExpiry", "is the type of a property"), Map.entry("WitnessCheck", "checks properties"),
+			Map.entry("ContactPointTableCheck", "checks properties"));
 
 	@Test
 	void eachModuleUsesOnlyTheModulesBelowIt() {

@@ -157,11 +157,11 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 
 	/** Starts to look for a cluster, and binds first if necessary. Returns at once. */
 	public synchronized void join() {
-		bind();
+		NodeAddress address = bind();
 		if (!this.joining) {
 			this.joining = true;
 			this.loop.offer(new Input.Start(System.currentTimeMillis(), now() - this.boundAt));
-			this.contactPoints.start();
+			this.contactPoints.start(this.settings.name(), address);
 		}
 	}
 
@@ -348,6 +348,7 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 		this.commands.onStopped();
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
 		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
+		this.contactPoints.awaitDeregistration();
 	}
 
 	/**

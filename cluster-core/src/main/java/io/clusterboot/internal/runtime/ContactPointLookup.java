@@ -19,12 +19,13 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.node.Input;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
  * Looks up the contact points of a node on a dedicated thread. A node needs them to join,
  * and its group needs them to find other groups. In the primary group, only the leader
- * looks them up.
+ * looks them up, but each member keeps its entry in a {@link ContactPointRegistry}.
  */
 final class ContactPointLookup {
 
@@ -33,9 +34,13 @@ final class ContactPointLookup {
 	/** A member skips all but every fifth lookup. */
 	private static final int MEMBER_INTERVALS = 5;
 
+	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
+
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
 
 	private final List<ContactPointProvider> providers;
+
+	private final List<ContactPointRegistry> registries;
 
 	private final Supplier<ClusterState> state;
 
@@ -47,44 +52,83 @@ final class ContactPointLookup {
 		return thread;
 	});
 
+	private @Nullable Future<?> ticks;
+
 	private long intervals;
 
 	ContactPointLookup(List<ContactPointProvider> providers, Supplier<ClusterState> state, Consumer<Input> inputs) {
 		this.providers = providers;
+		this.registries = providers.stream()
+			.filter(ContactPointRegistry.class::isInstance)
+			.map(ContactPointRegistry.class::cast)
+			.toList();
 		this.state = state;
 		this.inputs = inputs;
 	}
 
-	void start() {
-		if (!this.providers.isEmpty()) {
-			Future<?> unused = this.timer.scheduleWithFixedDelay(this::tick, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+	/** Starts with the address that the node has bound. */
+	synchronized void start(String cluster, NodeAddress self) {
+		if (!this.providers.isEmpty() && !this.timer.isShutdown()) {
+			this.ticks = this.timer.scheduleWithFixedDelay(() -> tick(cluster, self), 0, INTERVAL_MS,
+					TimeUnit.MILLISECONDS);
 		}
 	}
 
-	void stop() {
-		this.timer.shutdownNow();
+	/** Interrupts the lookup, and begins to remove the entries of this node. */
+	synchronized void stop() {
+		if (this.ticks != null && this.ticks.cancel(true)) {
+			this.registries.forEach((registry) -> this.timer.execute(registry::deregister));
+		}
+		this.timer.shutdown();
 	}
 
-	private void tick() {
+	/** Waits briefly after {@link #stop}. An entry that remains expires. */
+	void awaitDeregistration() {
+		try {
+			if (!this.registries.isEmpty()
+					&& !this.timer.awaitTermination(DEREGISTRATION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+				Loggers.NETWORK.debug("This node stops before it has been removed from {}", this.registries);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private void tick(String cluster, NodeAddress self) {
+		List<String> problems = new ArrayList<>();
+		List<ContactPointProvider> available = new ArrayList<>(this.providers);
+		for (ContactPointRegistry registry : this.registries) {
+			try {
+				registry.register(cluster, self);
+			}
+			catch (Throwable ex) {
+				problems.add(problem(registry, ex));
+				available.remove(registry);
+			}
+		}
 		ClusterState state = this.state.get();
 		boolean member = state.clusterId() != null;
 		boolean searches = !state.isPrimary() || state.self().equals(state.leader());
-		if (member && !(searches && ++this.intervals % MEMBER_INTERVALS == 0)) {
-			return;
+		if (!member || (searches && ++this.intervals % MEMBER_INTERVALS == 0)) {
+			List<NodeAddress> addresses = lookUp(available, member, problems);
+			this.inputs.accept(new Input.ContactPointsFound(addresses, problems));
 		}
-		Input.ContactPointsFound found = lookUp();
-		this.inputs.accept(found);
 		// a node that is not a member reports the problems as the reason
-		if (member && !found.problems().isEmpty() && !this.timer.isShutdown()) {
+		if (member && !problems.isEmpty() && !this.timer.isShutdown()) {
 			this.log.log(Level.WARN, "contact-points", "The lookup of contact points failed: "
-					+ String.join("; ", found.problems()) + ". New nodes may not find the cluster");
+					+ String.join("; ", problems) + ". New nodes may not find the cluster");
 		}
 	}
 
-	private Input.ContactPointsFound lookUp() {
+	private static List<NodeAddress> lookUp(List<ContactPointProvider> providers, boolean member,
+			List<String> problems) {
 		Set<NodeAddress> addresses = new TreeSet<>();
-		List<String> problems = new ArrayList<>();
-		for (ContactPointProvider provider : this.providers) {
+		for (ContactPointProvider provider : providers) {
+			if (!member && provider instanceof ContactPointRegistry registry && registry.isRecovering()) {
+				problems.add(provider + ": available again, waiting for running nodes to register");
+				continue;
+			}
 			try {
 				Collection<NodeAddress> found = provider.findContactPoints();
 				addresses.addAll(found);
@@ -93,13 +137,16 @@ final class ContactPointLookup {
 				}
 			}
 			catch (Throwable ex) {
-				// Includes errors of the application, which would end all further
-				// lookups.
-				problems.add(provider + ": " + Objects.requireNonNullElse(ex.getMessage(), ex));
-				Loggers.NETWORK.debug("The lookup of {} failed", provider, ex);
+				problems.add(problem(provider, ex));
 			}
 		}
-		return new Input.ContactPointsFound(List.copyOf(addresses), problems);
+		return List.copyOf(addresses);
+	}
+
+	/** Also takes errors of the application, which would end all further lookups. */
+	private static String problem(ContactPointProvider provider, Throwable failure) {
+		Loggers.NETWORK.debug("The lookup of {} failed", provider, failure);
+		return provider + ": " + Objects.requireNonNullElse(failure.getMessage(), failure);
 	}
 
 }

@@ -125,7 +125,8 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 *
 	 * @param mode Voters that decide which group of members is the primary one. Only the
 	 * primary group has leaders and removes members. A change takes effect once all nodes
-	 * have the same value.
+	 * have the same value. With 'clusterboot.contact-points.jdbc' and no seed nodes, the
+	 * default is 'witness'.
 	 * @param expireAfter Time after which the vote of a seed node that does not respond
 	 * expires in a group without a majority, or 'never'. After this time, both sides of a
 	 * network partition may have a leader, but singletons and locks keep waiting.

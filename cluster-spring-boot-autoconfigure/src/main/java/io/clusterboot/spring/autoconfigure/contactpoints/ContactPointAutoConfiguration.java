@@ -1,7 +1,14 @@
 package io.clusterboot.spring.autoconfigure.contactpoints;
 
+import java.util.List;
+
 import io.clusterboot.ContactPointProvider;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.runtime.ContactPointRegistry;
 import io.clusterboot.internal.stores.dns.DnsContactPoints;
+import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
@@ -13,9 +20,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ContactPointProvider
@@ -39,8 +48,33 @@ public final class ContactPointAutoConfiguration {
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	@ConditionalOnMissingBean(name = "clusterContactPointsCustomizer")
-	ClusterSettingsCustomizer clusterContactPointsCustomizer(ObjectProvider<ContactPointProvider> providers) {
-		return (settings) -> settings.contactPoints(providers.orderedStream().toList());
+	ClusterSettingsCustomizer clusterContactPointsCustomizer(ObjectProvider<ContactPointProvider> providers,
+			ContactPointProperties properties, Environment environment) {
+		return (settings) -> {
+			List<ContactPointProvider> sources = providers.orderedStream().toList();
+			if (properties.jdbc()) {
+				if (sources.stream().noneMatch(ContactPointRegistry.class::isInstance)) {
+					throw new InvalidSettingException("clusterboot.contact-points.jdbc",
+							"needs spring-boot-starter-jdbc and a DataSource. Found none, or several of which none "
+									+ "is @Primary or @WitnessDataSource");
+				}
+				useWitnessByDefault(settings, environment);
+			}
+			settings.contactPoints(sources);
+		};
+	}
+
+	/**
+	 * Seed nodes remain the only voters, so that the database can be added to a running
+	 * cluster. A single one on loopback does not, as each machine would have all votes.
+	 */
+	private static void useWitnessByDefault(ClusterSettings.Builder builder, Environment environment) {
+		ClusterSettings settings = builder.build();
+		QuorumSettings witness = settings.quorum().toBuilder().mode(QuorumMode.WITNESS).build();
+		boolean onlyVoter = settings.toBuilder().quorum(witness).build().groupSettings().seedNodes().isEmpty();
+		if (onlyVoter && !Binder.get(environment).bind("clusterboot.quorum.mode", QuorumMode.class).isBound()) {
+			builder.quorum(witness);
+		}
 	}
 
 }

@@ -5,6 +5,7 @@ import io.clusterboot.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -21,10 +22,34 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * 'app=shop'.
  * @param port Cluster port of the contact points, unless SRV records contain it. Defaults
  * to the value of 'clusterboot.port'.
+ * @param jdbc Whether the nodes find each other through the table 'clusterboot_node' of a
+ * database that they share. Without seed nodes, this makes 'witness' the default of
+ * 'clusterboot.quorum.mode'.
  */
 @ConfigurationProperties("clusterboot.contact-points")
 public record ContactPointProperties(@DefaultValue("true") boolean enabled, @Nullable String dnsName,
-		@Nullable NodeAddress dnsServer, @Nullable String labelSelector, @Nullable Integer port) {
+		@Nullable NodeAddress dnsServer, @Nullable String labelSelector, @Nullable Integer port,
+		@DefaultValue("false") boolean jdbc) {
+
+	/**
+	 * Creates the properties.
+	 */
+	@ConstructorBinding
+	public ContactPointProperties {
+	}
+
+	/**
+	 * Creates the properties without contact points in a database.
+	 * @param enabled whether to look up contact points
+	 * @param dnsName the DNS name of the nodes
+	 * @param dnsServer the address of the name server
+	 * @param labelSelector the label selector of the pods
+	 * @param port the cluster port of the contact points
+	 */
+	public ContactPointProperties(boolean enabled, @Nullable String dnsName, @Nullable NodeAddress dnsServer,
+			@Nullable String labelSelector, @Nullable Integer port) {
+		this(enabled, dnsName, dnsServer, labelSelector, port, false);
+	}
 
 	/**
 	 * Return the port of the contact points.

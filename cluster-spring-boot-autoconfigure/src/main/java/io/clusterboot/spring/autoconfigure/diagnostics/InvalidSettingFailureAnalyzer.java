@@ -29,6 +29,11 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 			"Set clusterboot.quorum.mode=witness, with clusterboot.kubernetes.lease=true or a shared database, "
 					+ "or list nodes with fixed addresses in clusterboot.seed-nodes. If both sides of a split may "
 					+ "have a leader and run singletons, set clusterboot.quorum.mode=none.",
+			"clusterboot.contact-points.jdbc",
+			"Configure the DataSource of a PostgreSQL, MariaDB or MySQL server that all nodes share. If its user may "
+					+ "not create tables, run the statements above in a migration, and grant the privileges. For "
+					+ "another database, declare a bean of type io.clusterboot.ContactPointProvider instead. "
+					+ "To run a single node, as in development, set clusterboot.contact-points.jdbc=false.",
 			"clusterboot.host",
 			"Set clusterboot.host to a host name or an IP address of this machine that the other members can reach. "
 					+ "To listen on all interfaces, use clusterboot.bind-host instead.",

@@ -3,10 +3,15 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 import javax.sql.DataSource;
 
 import io.clusterboot.LeaseStore;
+import io.clusterboot.internal.stores.jdbc.Connections;
+import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.LeaseTable;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -17,6 +22,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -24,30 +31,70 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * {@link EnableAutoConfiguration Auto-configuration} for {@link JdbcLeaseStore}, which
  * makes the database of the application, or a {@link WitnessDataSource}, the witness. The
  * store is created only if a witness is configured on this node or required by the other
- * members.
+ * members. The same database holds the contact points if
+ * {@code clusterboot.contact-points.jdbc} is set.
  */
 @AutoConfiguration(after = DataSourceAutoConfiguration.class, before = ClusterAutoConfiguration.class)
 @ConditionalOnClass({ LeaseStore.class, JdbcTemplate.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @Conditional(OnWitnessDatabaseCondition.class)
+@ImportRuntimeHints(JdbcLeaseStoreAutoConfiguration.PoolRuntimeHints.class)
 public final class JdbcLeaseStoreAutoConfiguration {
 
 	/** Created after database migrations, some of which require an empty database. */
 	@Bean
 	@Lazy
-	@ConditionalOnMissingBean(LeaseStore.class)
 	@DependsOnDatabaseInitialization
-	JdbcLeaseStore clusterLeaseStore(ObjectProvider<DataSource> dataSource,
+	Connections clusterDatabaseConnections(ObjectProvider<DataSource> dataSource,
 			@WitnessDataSource ObjectProvider<DataSource> witnessDataSource) {
 		DataSource own = witnessDataSource.getIfAvailable();
-		return (own != null) ? new JdbcLeaseStore(new LeaseTable(own, false))
-				: new JdbcLeaseStore(dataSource.getObject());
+		return (own != null) ? new Connections(own, false) : new Connections(dataSource.getObject(), true);
+	}
+
+	@Bean
+	@Lazy
+	@ConditionalOnMissingBean(LeaseStore.class)
+	JdbcLeaseStore clusterLeaseStore(Connections connections) {
+		return new JdbcLeaseStore(new LeaseTable(connections));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterWitnessCheck")
 	WitnessCheck clusterWitnessCheck(ObjectProvider<ClusterSettings> settings, ObjectProvider<JdbcLeaseStore> leases) {
 		return new WitnessCheck(settings, leases);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBooleanProperty("clusterboot.contact-points.jdbc")
+	@ConditionalOnBooleanProperty(name = "clusterboot.contact-points.enabled", matchIfMissing = true)
+	@Conditional(OnWitnessDatabaseCondition.class)
+	static class ContactPointConfiguration {
+
+		@Bean
+		JdbcContactPoints clusterJdbcContactPoints(Connections connections) {
+			return new JdbcContactPoints(connections);
+		}
+
+		@Bean
+		ContactPointTableCheck clusterContactPointTableCheck(JdbcContactPoints contactPoints,
+				ObjectProvider<ClusterSettings> settings, ObjectProvider<JdbcLeaseStore> leases) {
+			return new ContactPointTableCheck(contactPoints, settings, leases);
+		}
+
+	}
+
+	/**
+	 * The connections are derived from a pool only if these classes are found by name.
+	 */
+	static final class PoolRuntimeHints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.reflection()
+				.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource")
+				.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariCredentialsProvider");
+		}
+
 	}
 
 }

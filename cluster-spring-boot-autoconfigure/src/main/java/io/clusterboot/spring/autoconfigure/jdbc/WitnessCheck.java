@@ -4,18 +4,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.stores.jdbc.Connections;
+import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
+import io.clusterboot.internal.stores.jdbc.TableRefusedException;
 import io.clusterboot.internal.stores.jdbc.UnsupportedDatabaseException;
 import io.clusterboot.settings.ClusterSettings;
-import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
-import org.springframework.dao.DataAccessException;
 
 /**
  * Checks the {@link JdbcLeaseStore} once the application is ready. The cluster uses the
@@ -41,25 +44,35 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.settings.ifAvailable((settings) -> {
-			if (settings.quorum().mode() == QuorumMode.WITNESS && settings.groupSettings().seedNodes().isEmpty()) {
-				this.leases.ifAvailable(WitnessCheck::requireSupportedDatabase);
+			// ContactPointTableCheck covers the witness, and names the property that is
+			// set.
+			if (isOnlyVoter(settings)
+					&& settings.contactPoints().stream().noneMatch(JdbcContactPoints.class::isInstance)) {
+				this.leases.ifAvailable((leases) -> requireUsableDatabase(leases.table()::connect,
+						(reason) -> new InvalidSettingException("clusterboot.quorum.mode",
+								"without seed nodes, or with only one on loopback, the witness is the only voter. "
+										+ reason)));
 			}
 		});
 	}
 
-	private static void requireSupportedDatabase(JdbcLeaseStore leases) {
-		FutureTask<Boolean> connection = new FutureTask<>(leases.table()::connect, true);
-		start(connection);
+	static boolean isOnlyVoter(ClusterSettings settings) {
+		return settings.quorum().mode() == QuorumMode.WITNESS && settings.groupSettings().seedNodes().isEmpty();
+	}
+
+	/** Fails only for a lasting reason, and not while the database is away. */
+	static void requireUsableDatabase(Runnable check, Function<String, InvalidSettingException> failure) {
+		FutureTask<Boolean> task = new FutureTask<>(check, true);
+		start(task);
 		try {
-			connection.get(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+			task.get(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			if (ex.getCause() instanceof UnsupportedDatabaseException unsupported) {
-				throw new InvalidSettingException("clusterboot.quorum.mode",
-						"without seed nodes, or with only one on loopback, the witness is the only voter. "
-								+ unsupported.getMessage());
+			Throwable cause = ex.getCause();
+			if (cause instanceof UnsupportedDatabaseException || cause instanceof TableRefusedException) {
+				throw failure.apply(String.valueOf(cause.getMessage()));
 			}
-			Loggers.MEMBERSHIP.debug("The application starts without the database of the witness", ex);
+			Loggers.MEMBERSHIP.debug("The application starts without the database", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -93,14 +106,9 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 		}
 		catch (RuntimeException ex) {
 			Loggers.MEMBERSHIP.warn("The witness in the database does not work: {}. The cluster may have no leader",
-					reason(ex));
+					Connections.reason(ex));
 			Loggers.MEMBERSHIP.debug("The witness in the database does not work", ex);
 		}
-	}
-
-	private static @Nullable String reason(RuntimeException ex) {
-		return (ex instanceof DataAccessException failure) ? failure.getMostSpecificCause().getMessage()
-				: ex.getMessage();
 	}
 
 }

@@ -16,12 +16,12 @@ import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /**
- * The connection of the witness, which is outside the pool of the application so that its
- * load cannot take it. One connection is kept between calls. A call that finds it in use
- * or broken opens another, so no call waits for an earlier one. Where no such connection
- * can be had, each call borrows one from the data source.
+ * The connection of the witness and the contact points, which is outside the pool of the
+ * application so that its load cannot take it. One connection is kept between calls. A
+ * call that finds it in use or broken opens another, so no call waits for an earlier one.
+ * Where no such connection can be had, each call borrows one from the data source.
  */
-final class Connections {
+public final class Connections implements AutoCloseable {
 
 	/** Leaves time for a new connection within the 2.5 s that the cluster waits. */
 	private static final int VALIDATION_TIMEOUT_SECONDS = 1;
@@ -38,9 +38,28 @@ final class Connections {
 
 	private volatile boolean closed;
 
-	Connections(DataSource dataSource, boolean shared) {
+	/**
+	 * Creates the connections, and opens none yet.
+	 * @param dataSource the data source of the database that all nodes share
+	 * @param shared whether the application uses the data source as well
+	 */
+	public Connections(DataSource dataSource, boolean shared) {
 		this.dataSource = dataSource;
 		this.warningDue = new AtomicBoolean(shared);
+	}
+
+	/** Returns the reason for the failure of a call, in the words of the driver. */
+	public static String reason(RuntimeException ex) {
+		Throwable cause = (ex instanceof DataAccessException failure) ? failure.getMostSpecificCause() : ex;
+		return (cause.getMessage() != null) ? cause.getMessage() : cause.toString();
+	}
+
+	/** See {@link Table#prepare}. */
+	void prepare(Table table) {
+		call((session) -> {
+			table.prepare(session);
+			return table;
+		});
 	}
 
 	<T> T call(Work<T> work) {
@@ -165,7 +184,9 @@ final class Connections {
 		}
 	}
 
-	void close() {
+	/** Closes the kept connection. Later calls still work, but keep none. */
+	@Override
+	public void close() {
 		this.closed = true;
 		Own kept = this.idle.getAndSet(null);
 		if (kept != null) {

@@ -4,6 +4,8 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Locale;
 
+import io.clusterboot.internal.Limits;
+
 /**
  * The SQL that differs between the supported databases. Times are exchanged as
  * microseconds since 1970, so that no time zone of a session or a driver applies.
@@ -28,6 +30,13 @@ enum Dialect {
 	private static final String SET_ENTRY = "for_token = :token, for_until_micros = :until, entry_version = :version, "
 			+ "deputies = :deputies, short_until_micros = :shortUntil, token_bound = :bound, keys_free = :keysFree";
 
+	private static final String CREATE_NODE_TABLE = "CREATE TABLE IF NOT EXISTS clusterboot_node ("
+			+ "cluster_name VARCHAR(300) NOT NULL, node_id VARCHAR(36) NOT NULL, format_version INTEGER NOT NULL, "
+			+ "node_address VARCHAR(300) NOT NULL, valid_until_micros BIGINT NOT NULL, "
+			+ "PRIMARY KEY (cluster_name, node_id))";
+
+	static final String DELETE_NODE = "DELETE FROM clusterboot_node WHERE cluster_name = :cluster AND node_id = :id";
+
 	/** The defaults of a server may lack transactions, and ignore the case of names. */
 	private static final String MYSQL_OPTIONS = " ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
 
@@ -37,9 +46,9 @@ enum Dialect {
 			case "PostgreSQL" -> POSTGRESQL;
 			case "MySQL", "MariaDB" -> MYSQL;
 			case "H2" -> requireServer(String.valueOf(database.getURL()).toLowerCase(Locale.ROOT));
-			default -> throw new UnsupportedDatabaseException(product + " is not supported as a witness, only "
-					+ "PostgreSQL, MariaDB, MySQL and H2 servers are. "
-					+ "Declare a bean of type io.clusterboot.LeaseStore instead");
+			default -> throw new UnsupportedDatabaseException(
+					product + " is not supported, only " + "PostgreSQL, MariaDB, MySQL and H2 servers are. "
+							+ "Declare a bean of type io.clusterboot.LeaseStore for another witness");
 		};
 	}
 
@@ -63,11 +72,35 @@ enum Dialect {
 		return CREATE_ENTRY_TABLE + ((this != MYSQL) ? "" : MYSQL_OPTIONS);
 	}
 
+	String createNodeTable() {
+		return CREATE_NODE_TABLE + ((this != MYSQL) ? "" : MYSQL_OPTIONS);
+	}
+
+	String renewNode() {
+		return "UPDATE clusterboot_node SET format_version = :format, node_address = :address, valid_until_micros = "
+				+ now() + " + :validity WHERE cluster_name = :cluster AND node_id = :id";
+	}
+
+	String insertNode() {
+		return "INSERT INTO clusterboot_node (cluster_name, node_id, format_version, node_address, valid_until_micros) "
+				+ "VALUES (:cluster, :id, :format, :address, " + now() + " + :validity)";
+	}
+
+	String selectNodes() {
+		return "SELECT node_id, format_version, node_address, valid_until_micros, " + now()
+				+ " AS now_micros FROM clusterboot_node WHERE cluster_name = :cluster "
+				+ "ORDER BY valid_until_micros DESC LIMIT " + Limits.MEMBERS;
+	}
+
+	String deleteExpiredNodes() {
+		return "DELETE FROM clusterboot_node WHERE cluster_name = :cluster AND format_version = :format "
+				+ "AND valid_until_micros < " + now() + " - :since";
+	}
+
 	/** Returns one row with the time, even if the lease does not exist. */
 	String select(boolean withEntry) {
-		return "SELECT " + micros((this != MYSQL) ? "CURRENT_TIMESTAMP" : "UTC_TIMESTAMP(6)") + " AS now_micros, "
-				+ "l.lease_owner, l.lease_token, " + micros("l.valid_until") + " AS until_micros"
-				+ (withEntry ? ", e.*" : "")
+		return "SELECT " + now() + " AS now_micros, " + "l.lease_owner, l.lease_token, " + micros("l.valid_until")
+				+ " AS until_micros" + (withEntry ? ", e.*" : "")
 				+ " FROM (SELECT 1 AS one) o LEFT JOIN clusterboot_lease l ON l.lease_name = :name"
 				+ (withEntry ? " LEFT JOIN clusterboot_lease_entry e ON e.lease_name = :name" : "");
 	}
@@ -113,6 +146,10 @@ enum Dialect {
 	private String unchanged() {
 		return "l.lease_name = :name AND l.lease_owner = :oldHolder AND l.lease_token = :oldToken AND "
 				+ micros("l.valid_until") + " = :oldUntil";
+	}
+
+	private String now() {
+		return micros((this != MYSQL) ? "CURRENT_TIMESTAMP" : "UTC_TIMESTAMP(6)");
 	}
 
 	private String micros(String time) {

@@ -45,7 +45,19 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	 * @param shared whether the application uses the data source as well
 	 */
 	public LeaseTable(DataSource dataSource, boolean shared) {
-		this.connections = new Connections(dataSource, shared);
+		this(new Connections(dataSource, shared));
+	}
+
+	/**
+	 * Create a store.
+	 * @param connections the connections to the database that all nodes share
+	 */
+	public LeaseTable(Connections connections) {
+		this.connections = connections;
+	}
+
+	Connections connections() {
+		return this.connections;
 	}
 
 	/**
@@ -61,18 +73,18 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	 * if it does not exist.
 	 */
 	public void verify() {
-		prepare(Table.LEASE);
+		this.connections.prepare(Table.LEASE);
 	}
 
 	@Override
 	public boolean supportsDeputies() {
 		if (!this.prepared) {
-			prepare(Table.LEASE);
+			this.connections.prepare(Table.LEASE);
 			try {
-				prepare(Table.ENTRY);
+				this.connections.prepare(Table.ENTRY);
 				this.prepared = true;
 			}
-			catch (LeaseTableException ex) {
+			catch (TableRefusedException ex) {
 				if (this.warned.compareAndSet(false, true)) {
 					Loggers.MEMBERSHIP.warn(
 							"The witness keeps no deputies, so jobs and locks stop while the database " + "is away. {}",
@@ -82,13 +94,6 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 			}
 		}
 		return true;
-	}
-
-	private void prepare(Table table) {
-		this.connections.call((session) -> {
-			table.prepare(session);
-			return table;
-		});
 	}
 
 	@Override
@@ -123,7 +128,7 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	}
 
 	private Snapshot select(Session session, String name, boolean withEntry) throws SQLException {
-		return session.queryRow(session.dialect().select(withEntry), Map.of("name", name), (result, number) -> {
+		return session.query(session.dialect().select(withEntry), Map.of("name", name), (result, number) -> {
 			long now = result.getLong("now_micros");
 			boolean hasEntry = withEntry && result.getObject("format_version") != null;
 			if (hasEntry) {
@@ -135,7 +140,7 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 					: null;
 			return new Snapshot((row != null) ? content(row, now, hasEntry ? result : null) : null,
 					new RowWriter(name, now, row, hasEntry));
-		});
+		}).get(0);
 	}
 
 	private static Snapshot.Content content(Row row, long now, @Nullable ResultSet entry) throws SQLException {

@@ -4,9 +4,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.NamedParameterUtils;
 
 /**
@@ -31,12 +33,11 @@ record Session(Connection connection, Dialect dialect) {
 		}
 	}
 
-	<T> T queryRow(String sql, Map<String, ?> parameters, RowMapper<T> mapper) throws SQLException {
+	<T> List<T> query(String sql, Map<String, ?> parameters, RowMapper<T> mapper) throws SQLException {
 		try (PreparedStatement statement = prepare(sql)) {
 			bind(statement, sql, parameters);
-			try (ResultSet row = statement.executeQuery()) {
-				row.next();
-				return mapper.mapRow(row, 0);
+			try (ResultSet rows = statement.executeQuery()) {
+				return new RowMapperResultSetExtractor<>(mapper).extractData(rows);
 			}
 		}
 	}

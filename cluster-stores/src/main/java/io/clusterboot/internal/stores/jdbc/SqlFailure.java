@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The kinds of failures that the witness tells apart, with the prefixes of their SQL
+ * The kinds of failures that the tables tell apart, with the prefixes of their SQL
  * states. Five digits that begin with 9 are a state of H2.
  */
 enum SqlFailure {

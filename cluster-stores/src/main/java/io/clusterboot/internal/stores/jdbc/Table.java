@@ -4,11 +4,11 @@ import java.sql.SQLException;
 import java.util.Map;
 
 /**
- * The tables of the witness, and their creation.
+ * The tables of the witness and the contact points, and their creation.
  */
 enum Table {
 
-	LEASE("clusterboot_lease"), ENTRY("clusterboot_lease_entry");
+	NODE("clusterboot_node"), LEASE("clusterboot_lease"), ENTRY("clusterboot_lease_entry");
 
 	private final String tableName;
 
@@ -16,9 +16,25 @@ enum Table {
 		this.tableName = tableName;
 	}
 
+	String tableName() {
+		return this.tableName;
+	}
+
+	String privileges() {
+		return (this == NODE) ? "SELECT, INSERT, UPDATE and DELETE" : "SELECT, INSERT and UPDATE";
+	}
+
+	String createStatement(Dialect dialect) {
+		return switch (this) {
+			case NODE -> dialect.createNodeTable();
+			case LEASE -> dialect.createLeaseTable();
+			case ENTRY -> dialect.createEntryTable();
+		};
+	}
+
 	/**
 	 * Checks that the table can be written, and creates it if necessary.
-	 * @throws LeaseTableException if the database refuses
+	 * @throws TableRefusedException if the database refuses
 	 * @throws SQLException if it fails in another way, which may pass
 	 */
 	void prepare(Session session) throws SQLException {
@@ -34,7 +50,7 @@ enum Table {
 	}
 
 	private void create(Session session) throws SQLException {
-		String sql = (this == LEASE) ? session.dialect().createLeaseTable() : session.dialect().createEntryTable();
+		String sql = createStatement(session.dialect());
 		SQLException creation = null;
 		try {
 			session.update(sql, Map.of());
@@ -49,15 +65,24 @@ enum Table {
 		catch (SQLException ex) {
 			SQLException reason = (creation != null) ? creation : ex;
 			if (SqlFailure.REFUSED.matches(ex) && SqlFailure.REFUSED.matches(reason)) {
-				throw new LeaseTableException(this.tableName, sql, reason);
+				throw new TableRefusedException(this, sql, reason);
 			}
 			throw SqlFailure.REFUSED.matches(ex) ? reason : ex;
 		}
 	}
 
-	/** Needs all privileges of the witness. */
+	/** Needs all {@link #privileges}. */
 	private void writeNothing(Session session) throws SQLException {
-		session.update("UPDATE %s SET lease_name = lease_name WHERE 1 = 0".formatted(this.tableName), Map.of());
+		if (this == NODE) {
+			session.update(
+					"UPDATE clusterboot_node SET cluster_name = cluster_name, node_id = node_id, format_version = format_version, "
+							+ "node_address = node_address, valid_until_micros = valid_until_micros WHERE 1 = 0",
+					Map.of());
+			session.update("DELETE FROM clusterboot_node WHERE 1 = 0", Map.of());
+		}
+		else {
+			session.update("UPDATE %s SET lease_name = lease_name WHERE 1 = 0".formatted(this.tableName), Map.of());
+		}
 		session.update("INSERT INTO %1$s SELECT * FROM %1$s WHERE 1 = 0".formatted(this.tableName), Map.of());
 	}
 

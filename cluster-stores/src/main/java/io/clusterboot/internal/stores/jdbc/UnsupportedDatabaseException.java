@@ -1,7 +1,7 @@
 package io.clusterboot.internal.stores.jdbc;
 
 /**
- * Thrown if a database has answered, but can never be a witness.
+ * Thrown if a database has answered, but can never be a witness or hold contact points.
  */
 public final class UnsupportedDatabaseException extends IllegalStateException {
 

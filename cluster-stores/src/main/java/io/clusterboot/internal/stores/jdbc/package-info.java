@@ -1,5 +1,5 @@
 /**
- * The witness in a database that all nodes share.
+ * The witness and the contact points in a database that all nodes share.
  */
 @NullMarked
 package io.clusterboot.internal.stores.jdbc;

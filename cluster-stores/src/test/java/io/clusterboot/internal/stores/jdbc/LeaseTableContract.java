@@ -54,8 +54,21 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 		return "SET TIME ZONE '" + offset + "'";
 	}
 
-	/** Creates the user "application", which has no privileges on tables. */
+	/** Creates the user "application" anew, which has no privileges on tables. */
 	abstract void createUser();
+
+	/** Returns a pool of the user "application". */
+	final HikariDataSource limitedPool() {
+		createUser();
+		HikariDataSource pool = pool();
+		pool.setUsername("application");
+		return pool;
+	}
+
+	/** Returns what an application has configured. */
+	DataSource dataSource() {
+		return pool();
+	}
 
 	final JdbcTemplate jdbc() {
 		return new JdbcTemplate(new DriverManagerDataSource(url(), administrator(), ""));
@@ -72,9 +85,13 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 	}
 
 	final LeaseTable store(DataSource dataSource) {
-		LeaseTable table = new LeaseTable(dataSource, true);
-		this.resources.add(table);
-		return table;
+		return new LeaseTable(connections(dataSource));
+	}
+
+	final Connections connections(DataSource dataSource) {
+		Connections connections = new Connections(dataSource, true);
+		this.resources.add(connections);
+		return connections;
 	}
 
 	@AfterEach
@@ -87,7 +104,7 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 
 	@Override
 	protected LeaseTable newStore() {
-		return store(pool());
+		return store(dataSource());
 	}
 
 	@Override
@@ -104,7 +121,7 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 
 	@Override
 	protected void reset() {
-		jdbc().execute("DROP TABLE IF EXISTS clusterboot_lease, clusterboot_lease_entry");
+		jdbc().execute("DROP TABLE IF EXISTS clusterboot_lease, clusterboot_lease_entry, clusterboot_node");
 	}
 
 	@Override
@@ -235,15 +252,12 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 
 	@Test
 	void namesTheStatementsIfTheUserMayNotCreateTables(CapturedOutput output) {
-		createUser();
-		HikariDataSource pool = pool();
-		pool.setUsername("application");
-		LeaseTable limited = store(pool);
-		assertThatExceptionOfType(LeaseTableException.class).isThrownBy(() -> limited.acquire(NAME, A, LONG))
+		LeaseTable limited = store(limitedPool());
+		assertThatExceptionOfType(TableRefusedException.class).isThrownBy(() -> limited.acquire(NAME, A, LONG))
 			.withMessageContaining("Create it with: CREATE TABLE IF NOT EXISTS clusterboot_lease (");
 		newStore().verify();
 		jdbc().execute("GRANT SELECT, UPDATE ON clusterboot_lease TO application");
-		assertThatExceptionOfType(LeaseTableException.class).isThrownBy(limited::verify);
+		assertThatExceptionOfType(TableRefusedException.class).isThrownBy(limited::verify);
 		jdbc().execute("GRANT INSERT ON clusterboot_lease TO application");
 		assertThat(limited.supportsDeputies()).isFalse();
 		assertThat(limited.supportsDeputies()).isFalse();

@@ -16,9 +16,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link LeaseTable} on an H2 server.
+ * Tests for {@link LeaseTable} and {@link JdbcContactPoints} on an H2 server.
  */
-class LeaseTableOnH2Tests extends LeaseTableContract {
+class LeaseTableOnH2Tests extends JdbcContactPointsContract {
 
 	private Server server;
 
@@ -45,7 +45,7 @@ class LeaseTableOnH2Tests extends LeaseTableContract {
 
 	@Override
 	void createUser() {
-		jdbc().execute("CREATE USER application PASSWORD ''");
+		jdbc().batchUpdate("DROP USER IF EXISTS application", "CREATE USER application PASSWORD ''");
 	}
 
 	/** The driver ignores the timeout of a validation. */

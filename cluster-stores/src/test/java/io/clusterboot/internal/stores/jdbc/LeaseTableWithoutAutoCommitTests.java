@@ -1,5 +1,7 @@
 package io.clusterboot.internal.stores.jdbc;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariDataSource;
 import org.junit.jupiter.api.Tag;
 
@@ -16,10 +18,10 @@ class LeaseTableWithoutAutoCommitTests extends PostgresContract {
 		return pool;
 	}
 
-	/** Such a store borrows its connections, with the settings of the pool. */
+	/** Connections are borrowed from such a pool, with its settings. */
 	@Override
-	protected LeaseTable newStore() {
-		return store(new UnknownPool(pool()));
+	DataSource dataSource() {
+		return new UnknownPool(pool());
 	}
 
 }

@@ -13,9 +13,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * The contract of {@link LeaseTable} on a temporary server of MariaDB or MySQL.
+ * The contract of {@link LeaseTable} and {@link JdbcContactPoints} on a temporary server
+ * of MariaDB or MySQL.
  */
-abstract class MySqlContract extends LeaseTableContract {
+abstract class MySqlContract extends JdbcContactPointsContract {
 
 	private ServerProcess server;
 
@@ -63,7 +64,8 @@ abstract class MySqlContract extends LeaseTableContract {
 
 	@Override
 	void createUser() {
-		jdbc().batchUpdate("DELETE FROM mysql.user WHERE user = ''", "FLUSH PRIVILEGES", "CREATE USER application",
+		jdbc().batchUpdate("DELETE FROM mysql.user WHERE user = ''", "FLUSH PRIVILEGES",
+				"DROP USER IF EXISTS application", "CREATE USER application",
 				"GRANT SHOW VIEW ON shop.* TO application");
 	}
 

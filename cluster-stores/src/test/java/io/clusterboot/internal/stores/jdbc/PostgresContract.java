@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 
 /**
- * The contract of {@link LeaseTable} on a temporary PostgreSQL server. It is skipped if
- * PostgreSQL is not installed.
+ * The contract of {@link LeaseTable} and {@link JdbcContactPoints} on a temporary
+ * PostgreSQL server. It is skipped if PostgreSQL is not installed.
  */
-abstract class PostgresContract extends LeaseTableContract {
+abstract class PostgresContract extends JdbcContactPointsContract {
 
 	private PostgresServer server;
 
@@ -38,7 +38,8 @@ abstract class PostgresContract extends LeaseTableContract {
 
 	@Override
 	void createUser() {
-		jdbc().batchUpdate("CREATE ROLE application LOGIN", "REVOKE CREATE ON SCHEMA public FROM PUBLIC");
+		jdbc().batchUpdate("DROP ROLE IF EXISTS application", "CREATE ROLE application LOGIN",
+				"REVOKE CREATE ON SCHEMA public FROM PUBLIC");
 	}
 
 }

@@ -1,0 +1,41 @@
+package io.clusterboot.spring.autoconfigure.jdbc;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
+import io.clusterboot.settings.ClusterSettings;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/**
+ * Fails the start if the database answers, but cannot hold the contact points, or the
+ * lease of a witness that is the only voter. The node would otherwise wait indefinitely.
+ */
+final class ContactPointTableCheck implements SmartInitializingSingleton {
+
+	private final JdbcContactPoints contactPoints;
+
+	private final ObjectProvider<ClusterSettings> settings;
+
+	private final ObjectProvider<JdbcLeaseStore> leases;
+
+	ContactPointTableCheck(JdbcContactPoints contactPoints, ObjectProvider<ClusterSettings> settings,
+			ObjectProvider<JdbcLeaseStore> leases) {
+		this.contactPoints = contactPoints;
+		this.settings = settings;
+		this.leases = leases;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.settings.ifAvailable((settings) -> {
+			if (settings.contactPoints().contains(this.contactPoints)) {
+				JdbcLeaseStore witness = WitnessCheck.isOnlyVoter(settings) ? this.leases.getIfAvailable() : null;
+				WitnessCheck.requireUsableDatabase(
+						() -> this.contactPoints.verify((witness != null) ? witness.table() : null),
+						(reason) -> new InvalidSettingException("clusterboot.contact-points.jdbc", reason));
+			}
+		});
+	}
+
+}

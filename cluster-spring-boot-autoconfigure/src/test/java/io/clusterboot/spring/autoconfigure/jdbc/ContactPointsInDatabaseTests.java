@@ -1,0 +1,229 @@
+package io.clusterboot.spring.autoconfigure.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import javax.sql.DataSource;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.LeaseStore;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.runtime.InMemoryLeaseStore;
+import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
+import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeReference;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for {@code clusterboot.contact-points.jdbc} on an H2 server.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ContactPointsInDatabaseTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	private static final String JDBC = "clusterboot.contact-points.jdbc=true";
+
+	private static Server server;
+
+	private final String url = "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:" + UUID.randomUUID();
+
+	private final DataSource database = new DriverManagerDataSource(this.url + ";DB_CLOSE_DELAY=-1", "sa", "");
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.database);
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
+				ContactPointAutoConfiguration.class, JdbcLeaseStoreAutoConfiguration.class,
+				ClusterKubernetesAutoConfiguration.class))
+		.withPropertyValues(JDBC, "clusterboot.port=0", "clusterboot.formation-timeout=100ms");
+
+	private final ApplicationContextRunner withoutNode = this.runner.withBean(FakeCluster.class);
+
+	private final ApplicationContextRunner withDatabase = this.withoutNode.withBean(DataSource.class,
+			() -> this.database);
+
+	@BeforeAll
+	static void startServer() throws SQLException {
+		server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+	}
+
+	@AfterAll
+	static void stopServer() {
+		server.stop();
+	}
+
+	@Test
+	void nodesOnFreePortsFindEachOtherAndDeleteTheirRowsWhenTheyStop() {
+		ApplicationContextRunner node = this.runner.withBean(DataSource.class, () -> this.database);
+		node.run((first) -> {
+			node.run((second) -> {
+				await().atMost(TIMEOUT)
+					.untilAsserted(
+							() -> assertThat(first.getBean(Cluster.class).state().members()).extracting(Member::status)
+								.containsExactly(MemberStatus.UP, MemberStatus.UP));
+				assertThat(rows()).containsExactlyInAnyOrder(address(first), address(second));
+			});
+			assertThat(rows()).containsExactly(address(first));
+		});
+		assertThat(rows()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			clusterboot.quorum.long-lease=20s                 | WITNESS
+			clusterboot.quorum.mode=                          | WITNESS
+			clusterboot.seed-nodes=127.0.0.1:1                | WITNESS
+			clusterboot.seed-nodes=127.0.0.1:1,127.0.0.1:2    | SEEDS
+			clusterboot.quorum.mode=none                      | NONE
+			""")
+	void switchesTheWitnessOnUnlessTheQuorumIsConfigured(String property, QuorumMode mode) {
+		this.withDatabase.withPropertyValues("clusterboot.quorum.long-lease=20s", property).run((context) -> {
+			assertThat(context.getBean(ClusterSettings.class).quorum().mode()).isEqualTo(mode);
+			assertThat(context.getBean(ClusterSettings.class).quorum().longLease()).hasSeconds(20);
+			assertThat(tables()).contains("CLUSTERBOOT_NODE").hasSize((mode == QuorumMode.WITNESS) ? 3 : 1);
+		});
+	}
+
+	@Test
+	void doesNotOverruleTheModeSeeds() {
+		this.withDatabase.withPropertyValues("clusterboot.quorum.mode=seeds")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("needs seed nodes or a witness"));
+	}
+
+	@Test
+	void anotherLeaseStoreRemainsTheWitness() {
+		for (ApplicationContextRunner other : List.of(this.withDatabase.withBean(InMemoryLeaseStore.class),
+				this.withDatabase.withPropertyValues("clusterboot.kubernetes.lease=true",
+						"clusterboot.kubernetes.api-server=http://127.0.0.1:1",
+						"clusterboot.kubernetes.namespace=a"))) {
+			other.run((context) -> {
+				assertThat(context).hasSingleBean(LeaseStore.class).doesNotHaveBean(JdbcLeaseStore.class);
+				assertThat(context.getBean(ClusterSettings.class).quorum().mode()).isEqualTo(QuorumMode.WITNESS);
+				assertThat(tables()).containsExactly("CLUSTERBOOT_NODE");
+			});
+		}
+	}
+
+	@Test
+	void prefersTheWitnessDataSource() {
+		this.withoutNode.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:application"))
+			.withUserConfiguration(JdbcLeaseStoreAutoConfigurationTests.WitnessDatabase.class)
+			.withPropertyValues("witness.datasource.jdbc-url=" + this.url + ";DB_CLOSE_DELAY=-1",
+					"witness.datasource.username=sa", "witness.datasource.password=")
+			.run((context) -> assertThat(tables()).contains("CLUSTERBOOT_NODE"));
+	}
+
+	@Test
+	void failsWithoutOneSharedDatabase() {
+		assertFails(this.withoutNode, "and a DataSource");
+		assertFails(this.withDatabase.withBean("other", DataSource.class, () -> this.database), "or several");
+		assertFails(this.withDatabase.withClassLoader(new FilteredClassLoader(JdbcTemplate.class)),
+				"needs spring-boot-starter-jdbc");
+		assertFails(this.withoutNode.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own")),
+				"The database is embedded in this process");
+	}
+
+	private static void assertFails(ApplicationContextRunner runner, String reason) {
+		runner.run((context) -> assertThat(context).getFailure()
+			.hasStackTraceContaining("InvalidSettingException: clusterboot.contact-points.jdbc: ")
+			.hasStackTraceContaining(reason));
+	}
+
+	@Test
+	void theFailureAnalysisShowsTheStatements(CapturedOutput output) {
+		this.jdbc.execute("CREATE USER application PASSWORD 'application'");
+		SpringApplicationBuilder application = application().properties("spring.datasource.username=application",
+				"spring.datasource.password=application");
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> application
+			.run("--clusterboot.contact-points.enabled=true", "--clusterboot.quorum.mode=witness"));
+		assertThat(output).contains("APPLICATION FAILED TO START", "Property: clusterboot.contact-points.jdbc",
+				"Create it with: CREATE TABLE IF NOT EXISTS clusterboot_node (",
+				"Create it with: CREATE TABLE IF NOT EXISTS clusterboot_lease (",
+				"Create it with: CREATE TABLE IF NOT EXISTS clusterboot_lease_entry (", "in a migration");
+	}
+
+	@Test
+	void aTestOfTheApplicationUsesNeitherTheTableNorTheWitness() {
+		assertThat(tables()).isEmpty();
+		try (ConfigurableApplicationContext context = application().properties("spring.datasource.username=sa").run()) {
+			await().atMost(TIMEOUT).until(context.getBean(Cluster.class)::isLeader);
+			assertThat(context.getBeansOfType(JdbcContactPoints.class)).isEmpty();
+			assertThat(tables()).isEmpty();
+		}
+	}
+
+	@Test
+	void registersTheClassesThatAreFoundByName() {
+		RuntimeHints hints = new RuntimeHints();
+		new JdbcLeaseStoreAutoConfiguration.PoolRuntimeHints().registerHints(hints, getClass().getClassLoader());
+		assertThat(hints.reflection().typeHints()).extracting((hint) -> hint.getType())
+			.extracting(TypeReference::getSimpleName)
+			.containsExactlyInAnyOrder("HikariDataSource", "HikariCredentialsProvider");
+	}
+
+	private SpringApplicationBuilder application() {
+		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties(JDBC, "spring.datasource.url=" + this.url);
+	}
+
+	private static String address(ApplicationContext context) {
+		return context.getBean(Cluster.class).self().address().toString();
+	}
+
+	private List<String> rows() {
+		return this.jdbc.queryForList("SELECT node_address FROM clusterboot_node", String.class);
+	}
+
+	private List<String> tables() {
+		return this.jdbc.queryForList("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'",
+				String.class);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ SslAutoConfiguration.class, DataSourceAutoConfiguration.class,
+			ClusterAutoConfiguration.class, ContactPointAutoConfiguration.class,
+			JdbcLeaseStoreAutoConfiguration.class })
+	static class Application {
+
+	}
+
+}

@@ -1,0 +1,248 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+import io.clusterboot.InvalidAddressException;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.stores.jdbc.NodeTable.Row;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Contact points in the table {@code clusterboot_node}. Each node renews its own row, and
+ * a node that looks up contact points deletes the expired rows.
+ * <p>
+ * An expired row does not prove that its node has ended: all rows expire during an outage
+ * of the database. The most recent ones therefore remain contact points, until a node
+ * that has reached the database for a whole validity deletes them.
+ */
+public final class JdbcContactPoints implements ContactPointRegistry {
+
+	static final Duration RENEWAL = Duration.ofSeconds(10);
+
+	static final Duration VALIDITY = RENEWAL.multipliedBy(3);
+
+	/** Covers a few attempts of the running nodes, which try every second. */
+	static final Duration RECOVERY = Duration.ofSeconds(5);
+
+	/** After this time, the address of an expired row probably has another owner. */
+	static final Duration RETENTION = Duration.ofHours(1);
+
+	/** As many as a starting node queries in one round. */
+	static final int EXPIRED_CONTACT_POINTS = 10;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+
+	private final String id = UUID.randomUUID().toString();
+
+	private final Connections connections;
+
+	private final NodeTable table;
+
+	private final LongSupplier nanoTime;
+
+	private final AtomicBoolean warnedOfUnreadableRow = new AtomicBoolean();
+
+	private final AtomicBoolean warnedOfRival = new AtomicBoolean();
+
+	private @Nullable Registration registration;
+
+	private boolean renewalDue = true;
+
+	private long renewedAt;
+
+	/** Since when no call has failed; null if the last one has, or before the first. */
+	private @Nullable Long availableSince;
+
+	private boolean hasFailed;
+
+	/**
+	 * Creates the contact points of one node.
+	 * @param connections the connections to the database that all nodes share
+	 */
+	public JdbcContactPoints(Connections connections) {
+		this(connections, System::nanoTime);
+	}
+
+	JdbcContactPoints(Connections connections, LongSupplier nanoTime) {
+		this.connections = connections;
+		this.table = new NodeTable(connections);
+		this.nanoTime = nanoTime;
+	}
+
+	/**
+	 * Checks the table and those of the witness, and creates the missing ones. Changes no
+	 * row, and may be called on any thread.
+	 * @param witness the witness; null if it is not in a database, or not the only voter
+	 * @throws UnsupportedDatabaseException if the database is not supported
+	 * @throws TableRefusedException if the cluster cannot work without a table that the
+	 * database refuses; it has the statements for all such tables
+	 */
+	public void verify(@Nullable LeaseTable witness) {
+		List<TableRefusedException> refusals = new ArrayList<>();
+		for (Table table : (witness != null) ? EnumSet.allOf(Table.class) : EnumSet.of(Table.NODE)) {
+			try {
+				((witness != null && table != Table.NODE) ? witness.connections() : this.connections).prepare(table);
+			}
+			catch (TableRefusedException ex) {
+				refusals.add(ex);
+			}
+		}
+		// The witness works without its entries, and warns of that.
+		if (refusals.stream().anyMatch((refusal) -> refusal.table() != Table.ENTRY)) {
+			throw new TableRefusedException(refusals);
+		}
+	}
+
+	@Override
+	public void register(String cluster, NodeAddress self) {
+		long now = this.nanoTime.getAsLong();
+		if (!this.renewalDue && since(this.renewedAt).compareTo(RENEWAL) < 0) {
+			return;
+		}
+		try {
+			this.table.write(cluster, this.id, self, VALIDITY);
+		}
+		catch (RuntimeException ex) {
+			throw onFailure("the row of this node cannot be written", ex);
+		}
+		this.renewalDue = false;
+		this.renewedAt = now;
+		if (this.registration == null) {
+			this.registration = new Registration(cluster, self, now);
+		}
+		if (this.availableSince == null) {
+			this.availableSince = this.nanoTime.getAsLong();
+		}
+	}
+
+	@Override
+	public boolean isRecovering() {
+		return this.hasFailed && !isAvailableFor(RECOVERY);
+	}
+
+	@Override
+	public List<NodeAddress> findContactPoints() {
+		Registration own = this.registration;
+		if (own == null) {
+			throw new IllegalStateException("this node has not registered yet");
+		}
+		List<Row> rows;
+		try {
+			rows = this.table.read(own.cluster());
+		}
+		catch (RuntimeException ex) {
+			throw onFailure("the rows cannot be read", ex);
+		}
+		this.renewalDue |= rows.stream().noneMatch((row) -> this.id.equals(row.id()));
+		Duration retention = isAvailableFor(VALIDITY) ? Duration.ZERO : RETENTION;
+		List<Row> kept = rows.stream()
+			.filter((row) -> row.format() != NodeTable.FORMAT || !row.left().plus(retention).isNegative())
+			.toList();
+		if (kept.size() < rows.size()) {
+			delete(() -> this.table.deleteExpired(own.cluster(), retention));
+		}
+		return addresses(kept, own);
+	}
+
+	private List<NodeAddress> addresses(List<Row> rows, Registration own) {
+		Set<NodeAddress> addresses = new LinkedHashSet<>(List.of(own.address()));
+		int expired = 0;
+		for (Row row : rows) {
+			NodeAddress address = addressOf(row);
+			if (address == null) {
+				if (!this.warnedOfUnreadableRow.getAndSet(true)) {
+					Loggers.NETWORK.warn(
+							"Ignoring rows of clusterboot_node that this version cannot read, such as "
+									+ "'{}' with format {}. It reads addresses (host:port) with format {}",
+							row.address(), row.format(), NodeTable.FORMAT);
+				}
+			}
+			else if (address.equals(own.address())) {
+				if (isOfRival(row, own) && !this.warnedOfRival.getAndSet(true)) {
+					Loggers.NETWORK.warn("Another running node has the address of this node in clusterboot_node: {}. "
+							+ "They cannot reach each other. Set clusterboot.host and clusterboot.port "
+							+ "to the address at which other machines reach each node", address);
+				}
+			}
+			else if (!row.left().isNegative() || (expired < EXPIRED_CONTACT_POINTS && !addresses.contains(address))) {
+				addresses.add(address);
+				expired += row.left().isNegative() ? 1 : 0;
+			}
+		}
+		return List.copyOf(addresses);
+	}
+
+	/** Returns null if the row has another format, or no address that can be dialed. */
+	private static @Nullable NodeAddress addressOf(Row row) {
+		if (row.format() != NodeTable.FORMAT) {
+			return null;
+		}
+		try {
+			NodeAddress address = NodeAddress.parse(row.address());
+			return (address.port() != 0) ? address : null;
+		}
+		catch (InvalidAddressException ex) {
+			return null;
+		}
+	}
+
+	/** The last write of a predecessor may arrive shortly after this node has started. */
+	private boolean isOfRival(Row row, Registration own) {
+		Duration age = VALIDITY.minus(row.left());
+		return !this.id.equals(row.id()) && age.plus(RENEWAL).compareTo(since(own.startedAt())) < 0;
+	}
+
+	@Override
+	public void deregister() {
+		Registration own = this.registration;
+		if (own != null) {
+			delete(() -> this.table.delete(own.cluster(), this.id));
+		}
+	}
+
+	private void delete(Runnable statement) {
+		try {
+			statement.run();
+		}
+		catch (RuntimeException ex) {
+			this.log.log(Level.WARN, "delete", "Rows of stopped nodes cannot be deleted from clusterboot_node: "
+					+ Connections.reason(ex) + ". They expire nevertheless");
+		}
+	}
+
+	private IllegalStateException onFailure(String what, RuntimeException ex) {
+		this.hasFailed = true;
+		this.renewalDue = true;
+		this.availableSince = null;
+		return new IllegalStateException(what + ": " + Connections.reason(ex), ex);
+	}
+
+	private boolean isAvailableFor(Duration time) {
+		return this.availableSince != null && since(this.availableSince).compareTo(time) >= 0;
+	}
+
+	private Duration since(long nanos) {
+		return Duration.ofNanos(this.nanoTime.getAsLong() - nanos);
+	}
+
+	@Override
+	public String toString() {
+		return "the table clusterboot_node";
+	}
+
+	private record Registration(String cluster, NodeAddress address, long startedAt) {
+	}
+
+}

@@ -1,0 +1,33 @@
+package io.clusterboot.internal.stores.jdbc;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.clusterboot.ClusterException;
+
+/**
+ * Thrown if the database refuses to create a table of the cluster, or to write it.
+ */
+public final class TableRefusedException extends ClusterException {
+
+	private final Table table;
+
+	TableRefusedException(Table table, String statement, SQLException cause) {
+		super("The table " + table.tableName() + " cannot be used or created (" + cause.getMessage()
+				+ "). It needs the privileges " + table.privileges() + ". Create it with: " + statement, cause);
+		this.table = table;
+	}
+
+	/** Combines several refusals, with a paragraph for each. */
+	TableRefusedException(List<TableRefusedException> refusals) {
+		super(refusals.stream().map(Throwable::getMessage).collect(Collectors.joining("%n%n".formatted())),
+				refusals.get(0));
+		this.table = refusals.get(0).table;
+	}
+
+	Table table() {
+		return this.table;
+	}
+
+}
