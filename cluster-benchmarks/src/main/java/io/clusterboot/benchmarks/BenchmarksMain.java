@@ -4,6 +4,7 @@ import io.clusterboot.benchmarks.compare.CompareCommand;
 import io.clusterboot.benchmarks.hotpath.JmhCommand;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
+import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
 import io.clusterboot.benchmarks.ownership.TakeoverCommand;
 import io.clusterboot.benchmarks.scale.ScaleCommand;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Command;
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
 		subcommands = { ApplicationStartCommand.class, CompareCommand.class, JmhCommand.class, MembershipCommand.class,
-				MessagingCommand.class, OwnershipCommand.class, ScaleCommand.class, TakeoverCommand.class })
+				MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, ScaleCommand.class,
+				TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.start;
+package io.clusterboot.benchmarks.statistics;
 
 import java.util.List;
 
@@ -12,10 +12,10 @@ import org.openjdk.jmh.util.ListStatistics;
  * @param mean the geometric mean of the ratios of the rounds
  * @param high the upper limit of the 95 % confidence interval
  */
-record PairedRatio(double low, double mean, double high) {
+public record PairedRatio(double low, double mean, double high) {
 
 	/** The number of rounds that JMH needs for a confidence interval. */
-	static final int MIN_ROUNDS = 3;
+	public static final int MIN_ROUNDS = 3;
 
 	private static final double CONFIDENCE = 0.95;
 
@@ -25,7 +25,7 @@ record PairedRatio(double low, double mean, double high) {
 	 * @param baseline the value of the baseline in each round
 	 * @return the ratio, with three decimals
 	 */
-	static PairedRatio of(List<Long> values, List<Long> baseline) {
+	public static PairedRatio of(List<Long> values, List<Long> baseline) {
 		ListStatistics logarithms = new ListStatistics();
 		for (int round = 0; round < values.size(); round++) {
 			logarithms.addValue(Math.log((double) values.get(round) / baseline.get(round)));

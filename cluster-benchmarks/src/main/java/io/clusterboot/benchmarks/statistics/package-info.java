@@ -1,0 +1,7 @@
+/**
+ * Statistics that several benchmarks use.
+ */
+@NullMarked
+package io.clusterboot.benchmarks.statistics;
+
+import org.jspecify.annotations.NullMarked;
