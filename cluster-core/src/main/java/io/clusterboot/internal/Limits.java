@@ -17,6 +17,9 @@ public final class Limits {
 	/** Maximum size of the metadata of a node, in bytes of UTF-8. */
 	public static final int METADATA_BYTES = 4 * 1024;
 
+	/** Maximum number of IP addresses that a member announces. */
+	public static final int IP_ADDRESSES = 4;
+
 	/** Maximum number of roles of a node. */
 	public static final int ROLES = 32;
 

@@ -12,8 +12,10 @@ import java.util.Objects;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.LoadChangedEvent;
-import io.clusterboot.MemberUpEvent;
+import io.clusterboot.MemberJoiningEvent;
+import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.transport.MemberLookup;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -53,8 +55,9 @@ final class ClusterNameResolver extends NameResolver {
 		this.context = args.getSynchronizationContext();
 		this.serviceConfig = args.getServiceConfigParser().parseServiceConfig(SERVICE_CONFIG);
 		// every channel sets it, even if the application configures none
-		this.hosts = new HostNames(Objects.requireNonNull(args.getOffloadExecutor(), "a channel has this executor"),
-				this.context, this::resolve);
+		this.hosts = new HostNames((cluster instanceof MemberLookup lookup) ? lookup : MemberLookup.BY_NAME,
+				Objects.requireNonNull(args.getOffloadExecutor(), "a channel has this executor"), this.context,
+				this::resolve);
 	}
 
 	@Override
@@ -68,9 +71,13 @@ final class ClusterNameResolver extends NameResolver {
 	public void start(Listener2 listener) {
 		this.listener = listener;
 		this.subscription = this.cluster.subscribe((event) -> {
-			if (event instanceof MemberUpEvent up) {
-				// It may have returned with another address behind its name.
-				this.context.execute(() -> this.hosts.refresh(up.member().address().host()));
+			if (event instanceof MemberRemovedEvent removed) {
+				this.context.execute(() -> this.hosts.forget(removed.member().id()));
+			}
+			else if (event instanceof MemberJoiningEvent joining
+					&& (this.role.isEmpty() || joining.member().hasRole(this.role))) {
+				// The result is then known when the member serves.
+				this.context.execute(() -> this.hosts.addresses(joining.member().id()));
 			}
 			if (!(event instanceof LoadChangedEvent)) {
 				this.context.execute(this::resolve);
@@ -105,23 +112,23 @@ final class ClusterNameResolver extends NameResolver {
 		List<EquivalentAddressGroup> groups = new ArrayList<>();
 		List<String> unresolved = new ArrayList<>();
 		boolean pending = false;
-		for (NodeAddress server : servers.addresses()) {
-			List<InetAddress> found = this.hosts.addresses(server.host());
+		for (RoleEndpoints.Server server : servers.servers()) {
+			List<InetAddress> found = this.hosts.addresses(server.member());
 			if (found == null) {
 				pending = true;
 			}
 			else if (found.isEmpty()) {
-				unresolved.add(server.host());
+				unresolved.add(server.address().host());
 			}
 			else {
-				groups.add(group(server, found));
+				groups.add(group(server.address(), found));
 			}
 		}
 		if (groups.isEmpty() && pending && this.last == null) {
 			// let the first calls wait for the lookup instead of failing
 			return;
 		}
-		answer(this.listener, new Answer(groups, servers.problem(unresolved)));
+		answer(this.listener, new Answer(groups, groups.isEmpty() ? servers.problem(unresolved) : ""));
 	}
 
 	private void answer(Listener2 listener, Answer answer) {

@@ -10,14 +10,16 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.transport.HostLookup;
+import io.clusterboot.internal.transport.MemberLookup;
 import io.grpc.SynchronizationContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up host names in the background and remembers the results. Used only in a
- * channel's synchronization context.
+ * Looks up the hosts of members in the background and remembers the results. They belong
+ * to an incarnation, as the next one may have another address behind the same name. Used
+ * only in a channel's synchronization context.
  */
 final class HostNames {
 
@@ -27,40 +29,43 @@ final class HostNames {
 	 */
 	private static final Pattern LITERAL = Pattern.compile("[0-9.]+|.*:.*");
 
+	private final MemberLookup lookup;
+
 	private final Executor executor;
 
 	private final SynchronizationContext context;
 
 	private final Runnable onChange;
 
-	private final Map<String, List<InetAddress>> known = new HashMap<>();
+	private final Map<NodeId, List<InetAddress>> known = new HashMap<>();
 
-	private final Set<String> underWay = new HashSet<>();
+	private final Set<NodeId> underWay = new HashSet<>();
 
 	/**
 	 * Creates an empty cache.
+	 * @param lookup finds the addresses of a member with a host name
 	 * @param executor runs lookups, which block
 	 * @param context runs the code that uses the results
-	 * @param onChange called when the result for a name has changed
+	 * @param onChange called when the result for a member has changed
 	 */
-	HostNames(Executor executor, SynchronizationContext context, Runnable onChange) {
+	HostNames(MemberLookup lookup, Executor executor, SynchronizationContext context, Runnable onChange) {
+		this.lookup = lookup;
 		this.executor = executor;
 		this.context = context;
 		this.onChange = onChange;
 	}
 
 	/**
-	 * Returns the addresses of a host. A host that was not found is looked up again.
-	 * @param host the name, or an IP address
+	 * Returns the addresses of a member. A host that was not found is looked up again.
 	 * @return the addresses; empty if the name was not found, null if it is not known yet
 	 */
-	@Nullable List<InetAddress> addresses(String host) {
-		if (LITERAL.matcher(host).matches()) {
-			return find(host);
+	@Nullable List<InetAddress> addresses(NodeId member) {
+		if (LITERAL.matcher(member.address().host()).matches()) {
+			return find(MemberLookup.BY_NAME, member);
 		}
-		List<InetAddress> addresses = this.known.get(host);
+		List<InetAddress> addresses = this.known.get(member);
 		if (addresses == null || addresses.isEmpty()) {
-			lookUp(host);
+			lookUp(member);
 		}
 		return addresses;
 	}
@@ -70,43 +75,41 @@ final class HostNames {
 		List.copyOf(this.known.keySet()).forEach(this::lookUp);
 	}
 
-	/**
-	 * Looks up a name again if it is known.
-	 * @param host the name, or an IP address
-	 */
-	void refresh(String host) {
-		if (this.known.containsKey(host)) {
-			lookUp(host);
-		}
+	/** Forgets a member that was removed. */
+	void forget(NodeId member) {
+		this.known.remove(member);
+		this.underWay.remove(member);
 	}
 
-	private void lookUp(String host) {
-		if (this.underWay.add(host)) {
+	private void lookUp(NodeId member) {
+		if (this.underWay.add(member)) {
 			this.executor.execute(() -> {
-				List<InetAddress> found = find(host);
-				this.context.execute(() -> found(host, found));
+				List<InetAddress> found = find(this.lookup, member);
+				this.context.execute(() -> onFound(member, found));
 			});
 		}
 	}
 
-	void found(String host, List<InetAddress> addresses) {
-		this.underWay.remove(host);
-		List<InetAddress> before = this.known.get(host);
+	private void onFound(NodeId member, List<InetAddress> addresses) {
+		if (!this.underWay.remove(member)) {
+			return;
+		}
+		List<InetAddress> before = this.known.get(member);
 		// If DNS fails, the addresses that are known may still work.
 		if (before != null && (addresses.isEmpty() || addresses.equals(before))) {
 			return;
 		}
-		this.known.put(host, addresses);
+		this.known.put(member, addresses);
 		if (addresses.isEmpty()) {
 			Loggers.NETWORK.warn("The host name {} of a member is not known to DNS here: it receives no gRPC calls",
-					host);
+					member.address().host());
 		}
 		this.onChange.run();
 	}
 
-	private static List<InetAddress> find(String host) {
+	private static List<InetAddress> find(MemberLookup lookup, NodeId member) {
 		try {
-			return List.copyOf(HostLookup.find(host));
+			return lookup.lookUp(member.address());
 		}
 		catch (UnknownHostException ex) {
 			return List.of();

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.serving.ServingMembers;
 
 /**
@@ -14,10 +15,10 @@ import io.clusterboot.internal.serving.ServingMembers;
  *
  * @param role the role, empty for all
  * @param candidates how many reachable members with the role are UP or WEAKLY_UP
- * @param addresses the addresses of the servers to call
+ * @param servers the servers to call
  * @param outside why this node is not in a cluster, as text; empty if it is
  */
-record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, String outside) {
+record RoleEndpoints(String role, int candidates, List<Server> servers, String outside) {
 
 	private static final int MAX_PORT = 65535;
 
@@ -27,14 +28,14 @@ record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, S
 			return new RoleEndpoints(role, 0, List.of(), "this node is not a member of a cluster" + reasons);
 		}
 		Predicate<Member> wanted = (member) -> member.reachable() && (role.isEmpty() || member.hasRole(role));
-		List<NodeAddress> addresses = ServingMembers.of(state, wanted.and((member) -> port(member) > 0))
+		List<Server> servers = ServingMembers.of(state, wanted.and((member) -> port(member) > 0))
 			.stream()
-			.map((member) -> member.address().withPort(port(member)))
+			.map((member) -> new Server(member.id(), member.address().withPort(port(member))))
 			.toList();
-		return new RoleEndpoints(role, ServingMembers.includingWeaklyUp(state, wanted).size(), addresses, "");
+		return new RoleEndpoints(role, ServingMembers.includingWeaklyUp(state, wanted).size(), servers, "");
 	}
 
-	/** Returns why no server can be called, as text; empty if one can. */
+	/** Returns why no server can be called, as text. */
 	String problem(List<String> unresolved) {
 		String target = ClusterNameResolverProvider.SCHEME + ":///" + this.role + ": ";
 		String wanted = this.role.isEmpty() ? "member" : "member with the role '" + this.role + "'";
@@ -44,14 +45,14 @@ record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, S
 		if (this.candidates == 0) {
 			return target + "there is no reachable UP or WEAKLY_UP " + wanted;
 		}
-		if (this.addresses.isEmpty()) {
+		if (this.servers.isEmpty()) {
 			return target + "no reachable UP or WEAKLY_UP " + wanted + " (found: " + this.candidates
 					+ ") has the port of its gRPC server in its metadata. Set it as '"
 					+ ClusterNameResolverProvider.PORT + "' with the property clusterboot.metadata."
 					+ ClusterNameResolverProvider.PORT + " or Cluster.putMetadata";
 		}
-		return (unresolved.size() == this.addresses.size()) ? target + "no host name is known to DNS: " + unresolved
-				: "";
+		return target + ((unresolved.size() == this.servers.size()) ? "no host name is known to DNS: " + unresolved
+				: "the host name of a new member is being looked up");
 	}
 
 	private static int port(Member member) {
@@ -64,6 +65,10 @@ record RoleEndpoints(String role, int candidates, List<NodeAddress> addresses, S
 			// the metadata of another node may contain anything
 			return 0;
 		}
+	}
+
+	/** The gRPC server of a member. */
+	record Server(NodeId member, NodeAddress address) {
 	}
 
 }

@@ -1,11 +1,14 @@
 package io.clusterboot.grpc;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.grpc.SynchronizationContext;
 import org.junit.jupiter.api.Test;
 
@@ -16,77 +19,105 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class HostNamesTests {
 
+	private static final NodeId ORDERS = member("orders-0", 1);
+
+	private static final List<InetAddress> FOUND = List.of(InetAddress.getLoopbackAddress());
+
 	private final Queue<Runnable> lookUps = new ArrayDeque<>();
 
 	private final AtomicInteger changes = new AtomicInteger();
 
-	private final HostNames hosts = new HostNames(this.lookUps::add, new SynchronizationContext((thread, failure) -> {
-		throw new AssertionError(failure);
-	}), this.changes::incrementAndGet);
+	private final HostNames hosts = new HostNames(this::lookUp, this.lookUps::add,
+			new SynchronizationContext((thread, failure) -> {
+				throw new AssertionError(failure);
+			}), this.changes::incrementAndGet);
+
+	private boolean unknown;
 
 	@Test
 	void anAddressNeedsNoLookUp() {
-		assertThat(this.hosts.addresses("127.0.0.1")).singleElement()
+		assertThat(this.hosts.addresses(member("127.0.0.1", 1))).singleElement()
 			.satisfies((address) -> assertThat(address.getHostAddress()).isEqualTo("127.0.0.1"));
-		assertThat(this.hosts.addresses("::1")).hasSize(1);
+		assertThat(this.hosts.addresses(member("::1", 1))).hasSize(1);
 		assertThat(this.lookUps).isEmpty();
 	}
 
 	@Test
 	void looksUpANameOnceInTheBackground() {
-		assertThat(this.hosts.addresses("localhost")).isNull();
-		assertThat(this.hosts.addresses("localhost")).isNull();
+		assertThat(this.hosts.addresses(ORDERS)).isNull();
+		assertThat(this.hosts.addresses(ORDERS)).isNull();
 		assertThat(this.lookUps).hasSize(1);
 		runLookUps();
 		assertThat(this.changes).hasValue(1);
-		assertThat(this.hosts.addresses("localhost")).isNotEmpty()
-			.allSatisfy((address) -> assertThat(address.isLoopbackAddress()).isTrue());
+		assertThat(this.hosts.addresses(ORDERS)).isEqualTo(FOUND);
 		assertThat(this.lookUps).isEmpty();
 	}
 
 	@Test
 	void aLookUpWithTheSameAddressesIsNotReportedAsAChange() {
-		this.hosts.addresses("localhost");
+		this.hosts.addresses(ORDERS);
 		runLookUps();
 		this.hosts.refresh();
 		assertThat(this.lookUps).hasSize(1);
-		assertThat(this.hosts.addresses("localhost")).isNotEmpty();
+		assertThat(this.hosts.addresses(ORDERS)).isNotEmpty();
 		runLookUps();
 		assertThat(this.changes).hasValue(1);
 	}
 
 	@Test
 	void aNameThatIsNotFoundIsLookedUpAgain() {
-		String unknown = "unknown-host.invalid";
-		assertThat(this.hosts.addresses(unknown)).isNull();
+		this.unknown = true;
+		assertThat(this.hosts.addresses(ORDERS)).isNull();
 		runLookUps();
 		assertThat(this.changes).hasValue(1);
-		assertThat(this.hosts.addresses(unknown)).isEmpty();
+		assertThat(this.hosts.addresses(ORDERS)).isEmpty();
 		assertThat(this.lookUps).hasSize(1);
 	}
 
 	@Test
 	void aFailedLookUpKeepsTheKnownAddresses() {
-		List<InetAddress> addresses = List.of(InetAddress.getLoopbackAddress());
-		this.hosts.found("orders-0", addresses);
-		this.hosts.found("orders-0", List.of());
-		assertThat(this.hosts.addresses("orders-0")).isEqualTo(addresses);
+		this.hosts.addresses(ORDERS);
+		runLookUps();
+		this.unknown = true;
+		this.hosts.refresh();
+		runLookUps();
+		assertThat(this.hosts.addresses(ORDERS)).isEqualTo(FOUND);
 		assertThat(this.changes).hasValue(1);
 	}
 
 	@Test
-	void refreshLooksUpOnlyTheGivenName() {
-		this.hosts.found("orders-0", List.of(InetAddress.getLoopbackAddress()));
-		this.hosts.found("orders-1", List.of(InetAddress.getLoopbackAddress()));
-		this.hosts.refresh("orders-0");
-		this.hosts.refresh("10.0.0.1");
-		assertThat(this.lookUps).hasSize(1);
+	void theNextIncarnationDoesNotInheritTheAddresses() {
+		this.hosts.addresses(ORDERS);
+		runLookUps();
+		assertThat(this.hosts.addresses(member("orders-0", 2))).isNull();
+	}
+
+	@Test
+	void aRemovedMemberIsNotLookedUpAgain() {
+		this.hosts.addresses(ORDERS);
+		runLookUps();
+		this.hosts.refresh();
+		this.hosts.forget(ORDERS);
+		runLookUps();
+		this.hosts.refresh();
+		assertThat(this.lookUps).isEmpty();
+	}
+
+	private List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
+		if (this.unknown) {
+			throw new UnknownHostException(address.host());
+		}
+		return FOUND;
 	}
 
 	private void runLookUps() {
 		while (!this.lookUps.isEmpty()) {
 			this.lookUps.remove().run();
 		}
+	}
+
+	private static NodeId member(String host, long incarnation) {
+		return new NodeId(new NodeAddress(host, 7946), incarnation);
 	}
 
 }

@@ -33,7 +33,8 @@ class RoleEndpointsTests {
 		Member weak = member("weak", "pricing", "9090").status(MemberStatus.WEAKLY_UP).build();
 		Member other = member("other", role, port).status(status).reachable(reachable).build();
 		ClusterState state = ClusterState.builder("test", weak.id()).members(List.of(other, weak)).build();
-		assertThat(RoleEndpoints.of(state, "pricing").addresses()).containsExactly(new NodeAddress(called, 9090));
+		assertThat(RoleEndpoints.of(state, "pricing").servers()).map(RoleEndpoints.Server::address)
+			.containsExactly(new NodeAddress(called, 9090));
 	}
 
 	private static Member.Builder member(String host, String role, String port) {

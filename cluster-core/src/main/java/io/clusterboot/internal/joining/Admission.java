@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import io.clusterboot.ClusterId;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.state.Delta;
@@ -158,6 +159,16 @@ public final class Admission {
 			return rejected(Rejection.REMOVED, greeting.self() + " was removed from this cluster");
 		}
 		return null;
+	}
+
+	/**
+	 * Creates the answer of a node that leaves or has ended. Other nodes compare its
+	 * text, so it must not change.
+	 * @param self the address of the node
+	 * @return the rejection
+	 */
+	public static Response.Rejected shuttingDown(NodeAddress self) {
+		return rejected(Rejection.SHUTTING_DOWN, self + " is shutting down");
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.Capability;
 import io.clusterboot.NodeAddress;
@@ -18,8 +19,8 @@ import io.clusterboot.settings.ClusterSettings;
 
 /**
  * The entry of the metadata in which a member announces its {@link Capability
- * capabilities}. Nodes of every build pass on metadata, whereas they drop fields that
- * they do not know.
+ * capabilities}, its flags and its IP addresses. Nodes of every build pass on metadata,
+ * whereas they drop fields that they do not know.
  * <p>
  * The entry exists in the tables and on the wire only: applications neither read nor
  * write it. Their entries come first, as nodes of every build reject more than
@@ -29,6 +30,9 @@ import io.clusterboot.settings.ClusterSettings;
 final class Announcement {
 
 	private static final String KEY = "clusterboot.supports";
+
+	/** What precedes each IP address. They follow the flags. */
+	private static final String ADDRESS = ",@";
 
 	private static final List<Capability> KNOWN = List.of(Capability.values());
 
@@ -41,9 +45,10 @@ final class Announcement {
 
 	/**
 	 * Returns the metadata that this node publishes: the entries of its application, and
-	 * the announcement if there is room for it.
+	 * the announcement if there is room for it. The IP addresses are left out first.
 	 */
-	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, Consumer<Output> output) {
+	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, List<String> ipAddresses,
+			Consumer<Output> output) {
 		if (entries.containsKey(KEY)) {
 			output.accept(new Output.Notice(Output.Severity.WARN, "reserved-metadata",
 					"The metadata key " + KEY + " is reserved, so its value is ignored. Use another key"));
@@ -56,7 +61,8 @@ final class Announcement {
 							+ "as a node of the first release. Shorten the metadata by " + excess + " bytes"));
 		}
 		else {
-			metadata.put(KEY, text(flags));
+			String addresses = text(ipAddresses);
+			metadata.put(KEY, text(flags) + ((excess + addresses.length() <= 0) ? addresses : ""));
 		}
 		return metadata;
 	}
@@ -64,12 +70,25 @@ final class Announcement {
 	/** Returns published metadata with other flags. */
 	static Map<String, String> withFlags(Map<String, String> metadata, Set<Flag> flags) {
 		Map<String, String> changed = new TreeMap<>(metadata);
-		changed.replace(KEY, text(flags));
+		changed.replace(KEY, text(flags) + text(ipAddresses(metadata)));
 		return changed;
 	}
 
 	private static String text(Set<Flag> flags) {
 		return OWN + flags.stream().map((flag) -> flag.text).collect(Collectors.joining());
+	}
+
+	private static String text(List<String> ipAddresses) {
+		return ipAddresses.stream().map((address) -> ADDRESS + address).collect(Collectors.joining());
+	}
+
+	/** Returns the IP addresses in published metadata. */
+	static List<String> ipAddresses(Map<String, String> metadata) {
+		return Stream.of(metadata.getOrDefault(KEY, "").split("(?=,)"))
+			.filter((name) -> name.startsWith(ADDRESS))
+			.limit(Limits.IP_ADDRESSES)
+			.map((name) -> name.substring(ADDRESS.length()))
+			.toList();
 	}
 
 	/** Returns the flags with which a node joins. */

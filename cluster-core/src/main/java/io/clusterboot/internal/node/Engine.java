@@ -65,6 +65,15 @@ public interface Engine {
 	}
 
 	/**
+	 * Returns the IP addresses of the members. Pass them to the transport before the
+	 * outputs of the last {@link #settle}, which may dial a new member.
+	 * @return the addresses; null while this node is not a member
+	 */
+	default @Nullable AnnouncedAddresses announcedAddresses() {
+		return null;
+	}
+
+	/**
 	 * Returns until when this node is the leader, even if it receives no further vote.
 	 * @return monotonic time in ms; {@link Validity#NEVER} if it does not lead
 	 */

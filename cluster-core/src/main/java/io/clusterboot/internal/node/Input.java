@@ -24,6 +24,14 @@ public sealed interface Input {
 	}
 
 	/**
+	 * This node has a host name, and announces where it listens. Precedes {@link Start}.
+	 *
+	 * @param ipAddresses the IP addresses
+	 */
+	record Listening(List<String> ipAddresses) implements Input {
+	}
+
+	/**
 	 * The time of day. Precedes each {@link CallReceived}, as clocks are corrected and
 	 * the monotonic time stops while a machine is suspended.
 	 *

@@ -125,7 +125,7 @@ final class JoinRequestHandler {
 	}
 
 	private Response shuttingDown() {
-		return Admission.rejected(Rejection.SHUTTING_DOWN, this.membership.self.address() + " is shutting down");
+		return Admission.shuttingDown(this.membership.self.address());
 	}
 
 	private void admit(long now) {

@@ -57,6 +57,8 @@ final class JoiningPhase {
 
 	private final JoinAttempt attempt;
 
+	private List<String> ipAddresses = List.of();
+
 	private boolean done;
 
 	private long startedAt;
@@ -270,7 +272,12 @@ final class JoiningPhase {
 	}
 
 	private Map<String, String> metadata() {
-		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings), this.output);
+		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings), this.ipAddresses,
+				this.output);
+	}
+
+	void onListening(List<String> ipAddresses) {
+		this.ipAddresses = ipAddresses;
 	}
 
 	/** Is notified when this phase ends. */

@@ -373,7 +373,8 @@ final class Membership {
 		Map<String, String> metadata = new TreeMap<>(Announcement.removeFrom(before.metadata()));
 		metadata.putAll(entries);
 		this.settings.toBuilder().metadata(metadata).build();
-		updateData(before.withMetadata(Announcement.addTo(metadata, this.flags, this.output)));
+		updateData(before.withMetadata(
+				Announcement.addTo(metadata, this.flags, Announcement.ipAddresses(before.metadata()), this.output)));
 	}
 
 	void reportLoad(MemberLoad load) {

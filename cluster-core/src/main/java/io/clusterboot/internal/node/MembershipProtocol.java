@@ -10,6 +10,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
@@ -208,6 +209,9 @@ public final class MembershipProtocol implements Engine {
 		else if (input instanceof Input.WallClock clock) {
 			setClock(clock.millis(), now);
 		}
+		else if (input instanceof Input.Listening listening) {
+			this.joining.onListening(listening.ipAddresses());
+		}
 		else if (input instanceof Input.Start start) {
 			setClock(start.wallClock(), now);
 			this.listeningSince = now - start.listeningFor();
@@ -329,6 +333,13 @@ public final class MembershipProtocol implements Engine {
 	@Override
 	public Map<NodeId, MemberStatus> lastStatuses() {
 		return (this.member != null) ? Map.copyOf(this.member.membership.lastStatuses) : Map.of();
+	}
+
+	@Override
+	public @Nullable AnnouncedAddresses announcedAddresses() {
+		return (this.member != null)
+				? new AnnouncedAddresses(Greeting.of(this.settings.name(), self()), this.member.membership.tables())
+				: null;
 	}
 
 	private List<String> blockedBy() {

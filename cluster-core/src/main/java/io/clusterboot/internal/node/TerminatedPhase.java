@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.internal.joining.Admission;
-import io.clusterboot.internal.joining.Rejection;
 
 /**
  * The last phase of a node: rejects requests, closes links and completes pending
@@ -18,8 +17,7 @@ record TerminatedPhase(NodeAddress address, Consumer<Output> output) {
 
 	void handle(Input input) {
 		if (input instanceof Input.CallReceived received) {
-			this.output.accept(new Output.Reply(received.call(),
-					Admission.rejected(Rejection.SHUTTING_DOWN, this.address + " is shutting down")));
+			this.output.accept(new Output.Reply(received.call(), Admission.shuttingDown(this.address)));
 		}
 		else if (input instanceof Input.FrameReceived received) {
 			this.output.accept(new Output.Close(received.link(), "this node has stopped"));

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.runtime;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.MemberLookup;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
@@ -40,7 +43,7 @@ import org.slf4j.Logger;
  * the listeners of the application. One thread drives the node, another one calls the
  * listeners.
  */
-public final class ClusterRuntime implements Cluster, AutoCloseable {
+public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseable {
 
 	/** How long {@link #close} waits for listeners. */
 	private static final long LISTENERS_TIMEOUT_MS = 2000;
@@ -248,6 +251,11 @@ public final class ClusterRuntime implements Cluster, AutoCloseable {
 	/** Returns the history, to which other modules add entries. */
 	public History mutableHistory() {
 		return this.publisher.history;
+	}
+
+	@Override
+	public List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
+		return this.transport.lookup().lookUp(address);
 	}
 
 	/** Adds a receiver of the measurements of this node. */

@@ -115,8 +115,13 @@ final class NodeSupervisor {
 	private Engine create(long incarnation, PreviousIncarnation previous) {
 		long firstNumber = (this.incarnations << NUMBER_BITS) + 1;
 		this.incarnations++;
-		return this.factory.create(this.settings, incarnation, previous, firstNumber,
+		Engine node = this.factory.create(this.settings, incarnation, previous, firstNumber,
 				new SplittableRandom(this.seeds.nextLong()), this.outputs::add);
+		List<String> ipAddresses = this.transport.ipAddresses();
+		if (!ipAddresses.isEmpty()) {
+			node.receive(new Input.Listening(ipAddresses), 0);
+		}
+		return node;
 	}
 
 	void handle(Input input, long now) {
@@ -150,6 +155,7 @@ final class NodeSupervisor {
 	/** Settles the node after a batch of inputs, and publishes changes. */
 	void settle(long now) {
 		this.authority.settle(this.node, now);
+		this.transport.setAnnouncedAddresses(this.node.announcedAddresses());
 		this.outputs.forEach(this::perform);
 		this.outputs.clear();
 		Output.Terminated termination = this.termination;

@@ -1,11 +1,14 @@
 package io.clusterboot.internal.transport;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 import io.clusterboot.BindFailedException;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.node.AnnouncedAddresses;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network of a node: links, which carry frames in order, and single calls. A node
@@ -37,6 +40,23 @@ public interface Transport extends AutoCloseable {
 	 * @param link the link of the frame
 	 */
 	void handled(long link);
+
+	/**
+	 * Returns the IP addresses that this node announces, after {@link #bind}. There are
+	 * none unless other nodes dial it by name.
+	 */
+	default List<String> ipAddresses() {
+		return List.of();
+	}
+
+	/** Sets the IP addresses of the members; null while this node is not a member. */
+	default void setAnnouncedAddresses(@Nullable AnnouncedAddresses addresses) {
+	}
+
+	/** Returns how this transport finds the IP addresses of other nodes. */
+	default MemberLookup lookup() {
+		return MemberLookup.BY_NAME;
+	}
 
 	/** Adds a receiver of the measurements of this transport, if it makes any. */
 	default void addMonitor(NodeMonitor monitor) {

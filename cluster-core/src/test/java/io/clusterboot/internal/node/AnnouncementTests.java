@@ -47,11 +47,30 @@ class AnnouncementTests {
 			.bindHost(bindHost)
 			.bindPort(bindPort)
 			.build();
-		Map<String, String> published = Announcement.addTo(Map.of(), Announcement.initialFlags(settings),
+		Map<String, String> published = Announcement.addTo(Map.of(), Announcement.initialFlags(settings), List.of(),
 				this.outputs::add);
 		assertThat(published).containsEntry(KEY, forwarded ? OWN + ",+forwarded" : OWN);
 		assertThat(Announcement.has(published, Announcement.Flag.FORWARDED)).isEqualTo(forwarded);
 		assertThat(Announcement.read(published)).containsExactly(Capability.values());
+	}
+
+	@Test
+	void ipAddressesFollowTheFlagsAndOutlastTheirChange() {
+		List<String> addresses = List.of("10.0.0.5", "fd00::5");
+		Map<String, String> published = Announcement.withFlags(
+				Announcement.addTo(Map.of(), Set.of(), addresses, this.outputs::add),
+				Set.of(Announcement.Flag.KEYS_WAIT));
+		assertThat(published).containsEntry(KEY, OWN + ",+keys-wait,@10.0.0.5,@fd00::5");
+		assertThat(Announcement.ipAddresses(published)).isEqualTo(addresses);
+		assertThat(Announcement.read(published)).containsExactly(Capability.values());
+		assertThat(Announcement.ipAddresses(Map.of(KEY, ",@10.0.0.5".repeat(400)))).hasSize(Limits.IP_ADDRESSES);
+	}
+
+	@Test
+	void ipAddressesDoNotTakeTheRoomOfTheCapabilities() {
+		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 5);
+		assertThat(Announcement.addTo(Map.of("a", rest), Set.of(), List.of("10.0.0.5"), this.outputs::add))
+			.containsEntry(KEY, OWN);
 	}
 
 	@Test
@@ -93,7 +112,7 @@ class AnnouncementTests {
 	}
 
 	private Map<String, String> publish(Map<String, String> entries) {
-		return Announcement.addTo(entries, Set.of(), this.outputs::add);
+		return Announcement.addTo(entries, Set.of(), List.of(), this.outputs::add);
 	}
 
 }

@@ -47,8 +47,8 @@ final class ChannelFactory {
 	}
 
 	/** Creates a channel that connects at its first use, and runs on one event loop. */
-	ManagedChannel create(NodeAddress address, EventLoop loop) {
-		NettyChannelBuilder builder = builder(address).eventLoopGroup(loop)
+	ManagedChannel create(Route route, EventLoop loop) {
+		NettyChannelBuilder builder = builder(route).eventLoopGroup(loop)
 			.channelType(NioSocketChannel.class, InetSocketAddress.class)
 			.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
 			.directExecutor()
@@ -79,11 +79,12 @@ final class ChannelFactory {
 
 	// gRPC has no other way to set the resolver of a single channel.
 	@SuppressWarnings("deprecation")
-	private static NettyChannelBuilder builder(NodeAddress address) {
+	private static NettyChannelBuilder builder(Route route) {
+		NodeAddress address = route.address();
 		byte[] literal = NetUtil.createByteArrayFromIpAddressString(address.host());
 		if (literal == null) {
 			return NettyChannelBuilder.forTarget(HostResolver.TARGET_PREFIX + address)
-				.nameResolverFactory(new HostResolver.Factory(address));
+				.nameResolverFactory(new HostResolver.Factory(route));
 		}
 		return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()));
 	}

@@ -7,14 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.NodeAddress;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 
 /**
- * The connections that this node dialled. All links and calls to an address share one,
- * which is closed soon after its last use. After any failure, the next use opens a new
+ * The connections that this node dialled. All links and calls on a route share one, which
+ * is closed soon after its last use. After any failure, the next use opens a new
  * connection. So a new attempt neither repeats an old failure nor waits for the back-off
  * of grpc.
  */
@@ -29,7 +28,7 @@ final class ChannelPool {
 
 	private final EventLoopGroup loops;
 
-	private final Map<NodeAddress, Connection> shared = new HashMap<>();
+	private final Map<Route, Connection> shared = new HashMap<>();
 
 	private final Set<ManagedChannel> open = new HashSet<>();
 
@@ -41,14 +40,14 @@ final class ChannelPool {
 	}
 
 	/**
-	 * Starts to use the shared connection to an address.
+	 * Starts to use the shared connection of a route.
 	 * @throws IllegalStateException if the pool is closed
 	 */
-	synchronized Handle acquire(NodeAddress address) {
-		Connection connection = this.shared.get(address);
+	synchronized Handle acquire(Route route) {
+		Connection connection = this.shared.get(route);
 		if (connection == null) {
-			connection = connect(address);
-			this.shared.put(address, connection);
+			connection = connect(route);
+			this.shared.put(route, connection);
 		}
 		connection.users++;
 		return new Handle(connection);
@@ -58,18 +57,18 @@ final class ChannelPool {
 	 * Opens a connection that is not shared.
 	 * @throws IllegalStateException if the pool is closed
 	 */
-	synchronized Handle open(NodeAddress address) {
-		Connection connection = connect(address);
+	synchronized Handle open(Route route) {
+		Connection connection = connect(route);
 		connection.users++;
 		return new Handle(connection);
 	}
 
-	private Connection connect(NodeAddress address) {
+	private Connection connect(Route route) {
 		if (this.closed) {
 			throw new IllegalStateException("The transport is closed");
 		}
 		EventLoop loop = (EventLoop) this.loops.next();
-		Connection connection = new Connection(address, loop, this.factory.create(address, loop));
+		Connection connection = new Connection(route, loop, this.factory.create(route, loop));
 		this.open.add(connection.channel);
 		return connection;
 	}
@@ -94,12 +93,12 @@ final class ChannelPool {
 	private synchronized boolean release(Connection connection, boolean failed) {
 		connection.users--;
 		if (failed) {
-			this.shared.remove(connection.address, connection);
+			this.shared.remove(connection.route, connection);
 		}
 		if (connection.users > 0) {
 			return false;
 		}
-		if (this.shared.get(connection.address) != connection) {
+		if (this.shared.get(connection.route) != connection) {
 			return this.open.remove(connection.channel);
 		}
 		connection.lastUse++;
@@ -114,7 +113,7 @@ final class ChannelPool {
 
 	private synchronized boolean removeIdle(Connection connection, long use) {
 		boolean idle = connection.users == 0 && connection.lastUse == use;
-		return idle && this.shared.remove(connection.address, connection) && this.open.remove(connection.channel);
+		return idle && this.shared.remove(connection.route, connection) && this.open.remove(connection.channel);
 	}
 
 	/** One use of a connection, by one thread at a time. */
@@ -152,7 +151,7 @@ final class ChannelPool {
 
 	private static final class Connection {
 
-		private final NodeAddress address;
+		private final Route route;
 
 		private final EventLoop loop;
 
@@ -162,8 +161,8 @@ final class ChannelPool {
 
 		private long lastUse;
 
-		private Connection(NodeAddress address, EventLoop loop, ManagedChannel channel) {
-			this.address = address;
+		private Connection(Route route, EventLoop loop, ManagedChannel channel) {
+			this.route = route;
 			this.loop = loop;
 			this.channel = channel;
 		}

@@ -19,14 +19,17 @@ final class GrpcConversations implements Conversations {
 
 	private final ChannelPool channels;
 
+	private final Routes routes;
+
 	private final int payloadBytes;
 
 	private final Set<PeerStream> open = ConcurrentHashMap.newKeySet();
 
 	private volatile Acceptor acceptor = (hello, conversation) -> conversation.reject("this node accepts no messages");
 
-	GrpcConversations(ChannelPool channels, int payloadBytes) {
+	GrpcConversations(ChannelPool channels, Routes routes, int payloadBytes) {
 		this.channels = channels;
+		this.routes = routes;
 		this.payloadBytes = payloadBytes;
 	}
 
@@ -42,7 +45,8 @@ final class GrpcConversations implements Conversations {
 
 	@Override
 	public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
-		DiallingSide side = new DiallingSide(this.channels.open(address), Methods.CONVERSE, frameBytes());
+		DiallingSide side = new DiallingSide(this.channels.open(this.routes.to(address)), Methods.CONVERSE,
+				frameBytes());
 		GrpcConversation conversation = new GrpcConversation(side, this.payloadBytes, null, listener,
 				this.open::remove);
 		this.open.add(conversation);

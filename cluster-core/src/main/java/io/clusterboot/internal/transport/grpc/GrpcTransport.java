@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +14,13 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.node.AnnouncedAddresses;
 import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.transport.Conversations;
+import io.clusterboot.internal.transport.MemberLookup;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.NodeMonitors;
 import io.clusterboot.internal.transport.Transport;
@@ -59,6 +63,8 @@ public final class GrpcTransport implements Transport {
 
 	private final ChannelPool channels;
 
+	private final Routes routes;
+
 	private final GrpcConversations conversations;
 
 	final UnverifiedConnections unverified;
@@ -77,6 +83,8 @@ public final class GrpcTransport implements Transport {
 	private volatile boolean closed;
 
 	private @Nullable Server server;
+
+	private volatile List<String> ipAddresses = List.of();
 
 	/**
 	 * Creates a transport.
@@ -98,6 +106,11 @@ public final class GrpcTransport implements Transport {
 	 */
 	public GrpcTransport(@Nullable TlsMaterial tls, Consumer<? super NettyServerBuilder> serverCustomizer,
 			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes) {
+		this(tls, serverCustomizer, channelCustomizer, payloadBytes, MemberLookup.BY_NAME);
+	}
+
+	GrpcTransport(@Nullable TlsMaterial tls, Consumer<? super NettyServerBuilder> serverCustomizer,
+			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes, MemberLookup names) {
 		this.tls = (tls != null) ? new ReloadableTls(tls) : null;
 		this.serverCustomizer = serverCustomizer;
 		this.unverified = new UnverifiedConnections(this.tls, this.log, this.monitors);
@@ -105,7 +118,8 @@ public final class GrpcTransport implements Transport {
 		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
 				this.monitors);
 		this.channels = new ChannelPool(new ChannelFactory(this.tls, channelCustomizer), this.loops);
-		this.conversations = new GrpcConversations(this.channels, payloadBytes);
+		this.routes = new Routes(this.channels, names);
+		this.conversations = new GrpcConversations(this.channels, this.routes, payloadBytes);
 		GrpcLogs.quieten();
 	}
 
@@ -147,7 +161,24 @@ public final class GrpcTransport implements Transport {
 			.listen(bindHost, bindPort, service);
 		this.server = listening;
 		this.lagMonitor.start();
-		return (advertised.port() != 0) ? advertised : advertised.withPort(listening.getPort());
+		NodeAddress address = (advertised.port() != 0) ? advertised : advertised.withPort(listening.getPort());
+		this.ipAddresses = OwnIpAddresses.of(address, listening.getListenSockets());
+		return address;
+	}
+
+	@Override
+	public List<String> ipAddresses() {
+		return this.ipAddresses;
+	}
+
+	@Override
+	public void setAnnouncedAddresses(@Nullable AnnouncedAddresses addresses) {
+		this.routes.setAnnounced(addresses);
+	}
+
+	@Override
+	public MemberLookup lookup() {
+		return this.routes;
 	}
 
 	private ServerCall.Listener<byte[]> accept(ServerCall<byte[], byte[]> call, Refusal refusal,
@@ -164,9 +195,17 @@ public final class GrpcTransport implements Transport {
 
 	private GrpcLink acceptLink(PeerStream.Side side) {
 		long number = this.lastAccepted.decrementAndGet();
-		GrpcLink link = new GrpcLink(side, number, this::emit, this.monitors, (ended) -> this.links.remove(number));
+		GrpcLink link = new GrpcLink(side, number, this::onInboundLinkInput, this.monitors,
+				(ended) -> this.links.remove(number));
 		this.links.put(number, link);
 		return link;
+	}
+
+	private void onInboundLinkInput(Input input) {
+		if (input instanceof Input.FrameReceived received && received.frame() instanceof Frame.Hello hello) {
+			this.routes.prepare(hello.from().self().address());
+		}
+		emit(input);
 	}
 
 	/** Sets the service that answers operators. It is called on an event-loop thread. */
@@ -237,7 +276,8 @@ public final class GrpcTransport implements Transport {
 	private void dial(Output.Dial dial) {
 		DiallingSide side;
 		try {
-			side = new DiallingSide(this.channels.acquire(dial.address()), Methods.LINK, Limits.FRAME_BYTES);
+			side = new DiallingSide(this.channels.acquire(this.routes.to(dial.address())), Methods.LINK,
+					Limits.FRAME_BYTES);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			emit(new Input.LinkClosed(dial.link(), Disconnect.UNREACHABLE, String.valueOf(ex.getMessage())));
@@ -253,7 +293,7 @@ public final class GrpcTransport implements Transport {
 	private void call(Output.Call call) {
 		ChannelPool.Handle connection;
 		try {
-			connection = this.channels.acquire(call.address());
+			connection = this.channels.acquire(this.routes.to(call.address()));
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			emit(new Input.CallFailed(call.call(), Disconnect.UNREACHABLE, String.valueOf(ex.getMessage())));

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.transport.HostLookup;
+import io.clusterboot.internal.transport.MemberLookup;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -28,14 +28,17 @@ final class HostResolver extends NameResolver {
 
 	private final NodeAddress address;
 
+	private final MemberLookup lookup;
+
 	private final Executor executor;
 
 	private final SynchronizationContext context;
 
 	private @Nullable Listener2 listener;
 
-	private HostResolver(NodeAddress address, Args args) {
-		this.address = address;
+	private HostResolver(Route route, Args args) {
+		this.address = route.address();
+		this.lookup = route.lookup();
 		this.executor = Objects.requireNonNull(args.getOffloadExecutor(), "set by ChannelFactory");
 		this.context = args.getSynchronizationContext();
 	}
@@ -74,7 +77,7 @@ final class HostResolver extends NameResolver {
 
 	private StatusOr<List<EquivalentAddressGroup>> find() {
 		try {
-			return StatusOr.fromValue(HostLookup.find(this.address.host())
+			return StatusOr.fromValue(this.lookup.lookUp(this.address)
 				.stream()
 				.map((found) -> new EquivalentAddressGroup(
 						(SocketAddress) new InetSocketAddress(found, this.address.port())))
@@ -88,15 +91,15 @@ final class HostResolver extends NameResolver {
 
 	static final class Factory extends NameResolver.Factory {
 
-		private final NodeAddress address;
+		private final Route route;
 
-		Factory(NodeAddress address) {
-			this.address = address;
+		Factory(Route route) {
+			this.route = route;
 		}
 
 		@Override
 		public NameResolver newNameResolver(URI target, Args args) {
-			return new HostResolver(this.address, args);
+			return new HostResolver(this.route, args);
 		}
 
 		@Override

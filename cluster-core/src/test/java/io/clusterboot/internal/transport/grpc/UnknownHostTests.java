@@ -46,7 +46,9 @@ class UnknownHostTests {
 		StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
 		Logger logger = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 		ManagedChannel channel = NettyChannelBuilder.forTarget(target)
-			.nameResolverFactory(new HostResolver.Factory(UNKNOWN))
+			.nameResolverFactory(new HostResolver.Factory(new Route(UNKNOWN, null, (address) -> {
+				throw new UnknownHostException(address.host());
+			})))
 			.offloadExecutor(Runnable::run)
 			.usePlaintext()
 			.build();

@@ -1,0 +1,204 @@
+package io.clusterboot.internal.transport.grpc;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.joining.Admission;
+import io.clusterboot.internal.joining.Greeting;
+import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.node.AnnouncedAddresses;
+import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.state.Delta;
+import io.clusterboot.internal.state.MemberRecord;
+import io.clusterboot.internal.state.NodeData;
+import io.clusterboot.internal.state.Tables;
+import io.clusterboot.settings.ClusterSettings;
+import io.netty.util.NetUtil;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Routes} and {@link OwnIpAddresses}. Linux has the further loopback
+ * addresses that they need.
+ */
+@EnabledOnOs(OS.LINUX)
+class RoutesTests {
+
+	private static final String NAME = "shop-1";
+
+	private static final InetAddress OLD = ip("127.0.0.2");
+
+	private static final InetAddress NEW = ip("127.0.0.3");
+
+	private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
+
+	private final List<AutoCloseable> resources = new ArrayList<>();
+
+	@AfterEach
+	void close() throws Exception {
+		for (AutoCloseable resource : this.resources) {
+			resource.close();
+		}
+	}
+
+	@Test
+	void aMemberIsCalledAtOnceWhateverBecameOfItsOldAddress() throws IOException {
+		NamedNode caller = seed(null);
+		NamedNode member = join(caller, null);
+		int port = member.id().address().port();
+		assertThat(caller.call(member.id())).as("unknown name").isEqualTo(NamedNode.OPENED);
+		this.names.put(NAME, List.of(OLD));
+		assertThat(caller.call(member.id())).as("refused").isEqualTo(NamedNode.OPENED);
+		try (ServerSocket silent = new ServerSocket(port, 50, OLD)) {
+			assertThat(caller.call(member.id())).as("silent at %s", silent).isEqualTo(NamedNode.OPENED);
+		}
+		NamedNode heir = start(ClusterSettings.builder()
+			.address(new NodeAddress(OLD.getHostAddress(), port))
+			.seedNodes(List.of(caller.id().address())), null);
+		caller.awaitUp(heir);
+		assertThat(caller.call(member.id())).as("another member").isEqualTo(NamedNode.OPENED);
+		this.names.put(NAME, List.of(OLD, NEW));
+		assertThat(caller.call(member.id())).as("both addresses").isEqualTo(NamedNode.OPENED);
+		assertThat(member.runtime.putMetadata(Map.of("zone", "a"))).succeedsWithin(NamedNode.TIMEOUT);
+		NamedNode.await("the metadata",
+				() -> caller.runtime.state().member(member.id()).orElseThrow().metadata().equals(Map.of("zone", "a")));
+		this.names.put(NAME, List.of(OLD));
+		assertThat(caller.runtime.lookUp(member.id().address())).containsExactly(NEW);
+		assertThat(caller.runtime.state().suspected()).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	void tlsChecksTheNameAtAnAnnouncedAddress(@TempDir Path directory) {
+		Authority authority = new Authority(directory);
+		NamedNode caller = seed(authority.issue("ip:127.0.0.1"));
+		NamedNode member = join(caller, authority.issue("dns:" + NAME));
+		assertThat(caller.call(member.id())).isEqualTo(NamedNode.OPENED);
+		member.transport.reload(authority.issue("ip:" + NEW.getHostAddress()));
+		assertThat(caller.call(member.id())).isEqualTo("unknown host " + NAME);
+	}
+
+	@Test
+	void behindAddressTranslationTheNameIsQueriedOnceAndThenUsed() {
+		Peer member = add(Peer.at(new NodeAddress(OLD.getHostAddress(), 0)));
+		NodeId id = new NodeId(new NodeAddress(NAME, member.address().port()), 5);
+		GrpcTransport caller = callerOf(id, NEW.getHostAddress());
+		this.names.put(NAME, List.of(OLD));
+		CompletableFuture<List<InetAddress>> found = lookUpSoon(caller, id);
+		answer(member, new Response.Starting(id, 0));
+		assertThat(found).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(List.of(OLD));
+		assertThat(lookUpSoon(caller, id)).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(List.of(OLD));
+		assertThat(member.unreadInputs()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop-1, 5, true", "shop-1, 6, true", "shop-1, 4, false", "shop-2, 5, false", "shop-1, , true",
+			"shop-2, , false" })
+	void anAnnouncedAddressCountsOnlyIfTheMemberAnswersThere(String host, @Nullable Long incarnation, boolean counts) {
+		Peer there = add(Peer.at(new NodeAddress(NEW.getHostAddress(), 0)));
+		NodeAddress sender = new NodeAddress(host, there.address().port());
+		NodeId id = new NodeId(new NodeAddress(NAME, sender.port()), 5);
+		this.names.put(NAME, List.of(OLD));
+		CompletableFuture<List<InetAddress>> found = lookUpSoon(callerOf(id, "no-address,@" + NEW.getHostAddress()),
+				id);
+		answer(there, (incarnation != null) ? new Response.Starting(new NodeId(sender, incarnation), 0)
+				: Admission.shuttingDown(sender));
+		assertThat(found).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(List.of(counts ? NEW : OLD));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop-1:7946, 10.0.0.5, 10.0.0.5", "shop-1:7946, fd00:0::5, fd00::5", "shop-1:7946, fe80::5, ",
+			"shop-1:30046, 10.0.0.5, ", "10.0.0.5:7946, 10.0.0.5, ", "localhost:7946, 127.0.0.1, " })
+	void aNodeAnnouncesWhereItListensIfItHasANameAndNoMappedPort(String advertised, String bound,
+			@Nullable String announced) {
+		assertThat(OwnIpAddresses.of(NodeAddress.parse(advertised), List.of(new InetSocketAddress(ip(bound), 7946))))
+			.isEqualTo((announced != null) ? List.of(announced) : List.of());
+	}
+
+	/** Returns a transport that knows the announcement of a member. */
+	private GrpcTransport callerOf(NodeId member, String announced) {
+		GrpcTransport transport = add(new GrpcTransport(null, (server) -> {
+		}, (channel) -> {
+		}, GrpcTransport.PAYLOAD_BYTES, this::lookUp));
+		Delta delta = new Delta(List.of(MemberRecord.of(member, MemberStatus.UP, 1, new TreeSet<>(), "")), List.of(), 0,
+				List.of(), List.of(NodeData.of(member, 1, Map.of("clusterboot.supports", "jobs,@" + announced))));
+		transport.setAnnouncedAddresses(
+				new AnnouncedAddresses(Greeting.of("test", new NodeId(new NodeAddress("127.0.0.1", 1), 1)),
+						Tables.EMPTY.merge(delta).tables()));
+		return transport;
+	}
+
+	private static CompletableFuture<List<InetAddress>> lookUpSoon(GrpcTransport caller, NodeId member) {
+		return CompletableFuture.supplyAsync(() -> {
+			try {
+				return caller.lookup().lookUp(member.address());
+			}
+			catch (UnknownHostException ex) {
+				throw new AssertionError(ex);
+			}
+		});
+	}
+
+	private static void answer(Peer peer, Response response) {
+		peer.transport.perform(new Output.Reply(peer.next(Input.CallReceived.class).call(), response));
+	}
+
+	private NamedNode seed(@Nullable TlsMaterial tls) {
+		return start(ClusterSettings.builder().address(new NodeAddress("127.0.0.1", 0)), tls);
+	}
+
+	private NamedNode join(NamedNode seed, @Nullable TlsMaterial tls) {
+		NamedNode.await("a cluster", () -> seed.runtime.state().clusterId() != null);
+		NamedNode member = start(ClusterSettings.builder()
+			.address(new NodeAddress(NAME, 0))
+			.bindHost(NEW.getHostAddress())
+			.seedNodes(List.of(seed.id().address())), tls);
+		seed.awaitUp(member);
+		return member;
+	}
+
+	private NamedNode start(ClusterSettings.Builder settings, @Nullable TlsMaterial tls) {
+		return add(new NamedNode(settings.build(), tls, this::lookUp));
+	}
+
+	private <T extends AutoCloseable> T add(T resource) {
+		this.resources.add(resource);
+		return resource;
+	}
+
+	private List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
+		List<InetAddress> found = this.names.get(address.host());
+		if (found == null) {
+			throw new UnknownHostException(address.host());
+		}
+		return found;
+	}
+
+	private static InetAddress ip(String address) {
+		return NetUtil.createInetAddressFromIpAddressString(address);
+	}
+
+}
