@@ -46,6 +46,14 @@ groups:
           summary: "Members of {{ $labels.name }} become unreachable repeatedly"
           runbook: docs/reference/troubleshooting.md#clustermembersunreachable
 
+      - alert: ClusterMembersUncallable
+        expr: count by (namespace, name, instance) (clusterboot_node and on (namespace, instance) clusterboot_uncallable > 0)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot connect to reachable members of {{ $labels.name }}, so its messages to them fail"
+          runbook: docs/reference/troubleshooting.md#clustermembersuncallable
+
       - alert: ClusterJoinsRejected
         expr: >
           sum by (namespace, job, name, reason) (increase(clusterboot_joins_rejected_total[2m])

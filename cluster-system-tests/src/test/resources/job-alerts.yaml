@@ -79,3 +79,22 @@ tests:
       - expr: ALERTS
         eval_time: 8m
         exp_samples: []
+
+  - name: a node that cannot connect to a member for a minute has an alert
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{name="shop", instance="caller", status="UP", cluster_id="1", leader="other"}
+        values: 1x6
+      - series: clusterboot_node{name="shop", instance="other", status="UP", cluster_id="1", leader="other"}
+        values: 1x6
+      - series: clusterboot_uncallable{instance="caller"}
+        values: 0 1 1 1 0 0 0
+      - series: clusterboot_uncallable{instance="other"}
+        values: 0x6
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [ { labels: '{alertname="ClusterMembersUncallable", instance="caller"}', value: 1 } ]
+      - expr: ALERTS
+        eval_time: 5m
+        exp_samples: []

@@ -33,7 +33,8 @@ public final class LockNotAcquiredException extends ClusterException {
 		HELD,
 
 		/**
-		 * No leader granted the lock in time, because there is none, or because its
+		 * No leader granted the lock in time, because there is none, because this member
+		 * cannot connect to it, or because its
 		 * {@linkplain io.clusterboot.ClusterState#keysWait() keys wait}. It may be free.
 		 */
 		NO_LEADER,

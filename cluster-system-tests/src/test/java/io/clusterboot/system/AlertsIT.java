@@ -126,9 +126,10 @@ class AlertsIT {
 		awaitJobAlert("ClusterJobFailed", TroubledJobs.FAILING);
 		awaitJobAlert("ClusterJobWithoutMember", "import");
 		awaitJobAlert("ClusterJobOverdue", "stuck");
-		// A crash on loopback makes no keys wait. The test with promtool provokes this
-		// one.
+		// On loopback no keys wait, and no firewall blocks one direction. The test with
+		// promtool provokes these.
 		onProvoked("ClusterKeysWait");
+		onProvoked("ClusterMembersUncallable");
 		assertThat(Pattern.compile("alert: (\\w+)")
 			.matcher(Files.readString(MONITORING.resolve("alerts.yaml")))
 			.results()

@@ -110,6 +110,10 @@ final class Report {
 				.ifPresent((reason) -> problems.add("In the group of " + text(cluster, "leader") + ": " + reason));
 			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "
 					+ text(report, "evidence") + ", reported by " + text(report, "observedBy")));
+			if (cluster.has("uncallable")) {
+				list(cluster, "uncallable").forEach((report) -> problems.add(self + " cannot connect to "
+						+ text(report, "member") + ", although that member is reachable: " + text(report, "cause")));
+			}
 			list(cluster, "foreignClusters").forEach((other) -> problems.add("There is another cluster of this name at "
 					+ text(other, "contact") + ", with id " + text(other, "clusterId")));
 		}

@@ -124,6 +124,15 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void statusFailsWhileANodeCannotConnectToAMember() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"",
+				"\"uncallable\": [{\"member\": \"b:1\", \"cause\": \"timed out\"}], \"agreed\""));
+		assertThat(run("status")).isEqualTo(1);
+		assertThat(this.out.toString())
+			.contains("a:1 cannot connect to b:1, although that member is reachable: timed out");
+	}
+
+	@Test
 	void statusFailsWhileKeysWait() {
 		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysWaitReason\": \"Jobs wait\", \"agreed\""));
 		assertThat(run("status")).isEqualTo(1);

@@ -75,6 +75,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	private final Authority authority;
 
+	private final Callability callability;
+
 	private @Nullable NodeAddress bound;
 
 	private long boundAt;
@@ -121,6 +123,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership);
 		transport.addMonitor(this.publisher.monitors);
+		this.callability = new Callability(settings.failureDetector(), this.publisher::state,
+				transport::tryConversation,
+				CompletableFuture.delayedExecutor(Callability.ROUND.toMillis(), TimeUnit.MILLISECONDS, this.publisher),
+				Loggers.NETWORK);
+		this.publisher.monitors.add(this.callability);
 		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
 		this.loop = new EventLoop(this::now, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
@@ -256,6 +263,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	@Override
 	public List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
 		return this.transport.lookup().lookUp(address);
+	}
+
+	/** Returns what this node knows about failed connections for messages. */
+	public Callability callability() {
+		return this.callability;
 	}
 
 	/** Adds a receiver of the measurements of this node. */

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.transport;
 
+import io.clusterboot.NodeId;
+
 /**
  * Receives measurements of a node. The methods are called on event-loop threads, and must
  * not block.
@@ -13,6 +15,18 @@ public interface NodeMonitor {
 	 * @param message the reason as text
 	 */
 	default void onRejected(String node, String reason, String message) {
+	}
+
+	/** A member has answered the start of a conversation that this node dialled. */
+	default void onDialAnswered(NodeId member) {
+	}
+
+	/**
+	 * This node could not open a conversation.
+	 * @param member the member that it dialled
+	 * @param cause the cause as text
+	 */
+	default void onDialFailed(NodeId member, String cause) {
 	}
 
 	/** A frame of the membership protocol was sent. */

@@ -3,6 +3,8 @@ package io.clusterboot.internal.transport;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.clusterboot.NodeId;
+
 /** Forwards measurements to any number of monitors. Thread-safe. */
 public final class NodeMonitors implements NodeMonitor {
 
@@ -15,6 +17,16 @@ public final class NodeMonitors implements NodeMonitor {
 	@Override
 	public void onRejected(String node, String reason, String message) {
 		this.monitors.forEach((monitor) -> monitor.onRejected(node, reason, message));
+	}
+
+	@Override
+	public void onDialAnswered(NodeId member) {
+		this.monitors.forEach((monitor) -> monitor.onDialAnswered(member));
+	}
+
+	@Override
+	public void onDialFailed(NodeId member, String cause) {
+		this.monitors.forEach((monitor) -> monitor.onDialFailed(member, cause));
 	}
 
 	@Override

@@ -58,6 +58,13 @@ public interface Transport extends AutoCloseable {
 		return MemberLookup.BY_NAME;
 	}
 
+	/**
+	 * Opens a conversation and closes it again. The monitors receive the result, as for
+	 * any conversation. Never blocks.
+	 */
+	default void tryConversation(ConversationHello hello) {
+	}
+
 	/** Adds a receiver of the measurements of this transport, if it makes any. */
 	default void addMonitor(NodeMonitor monitor) {
 	}

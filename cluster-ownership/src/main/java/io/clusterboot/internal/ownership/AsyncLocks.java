@@ -107,7 +107,8 @@ final class AsyncLocks {
 		private void complete(CompletableFuture<AsyncClusterLock> result) {
 			LockRefusal refusal = AsyncLocks.this.attempts.end(this.claim);
 			if (refusal != null) {
-				result.completeExceptionally(refusal.toException(this.claim.name(), this.claim.waitedNanos()));
+				result.completeExceptionally(
+						refusal.toException(this.claim.name(), this.claim.waitedNanos(), this.claim.dialFailure()));
 				return;
 			}
 			AsyncLocks.this.held.incrementAndGet();

@@ -90,7 +90,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		LockClaim claim = await(name, timeout, Duration.ZERO);
 		LockRefusal refusal = this.attempts.end(claim);
 		if (refusal != null) {
-			throw refusal.toException(name, claim.waitedNanos());
+			throw refusal.toException(name, claim.waitedNanos(), claim.dialFailure());
 		}
 		return hold(claim);
 	}

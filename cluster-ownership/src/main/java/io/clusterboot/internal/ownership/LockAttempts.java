@@ -36,7 +36,7 @@ final class LockAttempts {
 	 */
 	LockClaim prepare(LockName name, Duration timeout, Duration overdue, @Nullable Thread thread, Runnable onChange) {
 		if (this.start.needsCurrentThread()) {
-			throw LockRefusal.NOT_STARTED.toException(name, 0);
+			throw LockRefusal.NOT_STARTED.toException(name, 0, "");
 		}
 		return new LockClaim(name, LockTimeout.of(timeout, this.start.firstLeaderWait(), overdue), this.runtime, thread,
 				onChange);
@@ -54,7 +54,8 @@ final class LockAttempts {
 		}
 		abandon(claim);
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
-			this.log.log(refusal.level(), refusal.name(), refusal.describe(claim.name(), claim.waitedNanos()));
+			this.log.log(refusal.level(), refusal.name(),
+					refusal.describe(claim.name(), claim.waitedNanos(), claim.dialFailure()));
 		}
 		return refusal;
 	}

@@ -33,6 +33,8 @@ public final class LockClaim implements ClaimListener {
 	/** Whether the leader has answered that the lock has another holder. */
 	private volatile boolean waiting;
 
+	private volatile String dialFailure = "";
+
 	private volatile boolean lost;
 
 	private volatile boolean stopped;
@@ -94,9 +96,15 @@ public final class LockClaim implements ClaimListener {
 				case UNPROVEN -> LockRefusal.UNPROVEN;
 			};
 		}
+		this.dialFailure = this.runtime.dialFailure();
 		// without a lease, the answer of the leader is outdated
 		return (this.waiting && this.runtime.isValid()) ? LockRefusal.HELD
-				: LockRefusal.unanswered(this.runtime.state());
+				: LockRefusal.unanswered(this.runtime.state(), this.dialFailure);
+	}
+
+	/** Returns {@link OwnershipRuntime#dialFailure} as of {@link #refusal}. */
+	String dialFailure() {
+		return this.dialFailure;
 	}
 
 	/** Whether a leader has granted the lock, or answered that it is held. */

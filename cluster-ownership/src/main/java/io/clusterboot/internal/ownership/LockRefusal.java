@@ -20,6 +20,8 @@ enum LockRefusal {
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
 
+	NO_CONNECTION(Reason.NO_LEADER, Level.WARN, "this member cannot connect to the leader %2$s"),
+
 	KEYS_WAIT(Reason.NO_LEADER, Level.WARN,
 			"jobs and locks wait: the leader owes its majority to expired votes. " + KeyWait.REMEDY),
 
@@ -52,10 +54,17 @@ enum LockRefusal {
 		this.cause = cause;
 	}
 
-	/** Returns why no leader has granted a lock to a node in this state. */
-	static LockRefusal unanswered(ClusterState state) {
+	/**
+	 * Returns why no leader has granted a lock to a node in this state.
+	 * @param dialFailure the leader and why the last dial to it failed; empty if it did
+	 * not
+	 */
+	static LockRefusal unanswered(ClusterState state, String dialFailure) {
 		if (state.keysWait()) {
 			return KEYS_WAIT;
+		}
+		if (!dialFailure.isEmpty()) {
+			return NO_CONNECTION;
 		}
 		MemberStatus status = state.selfMember().map(Member::status).orElse(null);
 		// only a leader admits members, so its absence is the cause
@@ -67,12 +76,13 @@ enum LockRefusal {
 		return this.level;
 	}
 
-	String describe(LockName name, long waitedNanos) {
-		return "Lock '" + name + "' was not acquired, because " + this.cause.formatted(Math.round(waitedNanos / 1e9));
+	String describe(LockName name, long waitedNanos, String dialFailure) {
+		return "Lock '" + name + "' was not acquired, because "
+				+ this.cause.formatted(Math.round(waitedNanos / 1e9), dialFailure);
 	}
 
-	LockNotAcquiredException toException(LockName name, long waitedNanos) {
-		return new LockNotAcquiredException(this.reason, describe(name, waitedNanos));
+	LockNotAcquiredException toException(LockName name, long waitedNanos, String dialFailure) {
+		return new LockNotAcquiredException(this.reason, describe(name, waitedNanos, dialFailure));
 	}
 
 }

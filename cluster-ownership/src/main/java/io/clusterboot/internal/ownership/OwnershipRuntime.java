@@ -254,6 +254,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.losses.log(Level.WARN, cause, message);
 	}
 
+	/** Returns the leader and why the last dial to it failed; empty if it did not. */
+	String dialFailure() {
+		NodeId leader = state().leader();
+		String cause = (leader != null) ? this.cluster.callability().lastFailure(leader) : null;
+		return (leader != null && cause != null) ? leader.address() + ": " + cause : "";
+	}
+
 	ClusterState state() {
 		return this.cluster.state();
 	}

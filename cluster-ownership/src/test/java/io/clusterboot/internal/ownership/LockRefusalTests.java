@@ -26,7 +26,8 @@ class LockRefusalTests {
 			.leader(self)
 			.keysWait(true)
 			.build();
-		LockNotAcquiredException failure = LockRefusal.unanswered(state).toException(new LockName("invoice"), 0);
+		LockNotAcquiredException failure = LockRefusal.unanswered(state, "")
+			.toException(new LockName("invoice"), 0, "");
 		assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
 		assertThat(failure).hasMessageContainingAll("jobs and locks wait", "Start the missing seed nodes", "take-over");
 	}

@@ -3,6 +3,7 @@ package io.clusterboot.internal.transport.grpc;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import io.clusterboot.internal.node.Disconnect;
 import io.grpc.CallOptions;
@@ -12,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The side of a {@link PeerStream} that dialled.
@@ -31,6 +33,9 @@ final class DiallingSide implements PeerStream.Side {
 
 	private boolean sendingStopped;
 
+	/** Null once the stream has been accepted or has ended. */
+	private @Nullable Consumer<@Nullable String> outcome;
+
 	/**
 	 * Prepares a stream.
 	 * @param connection the connection to use, released by this side
@@ -48,6 +53,23 @@ final class DiallingSide implements PeerStream.Side {
 						.withMaxInboundMessageSize(maxMessageBytes)
 						.withStreamTracerFactory(this.received)
 						.withOnReadyThreshold(PeerStream.READY_BYTES));
+	}
+
+	/**
+	 * Sets what is notified of the end of the handshake, before {@link #start}.
+	 * @param outcome receives why the handshake failed, or null if it was accepted. It is
+	 * not called if this side closes the stream first
+	 */
+	void afterHandshake(Consumer<@Nullable String> outcome) {
+		this.outcome = outcome;
+	}
+
+	private void endHandshake(@Nullable String failure) {
+		Consumer<@Nullable String> outcome = this.outcome;
+		this.outcome = null;
+		if (outcome != null) {
+			outcome.accept(failure);
+		}
 	}
 
 	/**
@@ -97,13 +119,20 @@ final class DiallingSide implements PeerStream.Side {
 	}
 
 	@Override
+	public void accepted() {
+		endHandshake(null);
+	}
+
+	@Override
 	public void close(String reason) {
+		this.outcome = null;
 		stopSending();
 		Future<?> unused = this.loop.schedule(() -> this.call.cancel(reason, null), LINGER_MS, TimeUnit.MILLISECONDS);
 	}
 
 	@Override
 	public void abort(Disconnect reason, String detail) {
+		endHandshake(detail);
 		this.connection.release(true);
 		this.call.cancel(detail, null);
 	}
@@ -157,7 +186,9 @@ final class DiallingSide implements PeerStream.Side {
 		public void onClose(Status status, Metadata trailers) {
 			// First, so that a new attempt does not use the broken connection.
 			DiallingSide.this.connection.release(!status.isOk());
-			this.stream.gone(StreamEnd.of(status));
+			StreamEnd end = StreamEnd.of(status);
+			endHandshake(end.detail());
+			this.stream.gone(end);
 		}
 
 	}

@@ -19,6 +19,7 @@ import io.clusterboot.internal.node.Disconnect;
 import io.clusterboot.internal.node.Frame;
 import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.MemberLookup;
 import io.clusterboot.internal.transport.NodeMonitor;
@@ -119,7 +120,7 @@ public final class GrpcTransport implements Transport {
 				this.monitors);
 		this.channels = new ChannelPool(new ChannelFactory(this.tls, channelCustomizer), this.loops);
 		this.routes = new Routes(this.channels, names);
-		this.conversations = new GrpcConversations(this.channels, this.routes, payloadBytes);
+		this.conversations = new GrpcConversations(this.channels, this.routes, this.monitors, payloadBytes);
 		GrpcLogs.quieten();
 	}
 
@@ -240,6 +241,18 @@ public final class GrpcTransport implements Transport {
 	 */
 	public Conversations conversations() {
 		return this.conversations;
+	}
+
+	@Override
+	public void tryConversation(ConversationHello hello) {
+		try {
+			this.conversations.tryConversation(hello);
+		}
+		catch (IllegalStateException ex) {
+			if (!this.closed) {
+				throw ex;
+			}
+		}
 	}
 
 	@Override

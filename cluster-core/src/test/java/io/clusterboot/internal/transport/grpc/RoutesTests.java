@@ -102,6 +102,19 @@ class RoutesTests {
 	}
 
 	@Test
+	void aFailedDialIsKnownUntilTheMemberAnswersEvenThatItHasNoMessaging() {
+		NamedNode caller = seed(null);
+		NamedNode member = join(caller, null);
+		member.transport.conversations().serve((hello, conversation) -> conversation.reject("wrong certificate"));
+		assertThat(caller.call(member.id())).isEqualTo("wrong certificate");
+		assertThat(caller.runtime.callability().lastFailure(member.id())).isEqualTo("wrong certificate");
+		member.transport.conversations()
+			.serve((hello, conversation) -> conversation.reject("this node accepts no messages"));
+		caller.call(member.id());
+		assertThat(caller.runtime.callability().lastFailure(member.id())).isNull();
+	}
+
+	@Test
 	void behindAddressTranslationTheNameIsQueriedOnceAndThenUsed() {
 		Peer member = add(Peer.at(new NodeAddress(OLD.getHostAddress(), 0)));
 		NodeId id = new NodeId(new NodeAddress(NAME, member.address().port()), 5);

@@ -24,6 +24,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.runtime.KeyWait;
+import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * expired
  * @param keysWait whether singletons and locks wait although there is a leader
  * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
+ * @param uncallable the reachable members to which this node cannot connect for messages
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -70,7 +72,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
 		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
-		@Nullable String keysWaitReason) implements OperationResponseBody {
+		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
 
@@ -86,10 +88,11 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 			@Nullable DecisionDescriptor lastDecision) {
 		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
 				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				List.of(), false, null);
+				List.of(), false, null, List.of());
 	}
 
-	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, BinaryOperator<String> sanitizer) {
+	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, List<UncallableMember> uncallable,
+			BinaryOperator<String> sanitizer) {
 		Map<String, String> roleLeaders = new TreeMap<>();
 		state.roleLeaders().forEach((role, leader) -> roleLeaders.put(role, leader.address().toString()));
 		return new ClusterDescriptor(state.name(), (state.clusterId() != null) ? state.clusterId().toString() : null,
@@ -104,7 +107,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				SettingsDescriptor.of(state.group()), singletons(owners), locks(owners),
 				DecisionDescriptor.of(state.lastDecision()),
 				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
-				state.keysWait() ? KeyWait.describe(state) : null);
+				state.keysWait() ? KeyWait.describe(state) : null,
+				uncallable.stream().map(UncallableDescriptor::of).toList());
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {
@@ -227,6 +231,22 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 			return new UnreachableDescriptor(unreachability.member().address().toString(),
 					unreachability.observedBy().stream().map((observer) -> observer.address().toString()).toList(),
 					unreachability.evidence());
+		}
+
+	}
+
+	/**
+	 * A description of a reachable member to which this node cannot connect.
+	 *
+	 * @param member its address
+	 * @param since the time of the first failure, in ISO 8601
+	 * @param cause the last failure
+	 */
+	public record UncallableDescriptor(String member, String since, String cause) {
+
+		static UncallableDescriptor of(UncallableMember report) {
+			return new UncallableDescriptor(report.member().address().toString(), report.since().toString(),
+					report.cause());
 		}
 
 	}

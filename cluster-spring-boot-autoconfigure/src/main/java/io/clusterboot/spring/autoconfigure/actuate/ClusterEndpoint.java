@@ -19,6 +19,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
@@ -105,7 +106,7 @@ public class ClusterEndpoint {
 	 */
 	@ReadOperation
 	public ClusterDescriptor cluster() {
-		return ClusterDescriptor.of(this.cluster.state(), owners(), this::sanitize);
+		return ClusterDescriptor.of(this.cluster.state(), owners(), UncallableMember.of(this.cluster), this::sanitize);
 	}
 
 	private @Nullable List<OwnedKey> owners() {
@@ -204,7 +205,8 @@ public class ClusterEndpoint {
 	}
 
 	ExplanationDescriptor why(String address) {
-		return ExplanationDescriptor.of(require(address), this.cluster.state(), this.cluster.history());
+		return ExplanationDescriptor.of(require(address), this.cluster.state(), this.cluster.history(),
+				UncallableMember.of(this.cluster));
 	}
 
 	TrafficDescriptor traffic() {

@@ -16,6 +16,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.KeyWait;
+import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -32,7 +33,8 @@ import org.springframework.util.StringUtils;
 record ExplanationDescriptor(String address, boolean member, String answer,
 		List<HistoryDescriptor.Entry> history) implements OperationResponseBody {
 
-	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all) {
+	static ExplanationDescriptor of(NodeAddress address, ClusterState state, List<HistoryEntry> all,
+			List<UncallableMember> uncallable) {
 		List<String> hosts = ipAddresses(address.host());
 		List<HistoryEntry> history = all.stream()
 			.filter((entry) -> entry.concerns(address) || hosts.contains(entry.node()))
@@ -40,8 +42,19 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 		Optional<Member> member = state.member(address);
 		String answer = member.map((present) -> describe(present, state))
 			.orElseGet(() -> absence(address, state, history));
-		return new ExplanationDescriptor(address.toString(), member.isPresent(), answer + votes(address, state),
+		return new ExplanationDescriptor(address.toString(), member.isPresent(),
+				answer + calls(address, state, uncallable) + votes(address, state),
 				HistoryDescriptor.of(history).entries());
+	}
+
+	/** The leader concerns this node too, as its jobs and locks depend on it. */
+	private static String calls(NodeAddress address, ClusterState state, List<UncallableMember> uncallable) {
+		boolean self = address.equals(state.self().address());
+		return uncallable.stream()
+			.filter((report) -> report.member().address().equals(address)
+					|| (self && report.member().equals(state.leader())))
+			.map((report) -> ". " + report.describe())
+			.collect(Collectors.joining());
 	}
 
 	private static String votes(NodeAddress address, ClusterState state) {

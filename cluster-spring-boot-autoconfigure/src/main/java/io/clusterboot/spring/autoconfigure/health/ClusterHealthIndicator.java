@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.health;
 
+import java.util.List;
 import java.util.Optional;
 
 import io.clusterboot.Cluster;
@@ -8,6 +9,7 @@ import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.runtime.KeyWait;
+import io.clusterboot.internal.runtime.UncallableMember;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -43,6 +45,7 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		else {
 			builder.outOfService();
 		}
+		List<UncallableMember> uncallable = UncallableMember.of(this.cluster);
 		builder.withDetail("primary", state.isPrimary());
 		if (!member || !state.isPrimary()) {
 			builder.withDetail("reason", member ? reasonNotPrimary(state.group()) : reasonOutOfService(status, state));
@@ -50,12 +53,17 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		else if (state.keysWait()) {
 			builder.withDetail("reason", KeyWait.describe(state));
 		}
+		else if (!uncallable.isEmpty()) {
+			builder.withDetail("reason", uncallable.get(0).describe());
+		}
 		builder.withDetail("keysWait", state.keysWait());
 		builder.withDetail("self", state.self().address().toString());
 		status.ifPresent((present) -> builder.withDetail("memberStatus", present.name()));
 		builder.withDetail("members", state.members().size());
 		builder.withDetail("unreachable",
 				state.unreachable().stream().map((entry) -> entry.member().address().toString()).toList());
+		builder.withDetail("uncallable",
+				uncallable.stream().map((report) -> report.member().address().toString()).toList());
 		builder.withDetail("agreed", state.agreed());
 		builder.withDetail("blockedBy", state.blockedBy());
 		builder.withDetail("foreignClusters",

@@ -12,10 +12,12 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter.MeterProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -55,6 +57,9 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 		Meters meters = new Meters(registry, this.cluster.state());
 		this.cluster.subscribe(meters::onEvent);
 		this.cluster.addMonitor(meters);
+		Gauge.builder("clusterboot.uncallable", this.cluster, (cluster) -> UncallableMember.of(cluster).size())
+			.description("Reachable members to which this node cannot connect for messages")
+			.register(registry);
 		if (this.transport != null && this.transport.certificateExpiry() != null) {
 			TimeGauge
 				.builder("clusterboot.certificate.expiry", this.transport, TimeUnit.SECONDS,

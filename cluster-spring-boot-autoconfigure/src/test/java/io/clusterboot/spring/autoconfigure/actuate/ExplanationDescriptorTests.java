@@ -4,10 +4,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.clusterboot.ClusterState;
 import io.clusterboot.HistoryEntry;
+import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,9 +37,23 @@ class ExplanationDescriptorTests {
 			.map((type) -> new HistoryEntry(Instant.EPOCH, type, GONE.toString(), type, FakeCluster.SELF))
 			.toList();
 		ExplanationDescriptor explanation = ExplanationDescriptor.of(GONE,
-				FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP)), history);
+				FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP)), history, List.of());
 		assertThat(explanation.answer()).isEqualTo("127.0.0.1:7947 is not a member. " + causes);
 		assertThat(explanation.history()).extracting(HistoryDescriptor.Entry::type).containsExactly(types.split(" "));
+	}
+
+	@Test
+	void namesAFailedConnectionForTheMemberAndForThisNodeIfTheMemberLeads() {
+		Member other = FakeCluster.member(7947, MemberStatus.UP);
+		ClusterState state = FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP), other);
+		List<UncallableMember> uncallable = List.of(new UncallableMember(other.id(), Instant.EPOCH, "timed out"));
+		assertThat(ExplanationDescriptor.of(other.address(), state, List.of(), uncallable).answer())
+			.contains("with status UP. This node cannot connect to 127.0.0.1:7947", "timed out");
+		assertThat(ExplanationDescriptor.of(FakeCluster.SELF, state, List.of(), uncallable).answer())
+			.doesNotContain("cannot connect");
+		assertThat(ExplanationDescriptor
+			.of(FakeCluster.SELF, state.toBuilder().leader(other.id()).build(), List.of(), uncallable)
+			.answer()).contains("cannot connect to 127.0.0.1:7947");
 	}
 
 }

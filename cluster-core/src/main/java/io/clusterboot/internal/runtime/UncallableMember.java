@@ -1,0 +1,32 @@
+package io.clusterboot.internal.runtime;
+
+import java.time.Instant;
+import java.util.List;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.NodeId;
+
+/**
+ * A reachable member to which this node cannot open a connection for messages. Its text
+ * is the same in the log, the endpoint and the health indicator, so that it can be
+ * searched.
+ *
+ * @param member the member
+ * @param since when the first attempt failed
+ * @param cause the last failure as text
+ */
+public record UncallableMember(NodeId member, Instant since, String cause) {
+
+	/** Returns the members that a node reports, sorted by id. */
+	public static List<UncallableMember> of(Cluster cluster) {
+		return (cluster instanceof ClusterRuntime runtime) ? runtime.callability().reported() : List.of();
+	}
+
+	/** Returns the fault, its cause and the remedy. */
+	public String describe() {
+		return "This node cannot connect to " + this.member.address() + ", although that member is reachable: "
+				+ this.cause + ". Messages to it fail, and so do locks and jobs here while it is the leader. "
+				+ "Check the firewall, the host name and the certificate for this direction, or make the member leave";
+	}
+
+}
