@@ -74,6 +74,7 @@ class ArchitectureTests {
 		packages.put(WIRE, row());
 		packages.put(API, row());
 		packages.put("logging", row());
+		packages.put("secret", row(API));
 		packages.put("state", row(API));
 		packages.put("overlay", row(API, "state"));
 		packages.put("detection", row(API, "state", "overlay"));
@@ -83,7 +84,8 @@ class ArchitectureTests {
 		packages.put("gossip", row(API, "state", "overlay"));
 		packages.put("node", row(API, "state", "overlay", "detection", "agreement", "downing", "joining", "gossip"));
 		packages.put("transport", row(API, "state", "joining", "gossip", "node"));
-		packages.put("transport.grpc", row(WIRE, API, "logging", "state", "joining", "gossip", "node", "transport"));
+		packages.put("transport.grpc",
+				row(WIRE, API, "logging", "secret", "state", "joining", "gossip", "node", "transport"));
 		packages.put("runtime", row(API, "logging", "state", "overlay", "detection", "agreement", "downing", "joining",
 				"gossip", "node", "transport"));
 		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers();

@@ -21,8 +21,8 @@ public enum Disconnect {
 	PROTOCOL,
 
 	/**
-	 * TLS failed: an unknown certificate authority, a wrong name, or plain text instead
-	 * of TLS.
+	 * TLS failed: another secret, an unknown certificate authority, a wrong name, or
+	 * plain text instead of TLS.
 	 */
 	SECURITY
 

@@ -107,10 +107,7 @@ final class AcceptingSide implements PeerStream.Side {
 	@Override
 	public @Nullable String findCertificateProblem(String host) {
 		SSLSession session = this.call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-		if (!this.connections.isSecure()) {
-			return null;
-		}
-		String problem = CertificateCheck.findNameProblem(session, this.connections.expectedName(host));
+		String problem = this.connections.findPeerProblem(session, host);
 		if (problem != null) {
 			this.connections.reportTls(Refusal.CERTIFICATE, this.remote, problem);
 		}

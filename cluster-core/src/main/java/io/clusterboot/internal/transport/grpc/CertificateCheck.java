@@ -9,10 +9,9 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedTrustManager;
 
+import io.clusterboot.internal.secret.SecretCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,31 +45,12 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 	}
 
 	/** Describes that the certificate of a peer lacks a name; null if it contains it. */
-	static @Nullable String findNameProblem(@Nullable SSLSession session, String host) {
-		try {
-			if (session != null && session.getPeerCertificates()[0] instanceof X509Certificate certificate) {
-				return findNameProblem(certificate, host);
-			}
-			return "the node has no X.509 certificate";
-		}
-		catch (SSLPeerUnverifiedException ex) {
-			return "the node has no certificate";
-		}
-	}
-
-	private static @Nullable String findNameProblem(X509Certificate certificate, String host) {
+	static @Nullable String findNameProblem(X509Certificate certificate, String host) {
 		CertificateNames names = CertificateNames.of(certificate);
 		return names.include(host) ? null
 				: DecodingLimits
 					.shortened(nameAndDate(certificate) + " does not name its host " + host + ", only " + names
 							+ ". Add this name to its subject alternative names, or check clusterboot.ssl.peer-name");
-	}
-
-	/** Explains an alert of the other node, which does not state its reason. */
-	static String explain(String failure) {
-		return failure.matches(".*Received fatal alert: .*(certificate|unknown_ca).*")
-				? "the other node rejects the certificate of this node, and logs the reason (" + failure + ")"
-				: failure;
 	}
 
 	private static void check(X509Certificate[] chain, @Nullable String host, Validation validation)
@@ -84,6 +64,9 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 	}
 
 	private static String describe(X509Certificate[] chain, @Nullable String host, CertificateException failure) {
+		if (SecretCertificate.isOfASecret(chain[0])) {
+			return "it uses a shared secret and this node uses certificates: " + TlsFailures.SAME_TLS;
+		}
 		String problem = findDateProblem(chain);
 		if (problem == null && hasUnknownAuthority(failure.getCause())) {
 			problem = nameAndDate(chain[0]) + " was issued by the unknown authority '"

@@ -137,7 +137,7 @@ public final class GrpcTransport implements Transport {
 		this.tls.reload(tls);
 	}
 
-	/** Returns when the certificate of this node expires; null without TLS. */
+	/** Returns when the certificate of this node expires; null if it has none. */
 	public @Nullable Instant certificateExpiry() {
 		return (this.tls != null) ? this.tls.expiry() : null;
 	}

@@ -32,8 +32,6 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 	 */
 	private static final byte[] TLS_ALERT = { 0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x46 };
 
-	private static final String SAME_TLS = "set clusterboot.ssl.bundle on all nodes or on none";
-
 	private final UnverifiedConnections connections;
 
 	private final boolean secure;
@@ -65,10 +63,11 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 			handler.handshakeFuture().addListener((handshake) -> {
 				Throwable failure = handshake.cause();
 				// a handshake also fails if a member has abandoned it during a pause
-				if (failure instanceof SSLException && String.valueOf(failure.getMessage()).contains("certificate")) {
+				if (failure instanceof SSLException
+						&& TlsFailures.isAboutIdentity(String.valueOf(failure.getMessage()))) {
 					this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(),
-							"the TLS handshake failed: "
-									+ CertificateCheck.explain(String.valueOf(failure.getMessage())));
+							"the TLS handshake failed: " + TlsFailures.ofAccepted(String.valueOf(failure.getMessage()),
+									this.connections.usesSecret()));
 				}
 				else if (failure != null && !(failure instanceof ClosedChannelException)) {
 					report(context, "the TLS handshake failed: " + failure.getMessage());
@@ -94,7 +93,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
 	private void reject(ChannelHandlerContext context, ByteBuf in) {
 		String reason = describe(in);
-		if (reason.endsWith(SAME_TLS)) {
+		if (reason.endsWith(TlsFailures.SAME_TLS)) {
 			this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(), reason);
 		}
 		else {
@@ -107,10 +106,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 		String start = in.toString(in.readerIndex(), Math.min(in.readableBytes(), PREFACE.length),
 				StandardCharsets.ISO_8859_1);
 		if (start.charAt(0) == TLS_HANDSHAKE) {
-			return "it uses TLS and this node does not: " + SAME_TLS;
+			return TlsFailures.PEER_USES_TLS;
 		}
 		if (this.secure && start.startsWith("PRI * HTTP/2")) {
-			return "it uses plain text and this node uses TLS: " + SAME_TLS;
+			return TlsFailures.PEER_USES_PLAIN_TEXT;
 		}
 		if (start.matches("(?s)[A-Z]{3,7} .*")) {
 			return "it sent an HTTP/1 request, but this is the cluster port and not the port of the application";

@@ -4,12 +4,15 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -17,6 +20,8 @@ import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.secret.SecretTrust;
+import io.clusterboot.internal.secret.SharedSecret;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
@@ -71,7 +76,34 @@ final class ReloadableTls {
 		return this.present.peerName;
 	}
 
-	/** Returns when the first certificate in the chain of this node expires. */
+	/** Returns whether the material is that of a shared secret. */
+	boolean usesSecret() {
+		return this.present.trust instanceof SecretTrust;
+	}
+
+	/**
+	 * Describes why the peer of a session is not the node at a host; null if it is. The
+	 * key of a secret is checked again, because a resumed session skips the trust
+	 * manager, and the servers in one Java 17 process accept each other's tickets.
+	 */
+	@Nullable String findPeerProblem(@Nullable SSLSession session, String host) {
+		Contexts contexts = this.present;
+		try {
+			if (session == null || !(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
+				return "the node has no X.509 certificate";
+			}
+			return (contexts.trust instanceof SecretTrust secrets) ? secrets.findProblem(certificate) : CertificateCheck
+				.findNameProblem(certificate, Objects.requireNonNullElse(contexts.peerName, host));
+		}
+		catch (SSLPeerUnverifiedException ex) {
+			return "the node has no certificate";
+		}
+	}
+
+	/**
+	 * Returns when the first certificate in the chain of this node expires; null with a
+	 * secret.
+	 */
 	@Nullable Instant expiry() {
 		return this.present.expiry;
 	}
@@ -85,6 +117,9 @@ final class ReloadableTls {
 	private static Contexts contexts(TlsMaterial material) {
 		KeyManager key = first(material.keyManagers(), X509KeyManager.class, "a certificate and its key");
 		TrustManager trust = first(material.trustManagers(), X509TrustManager.class, "the authorities to trust");
+		if (trust instanceof SecretTrust) {
+			return contexts(key, trust, material.peerName(), null, SharedSecret.PROTOCOL);
+		}
 		if (trust instanceof X509ExtendedTrustManager extended) {
 			trust = new CertificateCheck(extended);
 		}
@@ -97,19 +132,25 @@ final class ReloadableTls {
 			.map((certificate) -> certificate.getNotAfter().toInstant())
 			.min(Comparator.naturalOrder())
 			.orElse(null);
+		return contexts(key, trust, material.peerName(), expiry, PROTOCOLS);
+	}
+
+	private static Contexts contexts(KeyManager key, TrustManager trust, @Nullable String peerName,
+			@Nullable Instant expiry, String... protocols) {
 		try {
 			return new Contexts(
-					build(SslContextBuilder.forServer(key).trustManager(trust).clientAuth(ClientAuth.REQUIRE)),
-					build(SslContextBuilder.forClient().keyManager(key).trustManager(trust)), material.peerName(),
-					expiry);
+					build(SslContextBuilder.forServer(key).trustManager(trust).clientAuth(ClientAuth.REQUIRE),
+							protocols),
+					build(SslContextBuilder.forClient().keyManager(key).trustManager(trust), protocols), trust,
+					peerName, expiry);
 		}
 		catch (SSLException ex) {
 			throw new IllegalArgumentException("The TLS material cannot be used: " + ex.getMessage(), ex);
 		}
 	}
 
-	private static SslContext build(SslContextBuilder builder) throws SSLException {
-		return GrpcSslContexts.configure(builder, SslProvider.JDK).protocols(PROTOCOLS).build();
+	private static SslContext build(SslContextBuilder builder, String[] protocols) throws SSLException {
+		return GrpcSslContexts.configure(builder, SslProvider.JDK).protocols(protocols).build();
 	}
 
 	private static <T> T first(List<T> from, Class<? extends T> type, String what) {
@@ -119,7 +160,8 @@ final class ReloadableTls {
 			.orElseThrow(() -> new IllegalArgumentException("Mutual TLS needs " + what));
 	}
 
-	private record Contexts(SslContext server, SslContext client, @Nullable String peerName, @Nullable Instant expiry) {
+	private record Contexts(SslContext server, SslContext client, TrustManager trust, @Nullable String peerName,
+			@Nullable Instant expiry) {
 	}
 
 	/** Delegates each handshake to the current context. */

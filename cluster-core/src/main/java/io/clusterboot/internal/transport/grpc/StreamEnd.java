@@ -11,6 +11,7 @@ import javax.net.ssl.SSLException;
 import io.clusterboot.internal.node.Disconnect;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +30,20 @@ record StreamEnd(Disconnect reason, String detail) {
 	static StreamEnd of(Status status) {
 		Throwable root = null;
 		for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
+			if (cause instanceof NotSslRecordException) {
+				return new StreamEnd(Disconnect.SECURITY, TlsFailures.PEER_USES_PLAIN_TEXT);
+			}
 			Disconnect reason = ofCause(cause);
 			if (reason != null) {
 				return new StreamEnd(reason, text(status, cause));
 			}
 			root = cause;
 		}
-		return new StreamEnd(ofCode(status, root), text(status, root));
+		String text = status.getDescription() + ((root != null) ? root.getMessage() : "");
+		if (text.contains(TLS_ALERT) || text.contains(TLS_ALERT_FIRST_FRAME)) {
+			return new StreamEnd(Disconnect.SECURITY, TlsFailures.PEER_USES_TLS);
+		}
+		return new StreamEnd(ofCode(status), text(status, root));
 	}
 
 	private static @Nullable Disconnect ofCause(Throwable cause) {
@@ -59,11 +67,7 @@ record StreamEnd(Disconnect reason, String detail) {
 		return null;
 	}
 
-	private static Disconnect ofCode(Status status, @Nullable Throwable root) {
-		String text = status.getDescription() + ((root != null) ? root.getMessage() : "");
-		if (text.contains(TLS_ALERT) || text.contains(TLS_ALERT_FIRST_FRAME)) {
-			return Disconnect.SECURITY;
-		}
+	private static Disconnect ofCode(Status status) {
 		return switch (status.getCode()) {
 			case OK -> Disconnect.CLOSED;
 			case PERMISSION_DENIED, UNAUTHENTICATED -> Disconnect.SECURITY;
@@ -82,7 +86,7 @@ record StreamEnd(Disconnect reason, String detail) {
 		if (message == null) {
 			return (description != null) ? DecodingLimits.shortened(description) : status.getCode().toString();
 		}
-		return DecodingLimits.shortened((cause instanceof SSLException) ? CertificateCheck.explain(message) : message);
+		return DecodingLimits.shortened((cause instanceof SSLException) ? TlsFailures.ofDialled(message) : message);
 	}
 
 }

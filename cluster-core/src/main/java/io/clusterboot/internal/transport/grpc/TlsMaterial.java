@@ -6,6 +6,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509KeyManager;
 
+import io.clusterboot.internal.secret.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record TlsMaterial(List<KeyManager> keyManagers, List<TrustManager> trustManagers, @Nullable String peerName) {
 
+	/** Replaces the host in a handshake with a secret, where no name is checked. */
+	private static final String SECRET_PEER_NAME = "clusterboot";
+
 	public TlsMaterial {
 		keyManagers = List.copyOf(keyManagers);
 		trustManagers = List.copyOf(trustManagers);
@@ -25,6 +29,11 @@ public record TlsMaterial(List<KeyManager> keyManagers, List<TrustManager> trust
 
 	public TlsMaterial(List<KeyManager> keyManagers, List<TrustManager> trustManagers) {
 		this(keyManagers, trustManagers, null);
+	}
+
+	/** Returns the material of shared secrets. */
+	public static TlsMaterial of(Secrets.Keys keys) {
+		return new TlsMaterial(List.of(keys.keyManager()), List.of(keys.trustManager()), SECRET_PEER_NAME);
 	}
 
 	/** Returns whether other nodes accept the certificate of this node for a host. */

@@ -4,9 +4,10 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLSession;
 
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.transport.NodeMonitor;
@@ -93,9 +94,13 @@ final class UnverifiedConnections {
 		return this.tls != null;
 	}
 
-	/** Returns the name that the certificate of a node must contain. */
-	String expectedName(String host) {
-		return (this.tls != null) ? Objects.requireNonNullElse(this.tls.peerName(), host) : host;
+	boolean usesSecret() {
+		return this.tls != null && this.tls.usesSecret();
+	}
+
+	/** Describes why the peer of a session is not the node at a host; null if it is. */
+	@Nullable String findPeerProblem(@Nullable SSLSession session, String host) {
+		return (this.tls != null) ? this.tls.findPeerProblem(session, host) : null;
 	}
 
 	/** Logs that TLS keeps a node out of the cluster, and notifies the monitor. */
@@ -292,11 +297,13 @@ final class UnverifiedConnections {
 			}
 		}
 
-		/** Logs that HTTP/2 closes the connection, which grpc does not. */
+		/**
+		 * Logs that HTTP/2 closes the connection, which grpc does not. With TLS, only
+		 * encrypted records pass this handler.
+		 */
 		@Override
 		public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-			if (!this.verified && message instanceof ByteBuf frame && frame.readableBytes() >= GOAWAY_BYTES
-					&& frame.getByte(frame.readerIndex() + 3) == GOAWAY) {
+			if (!this.verified && !isSecure() && message instanceof ByteBuf frame && isGoAway(frame)) {
 				long code = frame.getUnsignedInt(frame.readerIndex() + GOAWAY_BYTES - Integer.BYTES);
 				// a broken connection is reported as an internal error
 				if (code != Http2Error.NO_ERROR.code() && code != Http2Error.INTERNAL_ERROR.code()) {
@@ -305,6 +312,14 @@ final class UnverifiedConnections {
 				}
 			}
 			context.write(message, promise);
+		}
+
+		/** The payload of another frame may be a buffer of its own. */
+		private static boolean isGoAway(ByteBuf frame) {
+			int type = frame.readerIndex() + 3;
+			// no flags and no stream follow the type
+			return frame.readableBytes() >= GOAWAY_BYTES && frame.getByte(type) == GOAWAY
+					&& frame.getByte(type + 1) == 0 && frame.getInt(type + 2) == 0;
 		}
 
 		private void close(ChannelHandlerContext context, String reason) {

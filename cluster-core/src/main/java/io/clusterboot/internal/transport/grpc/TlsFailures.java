@@ -1,0 +1,46 @@
+package io.clusterboot.internal.transport.grpc;
+
+import io.clusterboot.internal.secret.SecretTrust;
+
+/**
+ * Explains failures of TLS to operators. An alert of the other node does not state its
+ * reason.
+ */
+final class TlsFailures {
+
+	static final String SAME_TLS = "set clusterboot.security.secret on all nodes, or clusterboot.ssl.bundle on all nodes";
+
+	static final String PEER_USES_TLS = "it uses TLS and this node does not: " + SAME_TLS;
+
+	static final String PEER_USES_PLAIN_TEXT = "it uses plain text and this node uses TLS: " + SAME_TLS;
+
+	private TlsFailures() {
+	}
+
+	/** Explains the failure of a connection that this node has dialled. */
+	static String ofDialled(String failure) {
+		return isRejection(failure) ? rejected(failure) + ". With a shared secret, " + SecretTrust.DIFFERS : failure;
+	}
+
+	/** Explains the failure of a connection that this node has accepted. */
+	static String ofAccepted(String failure, boolean usesSecret) {
+		if (!isRejection(failure)) {
+			return failure;
+		}
+		return usesSecret ? SecretTrust.DIFFERS + ", or the other node uses certificates" : rejected(failure);
+	}
+
+	/** Returns whether a failure is about the identity of one of the two nodes. */
+	static boolean isAboutIdentity(String failure) {
+		return failure.contains("certificate") || failure.contains("secret");
+	}
+
+	private static boolean isRejection(String failure) {
+		return failure.matches(".*Received fatal alert: .*(certificate|unknown_ca).*");
+	}
+
+	private static String rejected(String failure) {
+		return "the other node rejects the certificate of this node, and logs the reason (" + failure + ")";
+	}
+
+}

@@ -1,0 +1,147 @@
+package io.clusterboot.internal.transport.grpc;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+
+import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.secret.QuickKeys;
+import io.clusterboot.internal.secret.Secrets;
+import io.clusterboot.internal.transport.NodeMonitor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+/**
+ * Tests which nodes can connect when a shared secret is in use.
+ */
+class SecretTlsTests {
+
+	private static final String DIFFERS = "the secret or the cluster name differs";
+
+	private final QuickKeys old = new QuickKeys();
+
+	private final QuickKeys next = new QuickKeys();
+
+	private final Peer node = peer(this.old.accepting());
+
+	@AfterEach
+	void close() {
+		this.node.close();
+	}
+
+	@Test
+	void neighbouringStepsOfARotationConnectInBothDirections() {
+		try (Peer accept = peer(this.old.accepting(this.next));
+				Peer use = peer(this.next.accepting(this.old));
+				Peer drop = peer(this.next.accepting())) {
+			assertConnect(this.node, accept);
+			assertConnect(accept, use);
+			assertConnect(use, drop);
+		}
+	}
+
+	@Test
+	void bothSidesSayThatTheSecretDiffers() {
+		try (Peer other = peer(this.next.accepting())) {
+			assertRefused(other, DIFFERS, this.node, DIFFERS);
+		}
+	}
+
+	@Test
+	void aNodeThatSkipsAStepOfARotationIsRefusedInBothDirections() {
+		try (Peer use = peer(this.next.accepting(this.old))) {
+			assertRefused(use, DIFFERS, this.node, DIFFERS);
+			assertRefused(this.node, DIFFERS, use, DIFFERS);
+		}
+	}
+
+	@Test
+	void bothSidesSayThatOneUsesPlainText() {
+		String plain = "it uses plain text and this node uses TLS: set clusterboot.security.secret";
+		String tls = "it uses TLS and this node does not: set clusterboot.security.secret";
+		try (Peer other = Peer.plain()) {
+			assertRefused(other, tls, this.node, plain);
+			assertRefused(this.node, plain, other, tls);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void bothSidesSayThatOneUsesCertificates(@TempDir Path directory) throws Exception {
+		try (Peer other = Peer.secure(new Authority(directory).issue("ip:127.0.0.1"))) {
+			assertRefused(other, "it uses a shared secret and this node uses certificates", this.node,
+					"the other node uses certificates");
+			assertRefused(this.node, "it uses certificates instead of a shared secret", other,
+					"rejects the certificate of this node");
+		}
+	}
+
+	@Test
+	void onlyTls13IsAccepted() throws Exception {
+		handshake("TLSv1.3");
+		assertThatIOException().isThrownBy(() -> handshake("TLSv1.2")).withMessageContaining("protocol_version");
+	}
+
+	@Test
+	void thereIsNoCertificateThatExpires() {
+		assertThat(this.node.transport.certificateExpiry()).isNull();
+	}
+
+	private void handshake(String protocol) throws GeneralSecurityException, IOException {
+		Secrets.Keys keys = this.old.accepting();
+		SSLContext context = SSLContext.getInstance("TLS");
+		context.init(new KeyManager[] { keys.keyManager() }, new TrustManager[] { keys.trustManager() }, null);
+		try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
+			.createSocket(this.node.address().host(), this.node.address().port())) {
+			socket.setEnabledProtocols(new String[] { protocol });
+			socket.startHandshake();
+		}
+	}
+
+	private static Peer peer(Secrets.Keys keys) {
+		return Peer.secure(TlsMaterial.of(keys));
+	}
+
+	private static void assertConnect(Peer one, Peer other) {
+		one.greet(other);
+		other.accept();
+		assertThat(one.next(Input.FrameReceived.class).frame()).isInstanceOf(Frame.Accepted.class);
+		other.greet(one);
+		one.accept();
+		assertThat(other.next(Input.FrameReceived.class).frame()).isInstanceOf(Frame.Accepted.class);
+		assertThat(one.transport.refused(Refusal.CONNECTION) + other.transport.refused(Refusal.CONNECTION)).isZero();
+	}
+
+	private static void assertRefused(Peer client, String clientReason, Peer server, String serverReason) {
+		CompletableFuture<String> rejection = new CompletableFuture<>();
+		server.transport.addMonitor(new NodeMonitor() {
+
+			@Override
+			public void onRejected(String node, String kind, String message) {
+				rejection.complete(message);
+			}
+
+		});
+		client.call(server.address(), client.join(), 20_000);
+		Input.CallFailed failure = client.next(Input.CallFailed.class);
+		assertThat(failure.detail()).contains(clientReason);
+		assertThat(failure.reason()).isEqualTo(Disconnect.SECURITY);
+		assertThat(rejection).succeedsWithin(Duration.ofSeconds(20)).asString().contains(serverReason);
+		assertThat(server.unreadInputs()).isEmpty();
+	}
+
+}
