@@ -3,7 +3,9 @@ package io.clusterboot.internal.joining;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -46,6 +48,9 @@ public final class Bootstrap {
 
 	private static final int CONTACTS_PER_ROUND = 10;
 
+	/** Limit of a round that completes the queries before a group is formed. */
+	private static final int CONTACTS_PER_LAST_ROUND = 100;
+
 	/** The pause between two rounds doubles with each round. */
 	private static final long FIRST_PAUSE_MS = 50;
 
@@ -76,6 +81,9 @@ public final class Bootstrap {
 
 	private int nextContact;
 
+	/** The contacts that have been queried at least once. */
+	private final Set<NodeAddress> queried = new HashSet<>();
+
 	private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_PAUSE_MS);
 
 	private final RandomGenerator random;
@@ -94,7 +102,7 @@ public final class Bootstrap {
 	/** The best group that answered in this round or invited this node. */
 	private @Nullable Offer offer;
 
-	private Objections objections;
+	private final Objections objections;
 
 	private long startedAt;
 
@@ -197,13 +205,13 @@ public final class Bootstrap {
 		if (alias != null) {
 			this.failures.put(from, alias);
 		}
+		this.objections.onResponse(from, response, now);
 		if (response instanceof Response.Clustered clustered) {
 			return onGroupFound(from, clustered.summary(), now);
 		}
 		if (response instanceof Response.Rejected rejected) {
 			this.failures.put(from, rejected.message());
 		}
-		this.objections.onResponse(from, response);
 		if (response instanceof Response.Starting other && this.waitingFor.contains(from)) {
 			// a contact point may be another name of a node, even of this one
 			this.starting.add(this.seedless ? other.self().address() : from);
@@ -243,6 +251,7 @@ public final class Bootstrap {
 			return List.of();
 		}
 		this.nextContact = 0;
+		this.queried.retainAll(new HashSet<>(this.contacts));
 		for (NodeAddress contact : before) {
 			if (!this.contacts.contains(contact) && !this.seeds.contains(contact)) {
 				this.failures.clear(contact);
@@ -279,7 +288,20 @@ public final class Bootstrap {
 	public List<BootstrapAction> onFailure(NodeAddress from, String detail, long now) {
 		this.failures.put(from, detail);
 		this.silent.add(from);
+		this.objections.onFailure(from);
 		return onQueryDone(from, now);
+	}
+
+	/**
+	 * A query has failed because the two nodes do not trust each other.
+	 * @param from the address that was queried
+	 * @param detail the reason as text
+	 * @param now the time
+	 * @return the next steps
+	 */
+	public List<BootstrapAction> onTlsFailure(NodeAddress from, String detail, long now) {
+		this.objections.onTlsFailure(from, now);
+		return onFailure(from, detail, now);
 	}
 
 	/**
@@ -329,16 +351,26 @@ public final class Bootstrap {
 		this.starting.clear();
 		this.waitedElsewhere = 0;
 		this.offer = null;
-		this.objections = new Objections(this.self);
+		if (this.seedless && !this.lookupProblems.isEmpty()) {
+			this.objections.onFailedLookup(now);
+		}
+		this.objections.onNewRound(now);
+		this.objections.distrusting()
+			.stream()
+			.filter(this.contacts::contains)
+			.limit(CONTACTS_PER_ROUND)
+			.forEach(this.waitingFor::add);
 		this.waitingFor.addAll(this.seeds);
 		for (int i = 0; i < Math.min(CONTACTS_PER_ROUND, this.contacts.size()); i++) {
 			this.waitingFor.add(this.contacts.get(this.nextContact));
 			this.nextContact = (this.nextContact + 1) % this.contacts.size();
 		}
-		if (this.waitingFor.isEmpty()) {
-			return evaluate(now);
-		}
+		return this.waitingFor.isEmpty() ? evaluate(now) : query(now);
+	}
+
+	private List<BootstrapAction> query(long now) {
 		this.phase = Phase.ASKING;
+		this.queried.addAll(this.waitingFor);
 		this.deadline = now + (this.silent.containsAll(this.waitingFor) ? LAST_ANSWERS_MS : CALL_TIMEOUT_MS);
 		List<BootstrapAction> steps = new ArrayList<>();
 		this.waitingFor.forEach((other) -> steps.add(new BootstrapAction.Query(other)));
@@ -369,10 +401,28 @@ public final class Bootstrap {
 		boolean enoughAnswers = this.seedless ? waitedLongEnough && this.lookupProblems.isEmpty()
 				: waitedLongEnough || this.starting.containsAll(this.seeds);
 		if (this.seed && first && enoughAnswers && !this.objections.preventFormation()) {
-			this.phase = Phase.DONE;
-			return List.of(new BootstrapAction.Form());
+			return formOrQueryTheRest(now);
 		}
 		return pauseBeforeNextRound(now);
+	}
+
+	/**
+	 * Without seed nodes, a new group may take the lease at the witness. So each contact
+	 * gets a chance to object before.
+	 */
+	private List<BootstrapAction> formOrQueryTheRest(long now) {
+		this.waitingFor.clear();
+		if (this.seedless) {
+			this.contacts.stream()
+				.filter((contact) -> !this.queried.contains(contact))
+				.limit(CONTACTS_PER_LAST_ROUND)
+				.forEach(this.waitingFor::add);
+		}
+		if (!this.waitingFor.isEmpty()) {
+			return query(now);
+		}
+		this.phase = Phase.DONE;
+		return List.of(new BootstrapAction.Form());
 	}
 
 	private List<BootstrapAction> joinAt(NodeAddress contact, long now) {

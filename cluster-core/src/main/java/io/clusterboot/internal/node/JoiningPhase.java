@@ -185,7 +185,13 @@ final class JoiningPhase {
 
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
-				perform(JoiningPhase.this.bootstrap.onFailure(seed, detail, now), now);
+				if (reason == Disconnect.SECURITY) {
+					warn(seed, Output.Severity.WARN, detail);
+					perform(JoiningPhase.this.bootstrap.onTlsFailure(seed, detail, now), now);
+				}
+				else {
+					perform(JoiningPhase.this.bootstrap.onFailure(seed, detail, now), now);
+				}
 			}
 
 		});
@@ -239,9 +245,11 @@ final class JoiningPhase {
 	}
 
 	private void warn(NodeAddress from, Response.Rejected rejected) {
-		boolean passing = rejected.reason().isTemporary();
-		this.output.accept(new Output.Notice(passing ? Output.Severity.DEBUG : Output.Severity.WARN, "refused",
-				"Join rejected by " + from + ": " + rejected.message()));
+		warn(from, rejected.reason().isTemporary() ? Output.Severity.DEBUG : Output.Severity.WARN, rejected.message());
+	}
+
+	private void warn(NodeAddress from, Output.Severity severity, String reason) {
+		this.output.accept(new Output.Notice(severity, "refused", "Join rejected by " + from + ": " + reason));
 	}
 
 	private void form(long now) {
