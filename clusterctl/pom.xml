@@ -12,7 +12,7 @@
 	<description>Command line that shows and changes a cluster</description>
 
 	<dependencies>
-		<!-- Escapes the text of users in the same way as the nodes. -->
+		<!-- Escapes the text of users, and derives keys from a secret, in the same way as the nodes. -->
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-core</artifactId>
@@ -84,6 +84,9 @@
 									<artifact>io.clusterboot:cluster-core</artifact>
 									<includes>
 										<include>io/clusterboot/internal/logging/Printable.class</include>
+										<include>io/clusterboot/internal/secret/*</include>
+										<include>io/clusterboot/ClusterException.class</include>
+										<include>io/clusterboot/InvalidSettingException.class</include>
 									</includes>
 								</filter>
 							</filters>

@@ -16,6 +16,7 @@ import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -53,6 +54,9 @@ final class ConnectionOptions {
 			description = "The name in the certificate of the node, if it is not its host.")
 	private @Nullable String peerName;
 
+	@Mixin
+	private final SecretOptions secret = new SecretOptions(System.getenv());
+
 	List<Node> nodes() {
 		List<String> names = (this.nodes != null) ? this.nodes
 				: List.of(Objects.requireNonNullElse(orVariable(null, "NODE"), "http://localhost:8080").split(","));
@@ -66,12 +70,19 @@ final class ConnectionOptions {
 	private Node node(String name) {
 		boolean web = name.contains("://");
 		String authorities = orVariable(this.authorities, "CACERT");
-		HttpUrl url = HttpUrl.parse(web ? name : ((authorities != null) ? "https://" : "http://") + name);
+		if (!web && authorities != null && this.secret.file() != null) {
+			throw new CommandException(CommandException.USAGE, "A cluster port needs either --secret-file or --cacert");
+		}
+		boolean withSecret = !web && authorities == null && this.secret.isPresent();
+		HttpUrl url = HttpUrl.parse(web ? name : ((withSecret || authorities != null) ? "https://" : "http://") + name);
 		if (url == null || (!web && !name.matches(".+:\\d+"))) {
 			throw new CommandException(CommandException.USAGE, "'" + name + "' is neither a URL nor host:port");
 		}
 		OkHttpClient.Builder client = new OkHttpClient.Builder().callTimeout(TIMEOUT).followRedirects(false);
-		if (url.isHttps()) {
+		if (withSecret) {
+			this.secret.configureTls(client);
+		}
+		else if (url.isHttps()) {
 			configureTls(client, authorities);
 		}
 		else {

@@ -59,7 +59,7 @@ record Node(String name, HttpUrl url, boolean web, OkHttpClient client, @Nullabl
 			boolean connected = !(ex instanceof ConnectException || ex instanceof UnknownHostException);
 			throw noAnswer("does not answer: " + Objects.requireNonNullElse(ex.getMessage(), ex)
 					+ ((connected && !this.web)
-							? ". A web server needs http://, and a cluster port with TLS needs --cacert, --cert and --key"
+							? ". A web server needs http://, and a cluster port with TLS needs its secret and --cluster-name, or --cacert, --cert and --key"
 							: ""));
 		}
 		finally {

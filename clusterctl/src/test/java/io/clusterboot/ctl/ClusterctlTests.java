@@ -5,6 +5,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +71,23 @@ class ClusterctlTests {
 	@AfterEach
 	void stop() {
 		this.server.stop(0);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					h1dden                            | --cluster-name=shop | --secret-file: the secret has fewer than 32 characters
+					''                                | --cluster-name=shop | --secret-file: the secret is empty
+					h1dden-0123456789abcdef0123456789 | --json              | A secret needs --cluster-name
+					h1dden-0123456789abcdef0123456789 | --cacert=ca.pem     | either --secret-file or --cacert
+					""")
+	void refusesASecretThatItCannotUse(String secret, String option, String reason, @TempDir Path directory)
+			throws IOException {
+		Path file = Files.writeString(directory.resolve("secret"), secret + "\n");
+		assertThat(Clusterctl.run(new PrintWriter(this.out), new PrintWriter(this.err, true), "members", "-n",
+				"127.0.0.1:" + this.server.getAddress().getPort(), "--secret-file=" + file, option))
+			.isEqualTo(CommandException.USAGE);
+		assertThat(this.err.toString()).contains(reason).doesNotContain("h1dden");
 	}
 
 	@Test
