@@ -27,8 +27,9 @@ class ArchitectureTests {
 			List.of("internal.node", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
 			"internal.assembly",
 			List.of("internal.history", "internal.load", "internal.ownership", "internal.runtime", "messaging"),
-			"standalone", List.of("internal.assembly", "internal.transport.grpc", "internal.runtime",
-					"internal.messaging", "internal.ownership", "internal.transport", "messaging", "ownership"));
+			"standalone",
+			List.of("internal.assembly", "internal.transport.grpc", "internal.runtime", "internal.messaging",
+					"internal.ownership", "internal.secret", "internal.transport", "messaging", "ownership"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -61,6 +61,7 @@ class ModuleTests {
 	private static final Map<String, String> FURTHER_WIRING = Map.ofEntries(
 			Map.entry("ClusterPreinitializingApplicationListener", "loads the classes of the beans"),
 			Map.entry("ClusterTargetConfigurer", "configures Spring Boot's gRPC clients"),
+			Map.entry("ConfiguredSecrets", "checks properties"),
 			Map.entry("JdbcLeaseStore", "is released in this package, and only delegates"),
 			Map.entry("LegacyPrefixApplicationListener", "translates properties"),
 			Map.entry("LegacyProperties", "translates properties"), Map.entry("SourcedProperty", "is a property"),

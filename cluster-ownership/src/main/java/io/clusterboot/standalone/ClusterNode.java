@@ -2,11 +2,16 @@ package io.clusterboot.standalone;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
@@ -22,6 +27,8 @@ import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.QuorumWarnings;
+import io.clusterboot.internal.secret.Secrets;
+import io.clusterboot.internal.secret.SharedSecret;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -31,8 +38,6 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +61,9 @@ public final class ClusterNode implements AutoCloseable {
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private ClusterNode(Builder from) {
-		GrpcTransport transport = new GrpcTransport(from.tls, (server) -> {
+		TlsMaterial tls = (from.secrets != null) ? TlsMaterial.of(from.secrets.deriveKeys(from.settings.name()))
+				: from.tls;
+		GrpcTransport transport = new GrpcTransport(tls, (server) -> {
 		}, (channel) -> {
 		}, from.messaging.maxPayloadBytes());
 		try {
@@ -173,6 +180,8 @@ public final class ClusterNode implements AutoCloseable {
 
 		private @Nullable TlsMaterial tls;
 
+		private @Nullable Secrets secrets;
+
 		private boolean insecure;
 
 		private @Nullable LeaseStore leaseStore;
@@ -182,8 +191,26 @@ public final class ClusterNode implements AutoCloseable {
 		}
 
 		/**
-		 * Uses mutual TLS. Without it, a node accepts connections from its own machine
-		 * only.
+		 * Uses mutual TLS with a secret that all nodes share. Without TLS, a node accepts
+		 * connections from its own machine only.
+		 * @param secret at least 32 printable ASCII characters, such as the output of
+		 * {@code openssl rand -hex 32}
+		 * @param acceptedSecrets further secrets that this node accepts from others,
+		 * while the secret is rotated
+		 * @return this builder
+		 * @throws InvalidSettingException if one of them is not fit to be a secret
+		 */
+		public Builder secret(String secret, String... acceptedSecrets) {
+			this.secrets = new Secrets(
+					SharedSecret.of("secret", Objects.requireNonNull(secret, "'secret' must not be null")),
+					Stream.of(acceptedSecrets)
+						.map((accepted) -> SharedSecret.of("acceptedSecrets", accepted))
+						.toList());
+			return this;
+		}
+
+		/**
+		 * Uses mutual TLS with certificates instead of a {@link #secret}.
 		 * @param keyManagers the certificate of this node and its key
 		 * @param trustManagers the authorities whose certificates this node trusts
 		 * @return this builder
@@ -231,15 +258,19 @@ public final class ClusterNode implements AutoCloseable {
 		 * Starts the node.
 		 * @return the node, which looks for its cluster in the background
 		 * @throws io.clusterboot.BindFailedException if the port cannot be bound
-		 * @throws InvalidSettingException if other machines can reach the node, and
-		 * neither {@link #tls} nor {@link #insecure} was called
+		 * @throws InvalidSettingException if other machines can reach the node, and none
+		 * of {@link #secret}, {@link #tls} and {@link #insecure} was called, or if the
+		 * node has both a secret and certificates
 		 */
 		public ClusterNode start() {
 			boolean reachable = !this.settings.address().isLoopback()
 					|| !new NodeAddress(this.settings.bindHost(), this.settings.bindPort()).isLoopback();
-			if (reachable && this.tls == null && !this.insecure) {
+			if (this.secrets != null && this.tls != null) {
+				throw new InvalidSettingException("secret", "a node uses either secret(...) or tls(...)");
+			}
+			if (reachable && this.secrets == null && this.tls == null && !this.insecure) {
 				throw new InvalidSettingException("address", "other machines can reach " + this.settings.address()
-						+ " without TLS. Call tls(...), or insecure() in a network that you trust");
+						+ " without TLS. Call secret(...), tls(...), or insecure() in a network that you trust");
 			}
 			ClusterNode node = new ClusterNode(this);
 			try {

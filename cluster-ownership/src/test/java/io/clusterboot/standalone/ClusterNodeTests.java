@@ -5,9 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 
 import io.clusterboot.BindFailedException;
 import io.clusterboot.ClusterEvent;
+import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.MemberStatus;
@@ -17,6 +22,7 @@ import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.settings.ClusterSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +34,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class ClusterNodeTests {
 
 	private static final NodeAddress ANY_PORT = new NodeAddress("127.0.0.1", 0);
+
+	private static final String OLD_SECRET = "0123456789abcdef0123456789abcdef";
+
+	private static final String NEW_SECRET = "fedcba9876543210fedcba9876543210";
 
 	@Test
 	void aSecondNodeJoinsAndAsksTheFirstNode() throws Exception {
@@ -100,6 +110,42 @@ class ClusterNodeTests {
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> ClusterNode.start(settings))
 			.withMessageContaining("insecure()");
 		ClusterNode.builder(settings).insecure().start().close();
+	}
+
+	@Test
+	@Tag("long")
+	@Tag("turn-18")
+	void nodesWithASecretFormAClusterThatAnotherNameCannotJoin() throws Exception {
+		ClusterSettings open = ClusterSettings.builder().name("shop").address(ANY_PORT).bindHost("0.0.0.0").build();
+		try (ClusterNode first = ClusterNode.builder(open).secret(OLD_SECRET, NEW_SECRET).start()) {
+			ClusterSettings joining = open.toBuilder().seedNodes(List.of(first.cluster().self().address())).build();
+			try (ClusterNode second = ClusterNode.builder(joining).secret(NEW_SECRET + "\n", OLD_SECRET).start();
+					ClusterNode other = ClusterNode.builder(joining.toBuilder().name("bank").build())
+						.secret(OLD_SECRET)
+						.start()) {
+				awaitState(second, (state) -> state.members().size() == 2);
+				awaitState(other,
+						(state) -> state.blockedBy().toString().contains("the secret or the cluster name differs"));
+			}
+		}
+	}
+
+	@Test
+	void anUnfitSecretOrOneInAdditionToCertificatesIsRefused() {
+		ClusterNode.Builder builder = ClusterNode.builder(ClusterSettings.builder().address(ANY_PORT).build());
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> builder.secret(OLD_SECRET, "short"))
+			.withMessageContaining("acceptedSecrets: the secret has fewer than 32 characters");
+		builder.secret(OLD_SECRET).tls(new KeyManager[0], new TrustManager[0]);
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(builder::start)
+			.withMessageContaining("either secret(...) or tls(...)");
+	}
+
+	private static void awaitState(ClusterNode node, Predicate<ClusterState> condition) throws InterruptedException {
+		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+		while (!condition.test(node.cluster().state()) && System.nanoTime() < deadline) {
+			Thread.sleep(20);
+		}
+		assertThat(node.cluster().state()).matches(condition);
 	}
 
 	private static boolean isSelfUp(ClusterEvent event) {

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnClass(ClusterRuntime.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ClusterProperties.class)
-@Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class, ClusterMembershipConfiguration.class,
-		ClusterGuardConfiguration.class })
+@Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class, SecretSanitizingConfiguration.class,
+		ClusterMembershipConfiguration.class, ClusterGuardConfiguration.class })
 public final class ClusterAutoConfiguration {
 
 }

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,8 @@ import org.springframework.util.StringUtils;
  * @param host Host name or IP address at which other members reach this node. Defaults to
  * the host of the seed node that leads to this machine and has the port of this node.
  * Without one, defaults to '127.0.0.1', or to the first private address of the machine if
- * an SSL bundle or 'clusterboot.security.insecure' is configured.
+ * 'clusterboot.security.secret', an SSL bundle or 'clusterboot.security.insecure' is
+ * configured.
  * @param port Port at which other members reach this node. Use '0' to pick a free port.
  * @param bindHost Host name or IP address to listen on, for example '0.0.0.0'. Defaults
  * to the value of 'clusterboot.host'.
@@ -115,8 +117,36 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 	 * @param allowCommands Whether to accept commands of clusterctl on the cluster port,
 	 * where Spring Security does not apply. The access of the endpoint must be
 	 * unrestricted as well.
+	 * @param secret Secret of at least 32 characters that all nodes share, for mutual TLS
+	 * without certificates. Create one with 'openssl rand -hex 32'.
+	 * @param acceptedSecrets Further secrets that this node accepts from others, while
+	 * the secret is rotated.
 	 */
-	public record Security(@DefaultValue("false") boolean insecure, @DefaultValue("false") boolean allowCommands) {
+	public record Security(@DefaultValue("false") boolean insecure, @DefaultValue("false") boolean allowCommands,
+			@Nullable String secret, @DefaultValue List<String> acceptedSecrets) {
+
+		/**
+		 * Creates the properties.
+		 */
+		@ConstructorBinding
+		public Security {
+		}
+
+		/**
+		 * Creates the properties without a secret.
+		 * @param insecure whether to allow addresses other than loopback without TLS
+		 * @param allowCommands whether to accept commands on the cluster port
+		 */
+		public Security(boolean insecure, boolean allowCommands) {
+			this(insecure, allowCommands, null, List.of());
+		}
+
+		@Override
+		public String toString() {
+			return "Security[insecure=%s, allowCommands=%s, secret=%s, acceptedSecrets=%s]".formatted(this.insecure,
+					this.allowCommands, (this.secret != null) ? "******" : null,
+					Collections.nCopies(this.acceptedSecrets.size(), "******"));
+		}
 
 	}
 

@@ -130,7 +130,8 @@ class ClusterSettingsConfiguration {
 		if (StringUtils.hasText(properties.host())) {
 			return configuredAddress(properties.host(), port);
 		}
-		boolean open = properties.ssl().isActive() || properties.security().insecure();
+		boolean open = ConfiguredSecrets.of(properties) != null || properties.ssl().isActive()
+				|| properties.security().insecure();
 		String siteAddress = open ? NonLoopbackAddress.find() : null;
 		return new NodeAddress((siteAddress != null) ? siteAddress : LOOPBACK, port);
 	}

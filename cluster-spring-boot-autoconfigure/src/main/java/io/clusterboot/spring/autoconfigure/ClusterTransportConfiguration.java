@@ -2,9 +2,11 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
 
+import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.spring.membership.ClusterTls;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
+import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Configuration of the gRPC transport. It uses mutual TLS if an SSL bundle is configured.
+ * Configuration of the gRPC transport. It uses mutual TLS if a secret or an SSL bundle is
+ * configured.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(Transport.class)
@@ -38,13 +41,16 @@ class ClusterTransportConfiguration {
 			Environment environment, ObjectProvider<ResolvedSettings> resolvedSettings,
 			ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
+		Secrets secrets = ConfiguredSecrets.of(properties);
 		ClusterTls tls = properties.ssl().isActive()
 				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
 		ResolvedSettings resolved = resolvedSettings.getIfAvailable(() -> ResolvedSettings.unchanged(settings));
-		if (tls == null && !properties.security().insecure()) {
+		TlsMaterial certificates = (tls != null) ? tls.material() : null;
+		TlsMaterial material = (secrets != null) ? TlsMaterial.of(secrets.deriveKeys(settings.name())) : certificates;
+		if (material == null && !properties.security().insecure()) {
 			LoopbackAddressCheck.requireLoopback(settings, resolved.seedEntry());
 		}
-		GrpcTransport transport = new GrpcTransport((tls != null) ? tls.material() : null, (server) -> {
+		GrpcTransport transport = new GrpcTransport(material, (server) -> {
 			resolved.furtherAddresses()
 				.forEach((address) -> server.addListenAddress(new InetSocketAddress(address, settings.bindPort())));
 			serverCustomizers.orderedStream().forEach((customizer) -> customizer.customize(server));

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -45,6 +46,7 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 			Map<String, Object> properties = new ConcurrentHashMap<>(PROPERTIES);
 			environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE_NAME, properties));
 			application.addInitializers((context) -> removeWitness(environment, properties));
+			application.addInitializers((context) -> replaceMissingSecret(environment, properties));
 			this.log.info("This is a test, so the application forms a cluster of its own. "
 					+ "Only the test can set other values for " + PROPERTIES.keySet().stream().sorted().toList()
 					+ ", and " + QUORUM_MODE + "=witness");
@@ -59,6 +61,18 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 		String mode = Binder.get(environment).bind(QUORUM_MODE, String.class).orElse("witness");
 		if ("witness".equalsIgnoreCase(mode.strip())) {
 			properties.put(QUORUM_MODE, "seeds");
+		}
+	}
+
+	/** The variable with the secret of production is not set where tests run. */
+	private static void replaceMissingSecret(ConfigurableEnvironment environment, Map<String, Object> properties) {
+		boolean missing = SourcedProperty.findAll("clusterboot", environment)
+			.stream()
+			.filter((property) -> LegacyProperties.letters(property.name()).matches("security.*secret.*"))
+			.anyMatch((property) -> environment.resolvePlaceholders(property.value().toString()).contains("${"));
+		if (missing) {
+			properties.put(ConfiguredSecrets.SECRET, UUID.randomUUID().toString());
+			properties.put(ConfiguredSecrets.ACCEPTED, "");
 		}
 	}
 

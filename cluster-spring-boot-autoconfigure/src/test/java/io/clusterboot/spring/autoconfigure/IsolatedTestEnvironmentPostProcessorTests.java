@@ -8,9 +8,10 @@ import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,17 @@ class IsolatedTestEnvironmentPostProcessorTests {
 			"--clusterboot.quorum.mode=witness, WITNESS" })
 	void onlyTheTestCanSetAWitness(String argument, QuorumMode mode) {
 		assertThat(start(argument).quorum().mode()).isEqualTo(mode);
+	}
+
+	@Test
+	@Tag("long")
+	@Tag("turn-18")
+	void aTestNeedsNoVariableWithTheSecret() throws IOException {
+		Files.writeString(this.directory.resolve("application.properties"), """
+				clusterboot.security.secret=${NO_SUCH_SECRET}
+				clusterboot.security.accepted-secrets[0]=${NO_SUCH_OLD_SECRET}
+				""");
+		assertThat(start().name()).isEqualTo("orders");
 	}
 
 	private ClusterSettings start(String... arguments) {

@@ -49,6 +49,13 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 @ImportRuntimeHints(ClusterPropertiesCheck.PropertiesRuntimeHints.class)
 final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
+	static final String SECURITY = "clusterboot.security";
+
+	static final String ACCEPTED_SECRETS = SECURITY + ".accepted-secrets";
+
+	/** How the reason begins for a name that is not a property. */
+	static final String UNKNOWN = "does not exist";
+
 	private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("clusterboot");
 
 	private static final String VARIABLE_PREFIX = "CLUSTERBOOT_";
@@ -83,6 +90,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 					.forEach((name) -> check(name, properties.getConfigurationProperty(name)));
 			}
 		}
+		// Spring Boot would report the values of the items after a gap
+		list(ACCEPTED_SECRETS);
 		this.nearMisses.check(list("clusterboot.seed-nodes"), list("clusterboot.roles"));
 	}
 
@@ -170,9 +179,13 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			}
 			List<String> similar = similar(parent, String.join("-", this.variable ? words : words.subList(0, 1)),
 					types);
+			return reject(similar);
+		}
+
+		private boolean reject(List<String> similar) {
 			if (!this.variable || !similar.isEmpty()) {
-				throw new InvalidSettingException(this.name, "does not exist"
-						+ (similar.isEmpty() ? "" : ". Did you mean " + String.join(" or ", similar) + "?"));
+				throw new InvalidSettingException(this.name,
+						UNKNOWN + (similar.isEmpty() ? "" : ". Did you mean " + String.join(" or ", similar) + "?"));
 			}
 			return false;
 		}
@@ -183,11 +196,23 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 				throw new InvalidSettingException(this.name,
 						"has no unit. Write " + this.value + "s for seconds or " + this.value + "ms for milliseconds");
 			}
+			if (isMisplacedSecret(words, property)) {
+				return reject(this.variable ? List.of() : List.of(SECURITY + ".secret", ACCEPTED_SECRETS));
+			}
 			if (type == Map.class && !words.isEmpty()) {
 				Class<?> valueType = ResolvableType.forMethodReturnType(property.getAccessor()).resolveGeneric(1);
 				return checkBelow(parent + "." + words.get(0), words.subList(1, words.size()), valueType);
 			}
 			return checkBelow(parent, words, type);
+		}
+
+		/** Binding would ignore such a secret, or report it with its value. */
+		private boolean isMisplacedSecret(List<String> words, RecordComponent property) {
+			if (property.getType() == ClusterProperties.Security.class) {
+				return words.isEmpty() && !this.value.isEmpty();
+			}
+			boolean item = property.getType() == List.class && words.size() == 1 && words.get(0).matches("[0-9]+");
+			return property.getDeclaringRecord() == ClusterProperties.Security.class && !words.isEmpty() && !item;
 		}
 
 		private boolean checkBelow(String parent, List<String> words, @Nullable Class<?> type) {

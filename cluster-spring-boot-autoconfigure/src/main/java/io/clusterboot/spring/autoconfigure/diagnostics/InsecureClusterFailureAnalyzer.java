@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.diagnostics;
 
+import io.clusterboot.internal.secret.SharedSecret;
 import io.clusterboot.spring.autoconfigure.InsecureClusterException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -20,10 +21,11 @@ class InsecureClusterFailureAnalyzer extends AbstractFailureAnalyzer<InsecureClu
 		String action = """
 				Choose one of these options:
 
-				    - To use mutual TLS, configure an SSL bundle and set clusterboot.ssl.bundle to its name.
+				    - Set clusterboot.security.secret to the same secret on all nodes. %s
+				    - To use certificates, configure an SSL bundle and set clusterboot.ssl.bundle to its name.
 				    - If you trust the network, set clusterboot.security.insecure=true.
-				    - If all members run on this machine, %s."""
-			.formatted(listed ? "list them as localhost" : "set " + cause.getProperty() + " to 127.0.0.1 or remove it");
+				    - If all members run on this machine, %s.""".formatted(SharedSecret.HOW_TO_CREATE,
+				listed ? "list them as localhost" : "set " + cause.getProperty() + " to 127.0.0.1 or remove it");
 		return new FailureAnalysis(description, action, cause);
 	}
 

@@ -20,6 +20,10 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 
 	private static final String DEFAULT_ACTION = "Update your application's configuration.";
 
+	private static final String ACCEPTED_SECRETS_ACTION = "List only complete secrets, in addition to "
+			+ "clusterboot.security.secret. Commas separate them, so a secret that contains a comma must be an item of "
+			+ "its own, such as clusterboot.security.accepted-secrets[0].";
+
 	private static final Map<String, String> ACTIONS = Map.of("clusterboot.quorum.mode",
 			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a "
 					+ "PostgreSQL, MariaDB or MySQL server that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
@@ -54,12 +58,21 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 		StringBuilder description = new StringBuilder("The configuration of the cluster is invalid:%n".formatted());
 		description.append("%n    Property: %s".formatted(cause.property()));
 		if (property != null) {
-			description.append("%n    Value: \"%s\"".formatted(property.getValue()));
+			if (!mayBeSecret(cause)) {
+				description.append("%n    Value: \"%s\"".formatted(property.getValue()));
+			}
 			description.append("%n    Origin: %s".formatted(property.getOrigin()));
 		}
 		description.append("%n    Reason: %s".formatted(reason(cause)));
-		String action = ACTIONS.getOrDefault(cause.property(), DEFAULT_ACTION);
+		String action = cause.property().startsWith(ClusterPropertiesCheck.ACCEPTED_SECRETS) ? ACCEPTED_SECRETS_ACTION
+				: ACTIONS.getOrDefault(cause.property(), DEFAULT_ACTION);
 		return new FailureAnalysis(description.toString(), action, cause);
+	}
+
+	/** A property that does not exist may be a misspelt secret. */
+	private static boolean mayBeSecret(InvalidSettingException cause) {
+		return cause.property().startsWith(ClusterPropertiesCheck.SECURITY)
+				|| reason(cause).startsWith(ClusterPropertiesCheck.UNKNOWN);
 	}
 
 	private @Nullable ConfigurationProperty find(String name) {

@@ -44,6 +44,10 @@ final class NearMisses {
 
 	/** Check a variable that has the right prefix, but is not a property. */
 	void onUnknownVariable(String variable, String rest) {
+		if (rest.contains("SECRET")) {
+			warnUnused(variable, "Did you mean CLUSTERBOOT_SECURITY_SECRET?");
+			return;
+		}
 		String stem = rest.substring(0, Math.min(rest.length(), STEM_LENGTH)).toLowerCase(Locale.ROOT);
 		List<String> similar = Stream.of(ClusterProperties.class.getRecordComponents())
 			.map((property) -> DataObjectPropertyName.toDashedForm(property.getName()))

@@ -109,7 +109,7 @@ class FailureAnalysisTests {
 	void misspeltPropertyIsReportedWithASuggestion(CapturedOutput output) {
 		failToStart(Application.class, "--clusterboot.seed-node=10.0.0.5:7946");
 		assertThat(output).contains("Property: clusterboot.seed-node")
-			.contains("Value: \"10.0.0.5:7946\"")
+			.contains("Origin: \"clusterboot.seed-node\"")
 			.contains("Reason: does not exist. Did you mean clusterboot.seed-nodes?");
 	}
 

@@ -67,9 +67,9 @@ public final class IsolationWarnings implements SmartInitializingSingleton {
 			.toList();
 		if (!remote.isEmpty()) {
 			Loggers.MEMBERSHIP.warn("Other machines cannot reach this node: {} is a loopback address, but the seed "
-					+ "nodes {} are not. Configure clusterboot.ssl.bundle, or clusterboot.security.insecure=true in a "
-					+ "network that you trust, and do not set clusterboot.host to loopback", this.settings.address(),
-					remote);
+					+ "nodes {} are not. Configure clusterboot.security.secret, clusterboot.ssl.bundle, or "
+					+ "clusterboot.security.insecure=true in a network that you trust, "
+					+ "and do not set clusterboot.host to loopback", this.settings.address(), remote);
 		}
 	}
 
@@ -89,8 +89,8 @@ public final class IsolationWarnings implements SmartInitializingSingleton {
 			Loggers.MEMBERSHIP.warn("This node is alone in a container or on a cloud platform, and replicas elsewhere "
 					+ "cannot find it at {}. {}. For several replicas, configure "
 					+ "clusterboot.seed-nodes or clusterboot.contact-points with addresses other than loopback, and "
-					+ "clusterboot.ssl.bundle or clusterboot.security.insecure", this.settings.address(),
-					onlyWitnessVotes ? "They wait for the one that holds the witness"
+					+ "clusterboot.security.secret, clusterboot.ssl.bundle or clusterboot.security.insecure",
+					this.settings.address(), onlyWitnessVotes ? "They wait for the one that holds the witness"
 							: "Each replica then runs each job");
 		}
 		else if (this.settings.seedNodes().equals(List.of(this.settings.address()))
