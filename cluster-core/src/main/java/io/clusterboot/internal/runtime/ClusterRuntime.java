@@ -133,6 +133,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
 		this.contactPoints = new ContactPointLookup(settings.contactPoints(), this.publisher::state, this.loop::offer);
+		onTerminated((termination) -> {
+		});
 	}
 
 	/**
@@ -186,7 +188,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	 * @param listener receives the cause, on the thread of the events
 	 */
 	public void onTerminated(Consumer<Output.Terminated> listener) {
-		this.publisher.setTerminationListener(listener);
+		this.publisher.setTerminationListener((termination) -> {
+			// The process may run on, but is no longer a contact point.
+			this.contactPoints.stop();
+			listener.accept(termination);
+		});
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -56,7 +57,10 @@ public final class ContactPointAutoConfiguration {
 				if (sources.stream().noneMatch(ContactPointRegistry.class::isInstance)) {
 					throw new InvalidSettingException("clusterboot.contact-points.jdbc",
 							"needs spring-boot-starter-jdbc and a DataSource. Found none, or several of which none "
-									+ "is @Primary or @WitnessDataSource");
+									+ "is @Primary or @WitnessDataSource"
+									+ (AotDetector.useGeneratedArtifacts()
+											? ". With ahead-of-time processing, the property must also be set at build time"
+											: ""));
 				}
 				useWitnessByDefault(settings, environment);
 			}

@@ -90,7 +90,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
-	void nodesOnFreePortsFindEachOtherAndDeleteTheirRowsWhenTheyStop() {
+	void nodesOnFreePortsFindEachOtherAndDeleteTheirRowsWhenTheyLeaveOrStop() {
 		ApplicationContextRunner node = this.runner.withBean(DataSource.class, () -> this.database);
 		node.run((first) -> {
 			node.run((second) -> {
@@ -99,10 +99,20 @@ class ContactPointsInDatabaseTests {
 							() -> assertThat(first.getBean(Cluster.class).state().members()).extracting(Member::status)
 								.containsExactly(MemberStatus.UP, MemberStatus.UP));
 				assertThat(rows()).containsExactlyInAnyOrder(address(first), address(second));
+				assertThat(second.getBean(Cluster.class).leave()).succeedsWithin(TIMEOUT);
+				await().atMost(TIMEOUT).untilAsserted(() -> assertThat(rows()).containsExactly(address(first)));
 			});
-			assertThat(rows()).containsExactly(address(first));
 		});
 		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void aNodeBehindAMappedPortRegistersItsAddressOnTheOutside() {
+		this.runner.withBean(DataSource.class, () -> this.database)
+			.withPropertyValues("clusterboot.host=127.0.0.2", "clusterboot.port=24000",
+					"clusterboot.bind-host=127.0.0.1", "clusterboot.bind-port=0")
+			.run((context) -> await().atMost(TIMEOUT)
+				.untilAsserted(() -> assertThat(rows()).containsExactly("127.0.0.2:24000")));
 	}
 
 	@ParameterizedTest

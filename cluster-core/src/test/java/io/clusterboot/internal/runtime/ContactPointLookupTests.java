@@ -1,0 +1,143 @@
+package io.clusterboot.internal.runtime;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.ClusterId;
+import io.clusterboot.ClusterState;
+import io.clusterboot.ContactPointProvider;
+import io.clusterboot.Group;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.node.Input;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ContactPointLookup} with a {@link ContactPointRegistry}.
+ */
+class ContactPointLookupTests {
+
+	private static final NodeId SELF = new NodeId(new NodeAddress("self", 1), 1);
+
+	private static final ClusterState STARTING = ClusterState.outside("shop", SELF, 0, List.of());
+
+	private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
+
+	private final Registry registry = new Registry();
+
+	private ContactPointLookup lookup;
+
+	@AfterEach
+	void stop() {
+		this.lookup.stop();
+		this.lookup.awaitDeregistration();
+	}
+
+	@Test
+	void aStartingNodeRegistersBeforeItLooksUp() throws InterruptedException {
+		start(STARTING, this.registry);
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(SELF.address()), List.of()));
+		assertThat(this.registry.calls).startsWith("register shop self:1", "find");
+	}
+
+	@Test
+	void aFollowerRegistersButDoesNotLookUp() throws InterruptedException {
+		start(STARTING.toBuilder()
+			.clusterId(new ClusterId(1, 1))
+			.group(new Group(true, List.of(), null, Map.of()))
+			.leader(new NodeId(new NodeAddress("leader", 1), 1))
+			.build(), this.registry);
+		assertThat(this.registry.called.await(1, TimeUnit.MINUTES)).isTrue();
+		stop();
+		assertThat(this.registry.calls).containsOnly("register shop self:1", "deregister");
+	}
+
+	@Test
+	void aNodeThatCannotRegisterFindsNothingAndStatesWhy() throws InterruptedException {
+		this.registry.away = true;
+		start(STARTING, this.registry);
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(), List.of("registry: away")));
+	}
+
+	@Test
+	void aStartingNodeDoesNotTrustARegistryThatHasJustReturned() throws InterruptedException {
+		this.registry.recovering = true;
+		start(STARTING, this.registry);
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(),
+				List.of("registry: available again, waiting for running nodes to register")));
+	}
+
+	@Test
+	void deregistersOnceAlthoughAnotherSourceBlocks() throws InterruptedException {
+		CountDownLatch blocked = new CountDownLatch(1);
+		start(STARTING, this.registry, () -> {
+			blocked.countDown();
+			new CountDownLatch(1).await();
+			return List.of();
+		});
+		assertThat(blocked.await(1, TimeUnit.MINUTES)).isTrue();
+		stop();
+		stop();
+		assertThat(this.registry.calls).containsExactly("register shop self:1", "find", "deregister");
+	}
+
+	private void start(ClusterState state, ContactPointProvider... providers) {
+		this.lookup = new ContactPointLookup(List.of(providers), () -> state, this.inputs::add);
+		this.lookup.start("shop", SELF.address());
+	}
+
+	private Input nextInput() throws InterruptedException {
+		return this.inputs.poll(1, TimeUnit.MINUTES);
+	}
+
+	private static final class Registry implements ContactPointRegistry {
+
+		private final List<String> calls = new CopyOnWriteArrayList<>();
+
+		private final CountDownLatch called = new CountDownLatch(1);
+
+		private boolean away;
+
+		private boolean recovering;
+
+		@Override
+		public void register(String cluster, NodeAddress self) {
+			this.calls.add("register " + cluster + " " + self);
+			this.called.countDown();
+			if (this.away) {
+				throw new IllegalStateException("away");
+			}
+		}
+
+		@Override
+		public List<NodeAddress> findContactPoints() {
+			this.calls.add("find");
+			return List.of(SELF.address());
+		}
+
+		@Override
+		public boolean isRecovering() {
+			return this.recovering;
+		}
+
+		@Override
+		public void deregister() {
+			this.calls.add("deregister");
+		}
+
+		@Override
+		public String toString() {
+			return "registry";
+		}
+
+	}
+
+}
