@@ -54,7 +54,7 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 		return "SET TIME ZONE '" + offset + "'";
 	}
 
-	/** Creates the user "application" anew, which has no privileges on tables. */
+	/** Provides the user "application", which has no privileges on tables. */
 	abstract void createUser();
 
 	/** Returns a pool of the user "application". */

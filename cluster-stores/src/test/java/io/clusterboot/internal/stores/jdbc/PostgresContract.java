@@ -36,9 +36,11 @@ abstract class PostgresContract extends JdbcContactPointsContract {
 		return "postgres";
 	}
 
+	/** Keeps an existing role, because PgBouncer keeps its connections. */
 	@Override
 	void createUser() {
-		jdbc().batchUpdate("DROP ROLE IF EXISTS application", "CREATE ROLE application LOGIN",
+		jdbc().batchUpdate(
+				"DO $$ BEGIN CREATE ROLE application LOGIN; EXCEPTION WHEN duplicate_object THEN NULL; END $$",
 				"REVOKE CREATE ON SCHEMA public FROM PUBLIC");
 	}
 
