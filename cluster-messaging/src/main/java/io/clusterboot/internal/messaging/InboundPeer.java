@@ -147,9 +147,10 @@ final class InboundPeer implements Conversation.Listener {
 		while (end < messages.size() && messages.get(end).handler().equals(handler)) {
 			weight += messages.get(end++).weight();
 		}
-		Handlers.Origin origin = new AccountOrigin(this.credits.onArrived(handler, weight));
+		Credits.Account account = this.credits.onArrived(handler, weight);
 		for (int i = start; i < end; i++) {
-			this.handlers.deliver(id(), messages.get(i), origin, now);
+			Envelope message = messages.get(i);
+			this.handlers.deliver(id(), message, new MessageOrigin(account, message.weight()), now);
 		}
 		return end;
 	}
@@ -227,13 +228,17 @@ final class InboundPeer implements Conversation.Listener {
 		this.acceptor.onEnded(this);
 	}
 
-	/** The origin of the messages for one handler. */
-	private final class AccountOrigin implements Handlers.Origin {
+	/** The origin of one message. */
+	private final class MessageOrigin implements Handlers.Origin {
 
 		private final Credits.Account account;
 
-		private AccountOrigin(Credits.Account account) {
+		/** As at its arrival, because the handler may change its headers. */
+		private final int weight;
+
+		private MessageOrigin(Credits.Account account, int weight) {
 			this.account = account;
+			this.weight = weight;
 		}
 
 		@Override
@@ -243,7 +248,7 @@ final class InboundPeer implements Conversation.Listener {
 
 		@Override
 		public void onDone(Envelope message) {
-			this.account.onHandled(message.weight());
+			this.account.onHandled(this.weight);
 			onProgress();
 			endIfFinished();
 		}

@@ -101,6 +101,17 @@ class SlowHandlerTests {
 		assertThat(this.handled).hasSize(20);
 	}
 
+	@Test
+	void aHandlerThatChangesHeadersKeepsItsWindow() {
+		this.nodes.node(1)
+			.messenger()
+			.handle(HandlerRegistration.of("tenant", (message) -> message.headers().remove("tenant"), String.class));
+		for (int i = 0; i < 30; i++) {
+			assertThat(this.sender.ask(this.nodes.node(1).id(), "tenant", "x", Map.of("tenant", "x".repeat(8000)), String.class, SOON))
+				.succeedsWithin(SOON);
+		}
+	}
+
 	private NodeId serve(int index) {
 		Messenger receiver = this.nodes.node(index).messenger();
 		receiver.handle(HandlerRegistration.of("audit", (message) -> {
