@@ -45,7 +45,7 @@ final class Backlog {
 	 * @param payloadBytes the largest payload that the other side accepts
 	 */
 	void open(int windowBytes, int payloadBytes) {
-		this.window = (windowBytes > 0) ? Shares.ofWindow(windowBytes) : null;
+		this.window = (windowBytes > 0) ? Shares.ofWindow(windowBytes, payloadBytes) : null;
 		this.payloadBytes = payloadBytes;
 	}
 

@@ -170,7 +170,7 @@ final class InboundPeer implements Conversation.Listener {
 	}
 
 	private long readLimit(Conversation open) {
-		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes()) : this.settings.windowBytes();
+		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes(), this.settings.maxPayloadBytes()) : this.settings.windowBytes();
 	}
 
 	private void report(Conversation open) {

@@ -22,7 +22,7 @@ final class Shares {
 	/** The ceiling of a queue or of open asks, as a multiple of the limit. */
 	private static final int QUEUE_CEILING = 4;
 
-	/** Higher, as a single message can be as large as a window. */
+	/** Higher, as each blocked handler may hold a message of the largest size. */
 	private static final int WINDOW_CEILING = 16;
 
 	private final Map<String, Share> byHandler = new HashMap<>();
@@ -44,12 +44,12 @@ final class Shares {
 	}
 
 	/** Creates the shares of what was sent to a member and is not handled yet. */
-	static Shares ofWindow(long window) {
-		return new Shares(window, ceilingOfWindow(window));
+	static Shares ofWindow(long window, long largestPayload) {
+		return new Shares(window, ceilingOfWindow(window, largestPayload));
 	}
 
-	static long ceilingOfWindow(long window) {
-		return WINDOW_CEILING * window;
+	static long ceilingOfWindow(long window, long largestPayload) {
+		return WINDOW_CEILING * Math.max(window, largestPayload);
 	}
 
 	/** Returns what each handler may use in any case, unless the ceiling is reached. */

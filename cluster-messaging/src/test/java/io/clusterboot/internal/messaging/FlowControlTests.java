@@ -91,6 +91,16 @@ class FlowControlTests {
 	}
 
 	@Test
+	void aMessageThatIsFarLargerThanTheWindowDelaysNoOtherHandler() {
+		Backlog backlog = new Backlog(20 * WINDOW);
+		backlog.open(WINDOW, 20 * WINDOW);
+		backlog.offer(message("a", 1, 20 * WINDOW));
+		backlog.offer(message("b", 1, 10));
+		assertThat(backlog.nextFrame(new ArrayList<>())).extracting(Envelope::handler).containsExactly("a");
+		assertThat(backlog.nextFrame(new ArrayList<>())).extracting(Envelope::handler).containsExactly("b");
+	}
+
+	@Test
 	void aNewConversationStartsWithEmptyWindows() {
 		Backlog backlog = new Backlog(QUEUE);
 		backlog.open(WINDOW, WINDOW);
@@ -180,7 +190,7 @@ class FlowControlTests {
 			boolean any = !this.sent.isEmpty();
 			for (int i = this.random.nextInt(500); i >= 0 && !this.sent.isEmpty(); i--) {
 				Envelope message = this.sent.remove();
-				if (this.credits.unhandled() >= Shares.ceilingOfWindow(WINDOW)) {
+				if (this.credits.unhandled() >= Shares.ceilingOfWindow(WINDOW, this.largestPayload)) {
 					throw new AssertionError("A message has arrived after the receiver stopped reading");
 				}
 				Credits.Account account = this.credits.onArrived(message.handler(), message.weight());
