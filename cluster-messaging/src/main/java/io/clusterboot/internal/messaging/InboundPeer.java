@@ -54,7 +54,9 @@ final class InboundPeer implements Conversation.Listener {
 	private volatile boolean internal;
 
 	/** Null until a message has shown whether the conversation is an internal one. */
-	private @Nullable LatestConversation order;
+	private volatile @Nullable LatestConversation order;
+
+	private volatile boolean replaced;
 
 	InboundPeer(ConversationHello hello, long number, StreamAcceptor acceptor, MessagingSettings settings,
 			Handlers handlers, TrafficCounter counter) {
@@ -93,6 +95,7 @@ final class InboundPeer implements Conversation.Listener {
 
 	/** The sender has given up this conversation, and uses a later one. */
 	void onReplaced() {
+		this.replaced = true;
 		this.acceptor.onEnded(this);
 		end("a later connection has replaced this one");
 	}
@@ -117,8 +120,9 @@ final class InboundPeer implements Conversation.Listener {
 			}
 			this.order = this.acceptor.orderOf(this);
 		}
-		if (this.order != null) {
-			this.order.deliver(this, () -> deliver(messages));
+		LatestConversation order = this.order;
+		if (order != null) {
+			order.deliver(this, () -> deliver(messages));
 		}
 		else {
 			deliver(messages);
@@ -163,10 +167,31 @@ final class InboundPeer implements Conversation.Listener {
 		if (!this.reporting.get() && this.credits.isReportDue() && this.reporting.compareAndSet(false, true)) {
 			open.execute(() -> report(open));
 		}
-		if (!this.reading.get() && this.credits.unhandled() < readLimit(open)
-				&& this.reading.compareAndSet(false, true)) {
+		LatestConversation order = this.order;
+		if (this.replaced && order != null) {
+			order.onEarlierProgress();
+		}
+		else {
+			readMore();
+		}
+	}
+
+	/** Requests the next frame, unless too much waits for the handlers. */
+	void readMore() {
+		Conversation open = this.conversation;
+		if (open == null || this.reading.get()) {
+			return;
+		}
+		LatestConversation order = this.order;
+		long waiting = unhandled() + ((order != null) ? order.unhandledEarlier() : 0);
+		if (waiting < readLimit(open) && this.reading.compareAndSet(false, true)) {
 			open.next();
 		}
+	}
+
+	/** Returns the weight of its messages that wait for their handlers. */
+	long unhandled() {
+		return this.credits.unhandled();
 	}
 
 	private long readLimit(Conversation open) {

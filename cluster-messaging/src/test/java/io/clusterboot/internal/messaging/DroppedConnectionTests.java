@@ -105,6 +105,40 @@ class DroppedConnectionTests {
 		assertThat(handled).containsExactly("new", "newer");
 	}
 
+	@Test
+	void whatEarlierConnectionsDeliveredCountsTowardsTheCeiling() throws Exception {
+		Nodes nodes = new Nodes(2, MessagingSettings.builder().maxPayloadBytes(64 * 1024).windowBytes(64 * 1024).build());
+		TestPeer first = new TestPeer(null);
+		TestPeer second = new TestPeer(null);
+		this.resources.addAll(List.of(first, second, nodes));
+		nodes.node(1).messenger().handle(HandlerRegistration.of("blocks", (message) -> {
+			this.gate.await();
+			return null;
+		}, byte[].class));
+		nodes.node(1).messenger().handle(HandlerRegistration.of("log", (message) -> String.valueOf(this.gate.getCount()), String.class));
+		NodeId to = nodes.node(1).id();
+		ConversationHello hello = new ConversationHello(nodes.node(0).runtime().state().clusterId(), nodes.node(0).id(), to);
+		Envelope large = new Envelope(Envelope.Kind.TELL, "blocks", "byte[]", 0, Map.of(), new byte[64 * 1024]);
+		first.dial(to.address(), hello);
+		for (int i = 0; i < 15; i++) {
+			first.send(large);
+		}
+		first.send(log("below the ceiling"));
+		first.next();
+		second.dial(to.address(), hello).send(large, log("reaches it"));
+		second.next();
+		second.send(log("waits"));
+		for (int i = 0; i < 20; i++) {
+			assertThat(nodes.node(1).messenger().ask(nodes.node(0).id(), "none", "x", Map.of(), String.class, SOON)).failsWithin(SOON);
+		}
+		this.gate.countDown();
+		Envelope answer = second.next();
+		while (answer.kind() == Envelope.Kind.CREDIT) {
+			answer = second.next();
+		}
+		assertThat(answer.payload()).asString(StandardCharsets.UTF_8).as("closed gates").isEqualTo("0");
+	}
+
 	private static Envelope log(String text) {
 		return new Envelope(Envelope.Kind.ASK, "log", "String", 1, Map.of(), text.getBytes(StandardCharsets.UTF_8));
 	}
