@@ -54,6 +54,10 @@ final class Backlog {
 		return this.queued.tryAdd(message.envelope.handler(), message.weight) && this.arrivals.add(message);
 	}
 
+	boolean hasRoom(QueuedMessage message) {
+		return this.queued.hasRoom(message.envelope.handler(), message.weight);
+	}
+
 	/** Adds a message, whether there is room or not. */
 	void force(QueuedMessage message) {
 		this.queued.add(message.envelope.handler(), message.weight);
@@ -109,7 +113,7 @@ final class Backlog {
 	}
 
 	private boolean isOpen(String handler) {
-		return this.window == null || this.window.hasRoom(handler);
+		return this.window == null || this.window.hasRoom(handler, 1);
 	}
 
 	/** Returns the weight that a message adds to a frame. */

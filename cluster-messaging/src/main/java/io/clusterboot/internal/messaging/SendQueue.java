@@ -36,6 +36,9 @@ final class SendQueue {
 	/** Also the lock for itself, on which blocked senders wait. */
 	private final Backlog backlog;
 
+	/** The messages whose senders wait for room. Guarded by the backlog. */
+	private final List<QueuedMessage> blocked = new ArrayList<>();
+
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
 	private volatile @Nullable Conversation conversation;
@@ -72,7 +75,13 @@ final class SendQueue {
 				if (nanos <= 0 || ending.getAsBoolean()) {
 					return false;
 				}
-				TimeUnit.NANOSECONDS.timedWait(this.backlog, nanos);
+				this.blocked.add(message);
+				try {
+					TimeUnit.NANOSECONDS.timedWait(this.backlog, nanos);
+				}
+				finally {
+					this.blocked.remove(message);
+				}
 			}
 		}
 		schedule();
@@ -185,7 +194,9 @@ final class SendQueue {
 		Consumer<Conversation> finished = this.onFinished;
 		boolean empty;
 		synchronized (this.backlog) {
-			this.backlog.notifyAll();
+			if (!this.blocked.isEmpty() && (finished != null || this.blocked.stream().anyMatch(this.backlog::hasRoom))) {
+				this.backlog.notifyAll();
+			}
 			empty = this.backlog.isEmpty();
 		}
 		if (finished != null && empty) {

@@ -62,10 +62,10 @@ final class Shares {
 		return 2 * limit - total;
 	}
 
-	/** Returns whether a handler may use more. */
-	boolean hasRoom(String handler) {
+	/** Returns whether a handler may use an amount more. */
+	boolean hasRoom(String handler, long amount) {
 		Share share = this.byHandler.get(handler);
-		return fits((share != null) ? share.used : 0, 1);
+		return fits((share != null) ? share.used : 0, amount);
 	}
 
 	/** Adds to the share of a handler; returns false if there is no room for that. */
