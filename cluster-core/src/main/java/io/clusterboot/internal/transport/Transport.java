@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -63,6 +64,13 @@ public interface Transport extends AutoCloseable {
 	 * any conversation. Never blocks.
 	 */
 	default void tryConversation(ConversationHello hello) {
+	}
+
+	/**
+	 * Sets how long a member may be silent before it is suspected. Its conversations
+	 * outlast such a pause.
+	 */
+	default void setToleratedPause(Duration pause) {
 	}
 
 	/** Adds a receiver of the measurements of this transport, if it makes any. */

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -58,6 +59,8 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	/** Null until the conversation is open, and on the accepting side. */
 	private @Nullable SilenceWatch watch;
 
+	private volatile Duration toleratedPause = Duration.ZERO;
+
 	private long receivedAtLastTick;
 
 	/** Null on the accepting side. */
@@ -87,8 +90,12 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		return List.of(new Envelope(kind, "", "", 0, Map.of(), new byte[0]));
 	}
 
-	/** Sends the first message of the dialling side. May be called by any thread. */
-	void introduce(ConversationHello hello) {
+	/**
+	 * Sends the first message of the dialling side. May be called by any thread.
+	 * @param toleratedPause see {@link SilenceWatch}
+	 */
+	void introduce(ConversationHello hello, Duration toleratedPause) {
+		this.toleratedPause = toleratedPause;
 		this.dialled = hello.to().address();
 		byte[] message = Wire.MessageBatch.newBuilder()
 			.setHello(Wire.ConversationHello.newBuilder()
@@ -159,7 +166,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	public void send(List<Envelope> envelopes) {
 		if (!hasEnded()) {
 			if (this.watch != null) {
-				take(this.watch.beforeMessages());
+				take(this.watch.beforeMessages(), this.watch);
 			}
 			transmit(this.encoder.write(envelopes));
 		}
@@ -193,21 +200,21 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void onTick(SilenceWatch watch) {
 		long received = receivedBytes();
-		take(watch.onTick(received != this.receivedAtLastTick, this.reachable));
+		take(watch.onTick(received != this.receivedAtLastTick, this.reachable), watch);
 		this.receivedAtLastTick = received;
 	}
 
-	private void take(SilenceWatch.Step step) {
+	private void take(SilenceWatch.Step step, SilenceWatch watch) {
 		switch (step) {
 			case PROBE -> transmit(this.encoder.write(PROBE));
-			case END -> endSilent();
+			case END -> endSilent(watch.limitSeconds());
 			case NONE -> {
 			}
 		}
 	}
 
-	private void endSilent() {
-		String reason = "nothing arrived for " + SilenceWatch.SILENT_TICKS + " s although the member is reachable";
+	private void endSilent(long seconds) {
+		String reason = "nothing arrived for " + seconds + " s although the member is reachable";
 		log.log(Level.WARN, "silent", "Closed a silent connection for messages to " + this.dialled + ": " + reason
 				+ ". The next message opens a new one. If this repeats, look for a firewall that drops connections");
 		fail(Disconnect.UNREACHABLE, reason);
@@ -245,7 +252,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private void onAccepted(Wire.ConversationAccepted accepted) throws MalformedFrameException {
 		limitPayloads(accepted.getPayloadBytes());
 		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
-		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0);
+		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0, this.toleratedPause);
 		this.watch = watch;
 		accept();
 		this.receivedAtLastTick = receivedBytes();

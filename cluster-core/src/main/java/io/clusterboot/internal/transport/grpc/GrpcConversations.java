@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,8 @@ final class GrpcConversations implements Conversations {
 
 	private volatile Acceptor acceptor = (hello, conversation) -> conversation.reject(NO_MESSAGES);
 
+	private volatile Duration toleratedPause = Duration.ZERO;
+
 	GrpcConversations(ChannelPool channels, Routes routes, NodeMonitor monitor, int payloadBytes) {
 		this.channels = channels;
 		this.routes = routes;
@@ -46,6 +49,10 @@ final class GrpcConversations implements Conversations {
 	/** Returns the maximum size of a frame in bytes. */
 	int frameBytes() {
 		return this.payloadBytes + FRAME_OVERHEAD;
+	}
+
+	void setToleratedPause(Duration pause) {
+		this.toleratedPause = pause;
 	}
 
 	@Override
@@ -69,7 +76,7 @@ final class GrpcConversations implements Conversations {
 			}
 		});
 		side.start(conversation, GrpcConversation.OPEN_TIMEOUT_MS);
-		conversation.introduce(hello);
+		conversation.introduce(hello, this.toleratedPause);
 		return conversation;
 	}
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -165,6 +166,11 @@ public final class GrpcTransport implements Transport {
 		NodeAddress address = (advertised.port() != 0) ? advertised : advertised.withPort(listening.getPort());
 		this.ipAddresses = OwnIpAddresses.of(address, listening.getListenSockets());
 		return address;
+	}
+
+	@Override
+	public void setToleratedPause(Duration pause) {
+		this.conversations.setToleratedPause(pause);
 	}
 
 	@Override

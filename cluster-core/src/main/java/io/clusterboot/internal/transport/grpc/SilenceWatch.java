@@ -1,5 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
+
 /**
  * Decides when the side that dialled considers a conversation dead, as when a firewall
  * has dropped its connection. TCP would take a quarter of an hour to notice that.
@@ -20,11 +22,10 @@ final class SilenceWatch {
 	/** The interval of heartbeats and probes. */
 	static final int HEARTBEAT_TICKS = 2;
 
-	/**
-	 * Longer than a frozen member takes to become unreachable, so that its conversations
-	 * outlast the pause.
-	 */
+	/** The limit with the default settings, and the lowest one. */
 	static final int SILENT_TICKS = 8;
+
+	private final long limit;
 
 	private State state;
 
@@ -39,8 +40,12 @@ final class SilenceWatch {
 	/**
 	 * Starts to watch a conversation that has just been accepted.
 	 * @param heartbeats whether the other member sends heartbeats
+	 * @param toleratedPause the silence after which a member is suspected. The limit is
+	 * twice that, so that a frozen member becomes unreachable first and its conversations
+	 * outlast the pause
 	 */
-	SilenceWatch(boolean heartbeats) {
+	SilenceWatch(boolean heartbeats, Duration toleratedPause) {
+		this.limit = Math.max(SILENT_TICKS, 2 * toleratedPause.toMillis() / TICK_MS);
 		this.state = heartbeats ? State.SENDS_HEARTBEATS : State.READS;
 	}
 
@@ -53,10 +58,14 @@ final class SilenceWatch {
 		this.silentTicks = (received || !reachable) ? 0 : this.silentTicks + 1;
 		this.ticksSinceProbe++;
 		return switch (this.state) {
-			case SENDS_HEARTBEATS, MUST_ANSWER -> (this.silentTicks >= SILENT_TICKS) ? Step.END : Step.NONE;
+			case SENDS_HEARTBEATS, MUST_ANSWER -> (this.silentTicks >= this.limit) ? Step.END : Step.NONE;
 			case READS, MAY_NOT_READ -> (this.ticksSinceProbe >= HEARTBEAT_TICKS) ? probe() : Step.NONE;
 			case MAY_ANSWER -> Step.NONE;
 		};
+	}
+
+	long limitSeconds() {
+		return this.limit * TICK_MS / 1000;
 	}
 
 	/** Returns what to do before a frame of messages is sent. */

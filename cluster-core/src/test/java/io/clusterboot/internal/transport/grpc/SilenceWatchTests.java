@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,9 +16,11 @@ class SilenceWatchTests {
 
 	private static final int LONG = 100;
 
-	private final SilenceWatch current = new SilenceWatch(true);
+	private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(4);
 
-	private final SilenceWatch released = new SilenceWatch(false);
+	private final SilenceWatch current = new SilenceWatch(true, DEFAULT_PAUSE);
+
+	private final SilenceWatch released = new SilenceWatch(false, DEFAULT_PAUSE);
 
 	@Test
 	void endsAConversationWithinTenSecondsOfTheLastHeartbeat() {
@@ -26,6 +29,11 @@ class SilenceWatchTests {
 		List<Step> steps = silence(this.current, LONG);
 		assertThat(steps).doesNotContain(Step.PROBE);
 		assertThat((steps.indexOf(Step.END) + 2) * SilenceWatch.TICK_MS).isBetween(8000L, 9000L);
+	}
+
+	@Test
+	void waitsLongerIfLongerPausesAreTolerated() {
+		assertThat(silence(new SilenceWatch(true, Duration.ofSeconds(20)), 40)).containsOnlyOnce(Step.END).endsWith(Step.END);
 	}
 
 	@Test
