@@ -107,7 +107,8 @@ class DroppedConnectionTests {
 
 	@Test
 	void whatEarlierConnectionsDeliveredCountsTowardsTheCeiling() throws Exception {
-		Nodes nodes = new Nodes(2, MessagingSettings.builder().maxPayloadBytes(64 * 1024).windowBytes(64 * 1024).build());
+		Nodes nodes = new Nodes(2,
+				MessagingSettings.builder().maxPayloadBytes(64 * 1024).windowBytes(64 * 1024).build());
 		TestPeer first = new TestPeer(null);
 		TestPeer second = new TestPeer(null);
 		this.resources.addAll(List.of(first, second, nodes));
@@ -115,9 +116,12 @@ class DroppedConnectionTests {
 			this.gate.await();
 			return null;
 		}, byte[].class));
-		nodes.node(1).messenger().handle(HandlerRegistration.of("log", (message) -> String.valueOf(this.gate.getCount()), String.class));
+		nodes.node(1)
+			.messenger()
+			.handle(HandlerRegistration.of("log", (message) -> String.valueOf(this.gate.getCount()), String.class));
 		NodeId to = nodes.node(1).id();
-		ConversationHello hello = new ConversationHello(nodes.node(0).runtime().state().clusterId(), nodes.node(0).id(), to);
+		ConversationHello hello = new ConversationHello(nodes.node(0).runtime().state().clusterId(), nodes.node(0).id(),
+				to);
 		Envelope large = new Envelope(Envelope.Kind.TELL, "blocks", "byte[]", 0, Map.of(), new byte[64 * 1024]);
 		first.dial(to.address(), hello);
 		for (int i = 0; i < 15; i++) {
@@ -129,7 +133,8 @@ class DroppedConnectionTests {
 		second.next();
 		second.send(log("waits"));
 		for (int i = 0; i < 20; i++) {
-			assertThat(nodes.node(1).messenger().ask(nodes.node(0).id(), "none", "x", Map.of(), String.class, SOON)).failsWithin(SOON);
+			assertThat(nodes.node(1).messenger().ask(nodes.node(0).id(), "none", "x", Map.of(), String.class, SOON))
+				.failsWithin(SOON);
 		}
 		this.gate.countDown();
 		Envelope answer = second.next();
@@ -172,9 +177,12 @@ class DroppedConnectionTests {
 			assertThat(ask("echo")).succeedsWithin(SOON);
 		}
 
-		/** Whether it has answered the probe before the first ask and one after it. */
+		/**
+		 * Whether it has answered the first ask and three probes, so two answers have
+		 * arrived.
+		 */
 		private boolean isProbed() {
-			return this.nodes.node(0).messenger().totalTraffic().sent() >= 3;
+			return this.nodes.node(0).messenger().totalTraffic().sent() >= 4;
 		}
 
 		private void block() {
