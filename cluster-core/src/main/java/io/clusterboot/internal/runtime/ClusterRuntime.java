@@ -123,7 +123,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership);
 		transport.addMonitor(this.publisher.monitors);
-		transport.setToleratedPause(settings.failureDetector().heartbeatInterval().plus(settings.failureDetector().acceptablePause()));
+		transport.setToleratedPause(
+				settings.failureDetector().heartbeatInterval().plus(settings.failureDetector().acceptablePause()));
 		this.callability = new Callability(settings.failureDetector(), this.publisher::state,
 				transport::tryConversation,
 				CompletableFuture.delayedExecutor(Callability.ROUND.toMillis(), TimeUnit.MILLISECONDS, this.publisher),

@@ -195,7 +195,8 @@ final class InboundPeer implements Conversation.Listener {
 	}
 
 	private long readLimit(Conversation open) {
-		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes(), this.settings.maxPayloadBytes()) : this.settings.windowBytes();
+		return (open.windowBytes() > 0) ? Shares.ceilingOfWindow(open.windowBytes(), this.settings.maxPayloadBytes())
+				: this.settings.windowBytes();
 	}
 
 	private void report(Conversation open) {

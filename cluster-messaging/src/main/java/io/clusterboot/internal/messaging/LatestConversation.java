@@ -15,7 +15,9 @@ final class LatestConversation {
 
 	private volatile @Nullable InboundPeer latest;
 
-	/** The earlier conversations whose messages still waited when the latest one began. */
+	/**
+	 * The earlier conversations whose messages still waited when the latest one began.
+	 */
 	private volatile List<InboundPeer> earlier = List.of();
 
 	/**

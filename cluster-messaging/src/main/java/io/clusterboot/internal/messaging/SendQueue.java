@@ -194,7 +194,8 @@ final class SendQueue {
 		Consumer<Conversation> finished = this.onFinished;
 		boolean empty;
 		synchronized (this.backlog) {
-			if (!this.blocked.isEmpty() && (finished != null || this.blocked.stream().anyMatch(this.backlog::hasRoom))) {
+			if (!this.blocked.isEmpty()
+					&& (finished != null || this.blocked.stream().anyMatch(this.backlog::hasRoom))) {
 				this.backlog.notifyAll();
 			}
 			empty = this.backlog.isEmpty();

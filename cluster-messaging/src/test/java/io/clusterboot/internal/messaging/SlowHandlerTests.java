@@ -107,7 +107,8 @@ class SlowHandlerTests {
 			.messenger()
 			.handle(HandlerRegistration.of("tenant", (message) -> message.headers().remove("tenant"), String.class));
 		for (int i = 0; i < 30; i++) {
-			assertThat(this.sender.ask(this.nodes.node(1).id(), "tenant", "x", Map.of("tenant", "x".repeat(8000)), String.class, SOON))
+			assertThat(this.sender.ask(this.nodes.node(1).id(), "tenant", "x", Map.of("tenant", "x".repeat(8000)),
+					String.class, SOON))
 				.succeedsWithin(SOON);
 		}
 	}

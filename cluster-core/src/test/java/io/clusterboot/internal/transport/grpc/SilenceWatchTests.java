@@ -33,7 +33,8 @@ class SilenceWatchTests {
 
 	@Test
 	void waitsLongerIfLongerPausesAreTolerated() {
-		assertThat(silence(new SilenceWatch(true, Duration.ofSeconds(20)), 40)).containsOnlyOnce(Step.END).endsWith(Step.END);
+		assertThat(silence(new SilenceWatch(true, Duration.ofSeconds(20)), 40)).containsOnlyOnce(Step.END)
+			.endsWith(Step.END);
 	}
 
 	@Test
