@@ -22,6 +22,16 @@ public interface MessageCodec {
 	byte[] encode(Object payload);
 
 	/**
+	 * Encodes a payload whose declared type is known. By default, the type is ignored.
+	 * @param payload the payload, of a supported type
+	 * @param type the declared type, with its type arguments
+	 * @return the bytes, which must not be changed afterwards
+	 */
+	default byte[] encode(Object payload, Type type) {
+		return encode(payload);
+	}
+
+	/**
 	 * Decodes a payload.
 	 * @param bytes the received bytes, which may be invalid
 	 * @param type the expected type

@@ -1,6 +1,7 @@
 package io.clusterboot.messaging;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -57,7 +58,15 @@ public final class MessageNames {
 		if (type instanceof Class<?> known) {
 			return NAMES.get(known);
 		}
+		if (type instanceof GenericArrayType array) {
+			return componentName(array.getGenericComponentType()) + "[]";
+		}
 		return (type instanceof ParameterizedType generic) ? of(generic.getRawType()) : type.getTypeName();
+	}
+
+	private static String componentName(Type component) {
+		return (component instanceof ParameterizedType generic) ? ((Class<?>) generic.getRawType()).getSimpleName()
+				: of(component);
 	}
 
 }

@@ -10,12 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.messaging.MessageNames;
+import io.clusterboot.messaging.TypedPayload;
 
 /**
  * The codecs of a node. All nodes support {@code byte[]}, {@code String} and protobuf
@@ -46,15 +49,74 @@ public final class Codecs {
 	 */
 	public MessageCodec of(Type type) {
 		MessageCodec known = this.byType.get(type);
-		return (known != null) ? known : this.byType.computeIfAbsent(type, this::find);
+		return (known != null) ? known : this.byType.computeIfAbsent(type, this::require);
 	}
 
-	private MessageCodec find(Type type) {
-		return this.codecs.stream()
-			.filter((codec) -> codec.supports(type))
+	/**
+	 * Returns the codec of a type, if there is one.
+	 * @param type the type
+	 * @return the first one that supports it
+	 */
+	public Optional<MessageCodec> find(Type type) {
+		return this.codecs.stream().filter((codec) -> codec.supports(type)).findFirst();
+	}
+
+	private MessageCodec require(Type type) {
+		return find(type).orElseThrow(() -> noCodec(type));
+	}
+
+	private static IllegalArgumentException noCodec(Type type) {
+		return new IllegalArgumentException(
+				"No codec for " + type.getTypeName() + ": send byte[], String or a protobuf message, or add a codec");
+	}
+
+	/** Returns the name on the wire of a payload, which may be a {@link TypedPayload}. */
+	static String nameOf(Object payload) {
+		return MessageNames.of(((payload instanceof TypedPayload typed) ? typed.value() : payload).getClass());
+	}
+
+	/** Encodes a payload, which may be a {@link TypedPayload}. */
+	byte[] encode(Object payload) {
+		return (payload instanceof TypedPayload typed) ? encode(typed.value(), typed.type())
+				: of(payload.getClass()).encode(payload);
+	}
+
+	private byte[] encode(Object value, Type declared) {
+		// the name on the wire already tells which subclass of a sealed type it is
+		Type type = GenericTypes.alternatives(declared)
+			.stream()
+			.filter((alternative) -> GenericTypes.erase(alternative).isInstance(value))
 			.findFirst()
-			.orElseThrow(() -> new IllegalArgumentException("No codec for " + type.getTypeName()
-					+ ": send byte[], String or a protobuf message, or add a codec"));
+			.orElse(declared);
+		return this.codecs.stream()
+			.filter((codec) -> codec.supports(value.getClass()) || codec.supports(type))
+			.findFirst()
+			.orElseThrow(() -> noCodec(type))
+			.encode(value, type);
+	}
+
+	/**
+	 * Decodes an answer. A codec that cannot read a sealed type gets the permitted
+	 * subclass that has the name of the answer.
+	 */
+	Object decode(byte[] bytes, String name, Type type) {
+		try {
+			return of(type).decode(bytes, type);
+		}
+		catch (RuntimeException ex) {
+			List<Type> named = GenericTypes.alternatives(type)
+				.stream()
+				.filter((alternative) -> !alternative.equals(type) && MessageNames.of(alternative).equals(name))
+				.toList();
+			if (named.isEmpty()) {
+				throw ex;
+			}
+			if (named.size() > 1) {
+				throw new IllegalArgumentException(
+						named + " have the same name on the wire: give them different ones with @MessageName", ex);
+			}
+			return of(named.get(0)).decode(bytes, named.get(0));
+		}
 	}
 
 	/** Bytes as they are. */

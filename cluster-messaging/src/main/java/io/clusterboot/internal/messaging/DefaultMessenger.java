@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -227,8 +228,7 @@ public final class DefaultMessenger implements Messenger {
 		if (this.observer == null || InternalHandlers.contains(handler)) {
 			return null;
 		}
-		return this.observer
-			.sending(new OutgoingMessage(to, handler, MessageNames.of(payload.getClass()), ask, headers));
+		return this.observer.sending(new OutgoingMessage(to, handler, Codecs.nameOf(payload), ask, headers));
 	}
 
 	private void end(@Nullable Sending sending, @Nullable RuntimeException failure) {
@@ -246,7 +246,7 @@ public final class DefaultMessenger implements Messenger {
 			Map<String, String> headers) {
 		byte[] bytes;
 		try {
-			bytes = this.codecs.of(payload.getClass()).encode(payload);
+			bytes = this.codecs.encode(payload);
 		}
 		catch (RuntimeException ex) {
 			UndeliveredException failure = new UndeliveredException(Reason.NOT_ENCODABLE,
@@ -254,8 +254,7 @@ public final class DefaultMessenger implements Messenger {
 			failure.initCause(ex);
 			throw failure;
 		}
-		Envelope message = new Envelope(kind, handler, MessageNames.of(payload.getClass()), correlation, headers,
-				bytes);
+		Envelope message = new Envelope(kind, handler, Codecs.nameOf(payload), correlation, headers, bytes);
 		this.limits.check(message);
 		return message;
 	}
@@ -265,14 +264,12 @@ public final class DefaultMessenger implements Messenger {
 		if (reply.type().isEmpty()) {
 			return null;
 		}
-		// answers of an abstract type have different names; the codec checks them
-		boolean concrete = !(type instanceof Class<?> raw) || raw.isArray() || !Modifier.isAbstract(raw.getModifiers());
-		if (concrete && !reply.type().equals(MessageNames.of(type))) {
+		if (!reply.type().equals(MessageNames.of(type)) && !hasSeveralNames(type)) {
 			throw new UndeliveredException(Reason.UNKNOWN_TYPE,
 					"the answer is a '" + reply.type() + "' and not a '" + MessageNames.of(type) + "'", true);
 		}
 		try {
-			return (T) this.codecs.of(type).decode(reply.payload(), type);
+			return (T) this.codecs.decode(reply.payload(), reply.type(), type);
 		}
 		catch (RuntimeException ex) {
 			UndeliveredException failure = new UndeliveredException(Reason.MALFORMED, "not a readable answer: " + ex,
@@ -280,6 +277,14 @@ public final class DefaultMessenger implements Messenger {
 			failure.initCause(ex);
 			throw failure;
 		}
+	}
+
+	/** Answers of an abstract type have different names; the codec checks them. */
+	private static boolean hasSeveralNames(Type type) {
+		Class<?> raw = GenericTypes.erase(type);
+		boolean hasOneName = raw.isArray()
+				|| (!type.equals(raw) && List.of(List.class, Set.class, Map.class).contains(raw));
+		return !hasOneName && Modifier.isAbstract(raw.getModifiers());
 	}
 
 	@Override

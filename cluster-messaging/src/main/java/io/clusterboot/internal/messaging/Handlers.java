@@ -14,7 +14,6 @@ import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
-import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -226,8 +225,8 @@ final class Handlers {
 			String type = "";
 			byte[] bytes = new byte[0];
 			if (value != null) {
-				type = MessageNames.of(value.getClass());
-				bytes = Handlers.this.codecs.of(value.getClass()).encode(value);
+				type = Codecs.nameOf(value);
+				bytes = Handlers.this.codecs.encode(value);
 				Handlers.this.limits.checkPayload(bytes);
 			}
 			return new Envelope(Envelope.Kind.REPLY, "", type, this.message.correlation(), Map.of(), bytes);
