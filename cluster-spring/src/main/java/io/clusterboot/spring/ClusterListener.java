@@ -22,6 +22,9 @@ import org.springframework.messaging.handler.annotation.Payload;
  * The answer to an ask is the return value, or the result of the returned future. If the
  * method throws an exception, the ask fails. Several methods may handle the same name if
  * the types of their payloads differ.
+ * <p>
+ * The method can be a {@code suspend} function of Kotlin. If its bean has a scope, each
+ * message goes to the current instance.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -108,6 +108,12 @@ class ClusterRuntimeHintsTests {
 	}
 
 	@Test
+	void registersTheTypeArgumentsOfInheritedMethods() {
+		assertBound(Entry.class, "key");
+		assertBound(Note.class, "text");
+	}
+
+	@Test
 	void registersTheSubclassesOfSealedTypesAtAnyDepth() {
 		assertBound(Card.class, "number");
 		assertBound(Split.class, "parts");
@@ -146,8 +152,28 @@ class ClusterRuntimeHintsTests {
 
 	}
 
+	interface Archive<T> {
+
+		Map<String, T[]> all();
+
+	}
+
+	static class Inbox<T> {
+
+		@ClusterListener("notes")
+		void onAll(List<T> values) {
+		}
+
+	}
+
+	record Entry(String key) {
+	}
+
+	record Note(String text) {
+	}
+
 	@ClusterExchange
-	interface Prices {
+	interface Prices extends Archive<Entry> {
 
 		CompletableFuture<List<Quote>> prices(Set<Symbol> symbols) throws SoldOutException;
 
@@ -159,7 +185,7 @@ class ClusterRuntimeHintsTests {
 
 	}
 
-	static class Listener {
+	static class Listener extends Inbox<Note> {
 
 		@ClusterListener("orders")
 		Optional<Receipt> onOrder(Order order, @Header Tenant tenant, NodeId sender) {

@@ -31,8 +31,8 @@ import io.clusterboot.spring.observation.MicrometerMessageObserver;
 import io.micrometer.observation.ObservationRegistry;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -118,8 +118,8 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
-	ClusterServiceExporter clusterServiceExporter(ListableBeanFactory beans, Cluster cluster, Messenger messenger,
-			Codecs codecs, ClusterMessagingProperties properties) {
+	ClusterServiceExporter clusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster,
+			Messenger messenger, Codecs codecs, ClusterMessagingProperties properties) {
 		return new ClusterServiceExporter(beans, cluster, messenger, codecs, properties.service().concurrency(),
 				properties.settings().maxPayloadBytes());
 	}
@@ -143,9 +143,9 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor(
-			ObjectProvider<Messenger> messenger, ObjectProvider<ClusterMessagingProperties> properties,
-			ObjectProvider<Validator> validator) {
-		return new ClusterListenerAnnotationBeanPostProcessor(messenger,
+			ConfigurableListableBeanFactory beans, ObjectProvider<Messenger> messenger,
+			ObjectProvider<ClusterMessagingProperties> properties, ObjectProvider<Validator> validator) {
+		return new ClusterListenerAnnotationBeanPostProcessor(beans, messenger,
 				() -> properties.getObject().listener().concurrency(), validator);
 	}
 

@@ -28,21 +28,15 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Positive;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Scope;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
@@ -54,7 +48,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link ClusterListener @ClusterListener} methods.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class ClusterListenerTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -210,15 +203,6 @@ class ClusterListenerTests {
 	}
 
 	@Test
-	void warnsAboutABeanThatIsCreatedTooLate(CapturedOutput output) {
-		this.node.withUserConfiguration(Late.class).run((context) -> {
-			context.getBean("lateListener");
-			context.getBean("lateListener");
-			assertThat(output.getAll().split("The @ClusterListener methods of the bean 'lateListener'")).hasSize(2);
-		});
-	}
-
-	@Test
 	void rejectsAPayloadOfAnUnsupportedType() {
 		this.node.withUserConfiguration(Curious.class)
 			.run((context) -> assertThat(context.getBean(ClusterTemplate.class)
@@ -317,25 +301,6 @@ class ClusterListenerTests {
 
 		@ClusterListener("anything")
 		void anything(Object payload) {
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class Late {
-
-		@Bean
-		@Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
-		LateListener lateListener() {
-			return new LateListener();
-		}
-
-	}
-
-	static class LateListener {
-
-		@ClusterListener("late")
-		void late(String text) {
 		}
 
 	}

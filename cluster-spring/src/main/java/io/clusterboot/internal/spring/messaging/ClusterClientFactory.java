@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
+import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
+import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.routing.Router;
 import io.clusterboot.routing.RouterSettings;
 import io.clusterboot.routing.RoutingStrategy;
 import io.clusterboot.spring.ClusterExchange;
-import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -59,7 +61,9 @@ public final class ClusterClientFactory implements DisposableBean {
 					+ " uses consistent hashing. Annotate the parameter that chooses the member with @RoutingKey");
 		}
 		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.askTimeout;
-		return new Route(service, createRouter(settings), this.messenger, timeout, exchange.idempotent());
+		MessageSender sender = (service.isSuspending() && !(service.returnType() instanceof FluxAdapter))
+				? new CancellableCalls(this.messenger, service.handlerName(), timeout) : this.messenger;
+		return new Route(service, createRouter(settings, sender), sender, timeout, exchange.idempotent());
 	}
 
 	private RouterSettings settings(ServiceMethod service, ExchangeSettings exchange) {
@@ -79,8 +83,8 @@ public final class ClusterClientFactory implements DisposableBean {
 		return configured;
 	}
 
-	private synchronized Router createRouter(RouterSettings settings) {
-		Router router = this.routerFactory.createRouter(settings);
+	private synchronized Router createRouter(RouterSettings settings, MessageSender sender) {
+		Router router = this.routerFactory.createRouter(settings, sender);
 		this.routers.add(router);
 		return router;
 	}

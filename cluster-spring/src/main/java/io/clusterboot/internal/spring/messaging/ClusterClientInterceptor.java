@@ -1,14 +1,17 @@
 package io.clusterboot.internal.spring.messaging;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.routing.Router;
@@ -17,9 +20,11 @@ import io.clusterboot.spring.ClusterExchange;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 
 /**
  * {@link MethodInterceptor} that sends the calls of a
@@ -29,8 +34,6 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 
 	private final Class<?> type;
 
-	private final Function<Method, Route> routeFactory;
-
 	private final Map<Method, Route> routes = new ConcurrentHashMap<>();
 
 	/**
@@ -39,7 +42,6 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 	 */
 	ClusterClientInterceptor(Class<?> type, Function<Method, Route> routeFactory) {
 		this.type = type;
-		this.routeFactory = routeFactory;
 		ServiceMethod.methods(type).forEach((method) -> this.routes.put(method, routeFactory.apply(method)));
 	}
 
@@ -51,22 +53,53 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 		}
 		@Nullable Object[] arguments = invocation.getArguments();
 		if (method.isDefault() && invocation instanceof ProxyMethodInvocation call) {
-			Class<?> declaring = method.getDeclaringClass();
-			return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
-				.unreflectSpecial(method, declaring)
-				.bindTo(call.getProxy())
-				.invokeWithArguments(arguments);
+			Invocation body = defaultMethod(method, call.getProxy());
+			return KotlinDetector.isSuspendingFunction(method) ? Coroutines.runDefault(method, body, arguments)
+					: body.invoke(arguments);
 		}
-		Route route = this.routes.computeIfAbsent(method, this.routeFactory);
-		if (route.method.returnsFlux()) {
-			return route.flux(arguments);
+		Route route = route(method);
+		// For a suspend function, Spring's proxy awaits the publisher that it gets here.
+		if (route.method.returnType() instanceof FluxAdapter stream) {
+			return route.stream(stream, arguments);
+		}
+		if (route.messenger instanceof CancellableCalls calls) {
+			return route.suspend(calls, arguments);
 		}
 		try {
-			return route.method.returnType().toReturnValue(() -> route.ask(arguments));
+			return route.method.returnType().toReturnValue(() -> route.ask(arguments, Map.of()));
 		}
 		catch (HandlerFailedException ex) {
 			throw route.method.declaredException(ex);
 		}
+	}
+
+	private static Invocation defaultMethod(Method method, Object proxy) throws IllegalAccessException {
+		Class<?> declaring = method.getDeclaringClass();
+		MethodHandle body = MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
+			.unreflectSpecial(method, declaring)
+			.bindTo(proxy);
+		return (arguments) -> {
+			try {
+				return body.invokeWithArguments(arguments);
+			}
+			catch (Throwable ex) {
+				throw Invocation.rethrow(ex);
+			}
+		};
+	}
+
+	/** A method that the interface declares again has the route of that declaration. */
+	private Route route(Method method) {
+		Route route = this.routes.get(method);
+		return (route != null) ? route
+				: this.routes.computeIfAbsent(method,
+						(inherited) -> this.routes.entrySet()
+							.stream()
+							.filter((known) -> known.getKey().getName().equals(inherited.getName())
+									&& Arrays.equals(known.getKey().getParameterTypes(), inherited.getParameterTypes()))
+							.findFirst()
+							.orElseThrow()
+							.getValue());
 	}
 
 	/**
@@ -80,18 +113,27 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 	 */
 	record Route(ServiceMethod method, Router router, MessageSender messenger, Duration timeout, boolean idempotent) {
 
-		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments) {
-			CompletableFuture<byte @Nullable []> answer = ask(arguments, byte[].class);
+		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments, Map<String, String> headers) {
+			CompletableFuture<byte @Nullable []> answer = ask(arguments, headers, byte[].class);
 			return answer.thenApply(this.method::decodeAnswer);
 		}
 
-		private Object flux(@Nullable Object[] arguments) {
-			return FluxClient.create(this.messenger, this.method.handlerName(), this.timeout,
-					() -> ask(arguments, Arguments.class), this.method::decodeElement);
+		private Object suspend(CancellableCalls calls, @Nullable Object[] arguments) {
+			return Coroutines.withUnit(
+					calls.call((headers) -> ask(arguments, headers))
+						.onErrorMap(HandlerFailedException.class, this.method::declaredException),
+					this.method.returnType().valueType());
 		}
 
-		private <T> CompletableFuture<@Nullable T> ask(@Nullable Object[] arguments, Class<T> answer) {
-			return this.router.ask(new AskRequest<>(this.method.encodeArguments(arguments), Map.of(),
+		private Object stream(FluxAdapter stream, @Nullable Object[] arguments) {
+			Flux<Object> elements = FluxClient.create(this.messenger, this.method.handlerName(), this.timeout,
+					() -> ask(arguments, Map.of(), Arguments.class), this.method::decodeElement);
+			return this.method.isSuspending() ? elements : stream.fromFlux(elements);
+		}
+
+		private <T> CompletableFuture<@Nullable T> ask(@Nullable Object[] arguments, Map<String, String> headers,
+				Class<T> answer) {
+			return this.router.ask(new AskRequest<>(this.method.encodeArguments(arguments), headers,
 					this.method.routingKey(arguments), answer, this.timeout, this.idempotent));
 		}
 

@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.messaging;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,14 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.EmbeddedValueResolverAware;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.stereotype.Component;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 import org.springframework.validation.Validator;
@@ -34,10 +38,13 @@ import org.springframework.validation.Validator;
 /**
  * {@link BeanPostProcessor} that detects {@link ClusterListener @ClusterListener}
  * methods. It registers them as message handlers once all singletons exist, before this
- * node joins the cluster.
+ * node joins the cluster. It finds those of singletons on their instances, and those of
+ * scoped and lazy beans on the types that their definitions declare.
  */
 public final class ClusterListenerAnnotationBeanPostProcessor
 		implements BeanPostProcessor, SmartInitializingSingleton, EmbeddedValueResolverAware {
+
+	private final ConfigurableListableBeanFactory beans;
 
 	private final ObjectProvider<Messenger> messenger;
 
@@ -47,15 +54,18 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	private final Map<String, List<DetectedListener>> listenersByName = new LinkedHashMap<>();
 
-	/** The types without listeners, or whose beans are created too late. */
-	private final Set<Class<?>> ignoredTypes = ConcurrentHashMap.newKeySet();
+	private final Set<Class<?>> typesWithoutListeners = ConcurrentHashMap.newKeySet();
+
+	/** The beans whose listeners were detected, or reported as being too late. */
+	private final Set<String> knownBeans = ConcurrentHashMap.newKeySet();
 
 	private boolean registered;
 
 	private StringValueResolver resolver = (value) -> value;
 
-	public ClusterListenerAnnotationBeanPostProcessor(ObjectProvider<Messenger> messenger,
-			IntSupplier defaultConcurrency, ObjectProvider<Validator> validator) {
+	public ClusterListenerAnnotationBeanPostProcessor(ConfigurableListableBeanFactory beans,
+			ObjectProvider<Messenger> messenger, IntSupplier defaultConcurrency, ObjectProvider<Validator> validator) {
+		this.beans = beans;
 		this.messenger = messenger;
 		this.defaultConcurrency = defaultConcurrency;
 		this.validator = validator;
@@ -69,23 +79,60 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		Class<?> type = AopUtils.getTargetClass(bean);
-		// the listeners of a scoped bean are invoked through its proxy
-		if (this.ignoredTypes.contains(type) || ScopedProxyUtils.isScopedTarget(beanName)) {
+		String name = ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName)
+				: beanName;
+		if (isRegistered()) {
+			if (!this.knownBeans.contains(name) && !listenersOf(type).isEmpty() && this.knownBeans.add(name)) {
+				Loggers.MESSAGING.warn(
+						"The @ClusterListener methods of the bean '{}' receive no messages, as they were "
+								+ "not known at the start. Declare its class as the return type of its @Bean method",
+						name);
+			}
 			return bean;
 		}
-		Map<Method, ClusterListener> methods = findListeners(type);
-		if (methods.isEmpty()) {
-			this.ignoredTypes.add(type);
+		Map<Method, ClusterListener> listeners = listenersOf(type);
+		if (listeners.isEmpty()) {
+			return bean;
 		}
-		else if (isRegistered()) {
-			Loggers.MESSAGING.warn("The @ClusterListener methods of the bean '{}' receive no messages, as it was "
-					+ "created after the start. Declare it as a singleton without @Lazy", beanName);
-			this.ignoredTypes.add(type);
+		if (MessageReceiver.isSingleton(name, this.beans)) {
+			this.knownBeans.add(name);
+			listeners.forEach((method, listener) -> add(MessageReceiver.of(bean),
+					AopUtils.selectInvocableMethod(method, bean.getClass()), genericType(name, type), listener));
 		}
 		else {
-			methods.forEach((method, listener) -> add(bean, method, listener));
+			addByName(name, type);
 		}
 		return bean;
+	}
+
+	private Map<Method, ClusterListener> listenersOf(Class<?> type) {
+		if (this.typesWithoutListeners.contains(type)) {
+			return Map.of();
+		}
+		Map<Method, ClusterListener> listeners = findListeners(type);
+		if (listeners.isEmpty()) {
+			this.typesWithoutListeners.add(type);
+		}
+		return listeners;
+	}
+
+	/** Adds the listeners of a bean that is looked up for each message. */
+	private void addByName(String name, Class<?> type) {
+		Map<Method, ClusterListener> listeners = listenersOf(type);
+		if (!listeners.isEmpty() && this.knownBeans.add(name)) {
+			MessageReceiver receiver = MessageReceiver.of(name, this.beans);
+			listeners.forEach((method, listener) -> add(receiver, method, genericType(name, type), listener));
+		}
+	}
+
+	/** Only the definition of a bean knows the arguments of its own generic class. */
+	private Type genericType(String name, Class<?> type) {
+		if (type.getTypeParameters().length == 0 || !this.beans.containsBeanDefinition(name)) {
+			return type;
+		}
+		ResolvableType declared = this.beans.getMergedBeanDefinition(MessageReceiver.targetName(name, this.beans))
+			.getResolvableType();
+		return (declared.toClass() == type) ? declared.getType() : type;
 	}
 
 	public static Map<Method, ClusterListener> findListeners(Class<?> type) {
@@ -111,10 +158,9 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 				&& !AnnotatedElementUtils.isAnnotated(type, Component.class);
 	}
 
-	private synchronized void add(Object bean, Method method, ClusterListener listener) {
-		Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+	private synchronized void add(MessageReceiver bean, Method method, Type beanType, ClusterListener listener) {
 		this.listenersByName.computeIfAbsent(resolve(listener.value()), (name) -> new ArrayList<>())
-			.add(new DetectedListener(new ListenerMethod(bean, invocable, this.validator),
+			.add(new DetectedListener(new ListenerMethod(bean, method, beanType, this.validator),
 					resolve(listener.concurrency())));
 	}
 
@@ -125,10 +171,23 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	@Override
 	public synchronized void afterSingletonsInstantiated() {
+		for (String name : this.beans.getBeanDefinitionNames()) {
+			Class<?> type = isCreatedOnDemand(name)
+					? this.beans.getType(MessageReceiver.targetName(name, this.beans), false) : null;
+			if (type != null) {
+				addByName(name, ClassUtils.getUserClass(type));
+			}
+		}
 		this.registered = true;
 		int concurrency = this.defaultConcurrency.getAsInt();
 		Messenger target = this.messenger.getObject();
 		this.listenersByName.forEach((name, listeners) -> target.handle(handler(name, listeners, concurrency)));
+	}
+
+	/** A {@code FactoryBean} creates its product when that is first used. */
+	private boolean isCreatedOnDemand(String name) {
+		return !ScopedProxyUtils.isScopedTarget(name) && !this.beans.getBeanDefinition(name).isAbstract()
+				&& (!this.beans.containsSingleton(name) || this.beans.isFactoryBean(name));
 	}
 
 	private static HandlerRegistration handler(String name, List<DetectedListener> listeners, int defaultConcurrency) {
@@ -148,6 +207,8 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 			concurrency = Math.max(concurrency, StringUtils.hasText(listener.concurrency)
 					? Integer.parseInt(listener.concurrency) : defaultConcurrency);
 		}
+		addKindsOfCollection(byAlias);
+		addKindsOfCollection(types);
 		MessageHandler handler = (message) -> {
 			ListenerMethod method = byAlias.get(message.type());
 			if (method == null) {
@@ -156,6 +217,15 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 			return method.handle(message);
 		};
 		return new HandlerRegistration(name, types, concurrency, false, handler);
+	}
+
+	/** A collection is sent as a list or a set. A method for one of these comes first. */
+	private static <T> void addKindsOfCollection(Map<String, T> byAlias) {
+		T collection = byAlias.get(MessageNames.of(Collection.class));
+		if (collection != null) {
+			byAlias.putIfAbsent(MessageNames.of(List.class), collection);
+			byAlias.putIfAbsent(MessageNames.of(Set.class), collection);
+		}
 	}
 
 	private record DetectedListener(ListenerMethod method, String concurrency) {

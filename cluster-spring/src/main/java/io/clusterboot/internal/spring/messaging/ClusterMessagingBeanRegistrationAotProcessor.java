@@ -6,8 +6,10 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 		}
 		return (generationContext, beanRegistrationCode) -> {
 			RuntimeHints hints = generationContext.getRuntimeHints();
-			listeners.forEach((method) -> registerListener(method, hints.reflection()));
+			listeners.forEach((method) -> registerListener(method, bean.getBeanType().getType(), hints.reflection()));
 			services.forEach((type) -> registerService(type, hints.reflection()));
 			if (bean.getBeanName().startsWith(ClusterClientsRegistrar.BEAN_NAME_PREFIX)) {
 				hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(bean.getBeanClass()));
@@ -51,14 +53,9 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 		};
 	}
 
-	private void registerListener(Method method, ReflectionHints hints) {
+	private void registerListener(Method method, Type bean, ReflectionHints hints) {
 		hints.registerMethod(method, ExecutableMode.INVOKE);
-		for (Parameter parameter : method.getParameters()) {
-			if (ListenerMethod.isPayload(parameter)) {
-				registerPayload(parameter.getParameterizedType(), hints);
-			}
-		}
-		registerAnswer(method, hints);
+		registerPayloads(new Signature(method, bean), ListenerMethod::isPayload, hints);
 	}
 
 	private void registerService(Class<?> type, ReflectionHints hints) {
@@ -67,22 +64,20 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 		}
 		for (Method method : ServiceMethod.methods(type)) {
 			hints.registerMethod(method, ExecutableMode.INVOKE);
-			for (Type parameter : method.getGenericParameterTypes()) {
-				registerPayload(parameter, hints);
-			}
-			registerAnswer(method, hints);
+			registerPayloads(new Signature(method, type), (parameter) -> true, hints);
 			for (Class<?> exception : method.getExceptionTypes()) {
 				hints.registerType(exception, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 			}
 		}
 	}
 
-	private void registerAnswer(Method method, ReflectionHints hints) {
-		registerPayload(ReturnTypeAdapter.forType(method.getGenericReturnType()).answerType(), hints);
-	}
-
-	private void registerPayload(Type type, ReflectionHints hints) {
-		registerPayload(type, hints, new HashSet<>());
+	private void registerPayloads(Signature signature, Predicate<Parameter> isPayload, ReflectionHints hints) {
+		Set<Type> seen = new HashSet<>();
+		Stream
+			.concat(signature.parameters().stream().filter(isPayload).map(signature::typeOf),
+					Stream.of(signature.returnType().valueType()))
+			.flatMap((type) -> GenericTypes.parts(type.resolved()))
+			.forEach((type) -> registerPayload(type, hints, seen));
 	}
 
 	private void registerPayload(Type type, ReflectionHints hints, Set<Type> seen) {

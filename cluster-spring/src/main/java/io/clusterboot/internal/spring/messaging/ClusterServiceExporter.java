@@ -1,13 +1,16 @@
 package io.clusterboot.internal.spring.messaging;
 
+import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterExchange;
@@ -15,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
@@ -26,7 +29,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class ClusterServiceExporter implements SmartInitializingSingleton, DisposableBean {
 
-	private final ListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beans;
 
 	private final Cluster cluster;
 
@@ -40,8 +43,8 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 
 	private @Nullable FluxServer fluxServer;
 
-	public ClusterServiceExporter(ListableBeanFactory beans, Cluster cluster, Messenger messenger, Codecs codecs,
-			int concurrency, int maxPayloadBytes) {
+	public ClusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster, Messenger messenger,
+			Codecs codecs, int concurrency, int maxPayloadBytes) {
 		this.beans = beans;
 		this.cluster = cluster;
 		this.messenger = messenger;
@@ -55,10 +58,14 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 		Map<Class<?>, String> services = new LinkedHashMap<>();
 		for (String name : this.beans.getBeanNamesForAnnotation(ClusterExchange.class)) {
 			if (!name.startsWith(ClusterClientsRegistrar.BEAN_NAME_PREFIX) && !ScopedProxyUtils.isScopedTarget(name)) {
-				addInterfaces(name, this.beans.getType(name), services);
+				addInterfaces(name, typeOf(name), services);
 			}
 		}
-		services.forEach((type, name) -> export(type, this.beans.getBean(name)));
+		services.forEach((type, name) -> export(type, name));
+	}
+
+	private @Nullable Class<?> typeOf(String name) {
+		return this.beans.getType(MessageReceiver.targetName(name, this.beans));
 	}
 
 	private static void addInterfaces(String name, @Nullable Class<?> bean, Map<Class<?>, String> services) {
@@ -77,22 +84,57 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 			.toList();
 	}
 
-	private void export(Class<?> type, Object bean) {
-		ServiceMethod.methods(type).forEach((method) -> {
+	private void export(Class<?> type, String name) {
+		MessageReceiver receiver = MessageReceiver.isSingleton(name, this.beans)
+				? MessageReceiver.of(this.beans.getBean(name)) : MessageReceiver.of(name, this.beans);
+		Class<?> bean = Objects.requireNonNull(typeOf(name));
+		for (Method method : ServiceMethod.methods(type)) {
 			ServiceMethod service = new ServiceMethod(type, method, this.codecs);
-			HandlerRegistration registration = service.returnsFlux() ? fluxRegistration(service, bean)
-					: HandlerRegistration.of(service.handlerName(),
-							(message) -> service.encodeReturnValue(service.invoke(bean, message)), Arguments.class);
-			this.messenger.handle(registration.withConcurrency(this.concurrency));
-		});
+			service.checkImplementation(bean);
+			Invocation invocation = (arguments) -> receiver.bind(method).invoke(arguments);
+			this.messenger.handle(registration(service, invocation).withConcurrency(this.concurrency));
+		}
+	}
+
+	private HandlerRegistration registration(ServiceMethod service, Invocation invocation) {
+		if (service.returnType() instanceof FluxAdapter stream) {
+			return streamRegistration(service, stream, invocation);
+		}
+		if (service.isSuspending()) {
+			return suspendingRegistration(service, invocation);
+		}
+		return HandlerRegistration.of(service.handlerName(),
+				(message) -> service.encodeReturnValue(invocation.invoke(service.decodeArguments(message))),
+				Arguments.class);
 	}
 
 	/** The same handler opens a flux and handles the requests for it. */
-	private HandlerRegistration fluxRegistration(ServiceMethod service, Object bean) {
+	private HandlerRegistration streamRegistration(ServiceMethod service, FluxAdapter stream, Invocation invocation) {
 		FluxServer server = fluxServer();
-		return HandlerRegistration.of(service.handlerName(), (message) -> (message.payload() instanceof Arguments)
-				? server.open(service.invoke(bean, message), message, service::encodeElement) : server.handle(message),
-				Arguments.class, String.class);
+		return HandlerRegistration.of(service.handlerName(), (message) -> {
+			if (!(message.payload() instanceof Arguments)) {
+				return server.handle(message);
+			}
+			@Nullable Object[] arguments = service.decodeArguments(message);
+			if (service.isSuspending()) {
+				return server.open(Coroutines.toFlux(invocation, arguments), message, service::encodeElement);
+			}
+			Object returned = invocation.invoke(arguments);
+			return server.open((returned != null) ? stream.toFlux(returned) : null, message, service::encodeElement);
+		}, Arguments.class, String.class);
+	}
+
+	/** The same handler starts a call and cancels it. */
+	private static HandlerRegistration suspendingRegistration(ServiceMethod service, Invocation invocation) {
+		RunningCalls calls = new RunningCalls();
+		return HandlerRegistration.of(service.handlerName(), (message) -> {
+			if (message.payload() instanceof Arguments) {
+				return service.encodeReturnValue(
+						calls.run(Coroutines.toMono(invocation, service.decodeArguments(message)), message));
+			}
+			calls.cancel(message);
+			return null;
+		}, Arguments.class, String.class);
 	}
 
 	private FluxServer fluxServer() {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.routing.Router;
 import io.clusterboot.routing.RouterSettings;
@@ -73,7 +74,12 @@ public final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 
 	/** Creates a router that the caller must close. */
 	Router createRouter(RouterSettings settings) {
-		return new Router(this.cluster, this.messenger, settings, this.executor);
+		return createRouter(settings, this.messenger);
+	}
+
+	/** Creates a router with a sender of its own, which the caller must close. */
+	Router createRouter(RouterSettings settings, MessageSender sender) {
+		return new Router(this.cluster, sender, settings, this.executor);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -11,19 +10,20 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
+import io.clusterboot.messaging.TypedPayload;
 import io.clusterboot.spring.ClusterListener;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.MethodParameter;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
@@ -45,13 +45,13 @@ final class ListenerMethod implements MessageHandler {
 
 	private static final TypeDescriptor STRING = TypeDescriptor.valueOf(String.class);
 
-	private final Object bean;
+	private final MessageReceiver bean;
 
 	private final Method method;
 
 	private final List<Function<IncomingMessage, @Nullable Object>> arguments = new ArrayList<>();
 
-	private final ReturnTypeAdapter returnType;
+	private final Signature signature;
 
 	private final ObjectProvider<Validator> validator;
 
@@ -60,18 +60,19 @@ final class ListenerMethod implements MessageHandler {
 	/**
 	 * Creates the handler.
 	 * @param bean the bean
-	 * @param method the method, which must be invocable on the bean
+	 * @param method the method
+	 * @param beanType the type of the bean, which resolves type variables
 	 * @throws IllegalStateException if the parameters of the method are invalid
 	 */
-	ListenerMethod(Object bean, Method method, ObjectProvider<Validator> validator) {
+	ListenerMethod(MessageReceiver bean, Method method, Type beanType, ObjectProvider<Validator> validator) {
 		this.bean = bean;
 		this.validator = validator;
 		this.method = method;
-		this.returnType = ReturnTypeAdapter.forType(method.getGenericReturnType());
-		SendableTypes.check(this.returnType.answerType(), method);
-		method.setAccessible(true);
-		for (int i = 0; i < method.getParameterCount(); i++) {
-			this.arguments.add(argument(method.getParameters()[i], new MethodParameter(method, i)));
+		this.signature = new Signature(method, beanType);
+		SendableTypes.check(this.signature.returnType().answerType(), method);
+		for (int i = 0; i < this.signature.parameters().size(); i++) {
+			this.arguments.add(argument(this.signature.parameters().get(i),
+					new MethodParameter(method, i).withContainingClass(GenericTypes.erase(beanType))));
 		}
 		if (this.payloadType == null) {
 			throw new IllegalStateException("@ClusterListener method " + method
@@ -98,7 +99,8 @@ final class ListenerMethod implements MessageHandler {
 			throw new IllegalStateException("@ClusterListener method " + this.method
 					+ " has more than one parameter for the payload. Annotate headers with @Header");
 		}
-		this.payloadType = parameter.getParameterizedType();
+		this.payloadType = parameter.getType().isPrimitive() ? parameter.getType()
+				: this.signature.typeOf(parameter).resolved();
 		SendableTypes.check(this.payloadType, this.method);
 		for (Annotation annotation : parameter.getAnnotations()) {
 			Object[] groups = ValidationAnnotationUtils.determineValidationHints(annotation);
@@ -167,39 +169,37 @@ final class ListenerMethod implements MessageHandler {
 	 * permitted subclasses of a sealed type.
 	 */
 	List<Type> payloadTypes() {
-		List<Type> types = new ArrayList<>();
-		addConcrete(Objects.requireNonNull(this.payloadType), types);
+		List<Type> types = GenericTypes.alternatives(Objects.requireNonNull(this.payloadType));
+		types.forEach((type) -> checkIsConcrete(GenericTypes.erase(type)));
 		return types;
 	}
 
-	private void addConcrete(Type type, List<Type> types) {
-		if (type instanceof Class<?> known && known.isSealed() && Modifier.isAbstract(known.getModifiers())) {
-			Stream.of(known.getPermittedSubclasses()).forEach((subclass) -> addConcrete(subclass, types));
-			return;
-		}
-		Class<?> raw = ResolvableType.forType(type).toClass();
+	private void checkIsConcrete(Class<?> raw) {
 		boolean collection = Collection.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw);
 		boolean concrete = !Modifier.isAbstract(raw.getModifiers()) && raw != Object.class;
-		if (!collection && !concrete && !raw.isArray() && !raw.isPrimitive()) {
+		if (!collection && !concrete && !raw.isArray() && !raw.isPrimitive() && !raw.isEnum()) {
 			throw new IllegalStateException("The payload of @ClusterListener method " + this.method + " is of type "
 					+ raw.getName() + ", which does not tell the class of a message. Use a concrete or a sealed type");
 		}
-		types.add(type);
 	}
 
 	@Override
 	public @Nullable Object handle(IncomingMessage message) throws Exception {
 		Object[] values = this.arguments.stream().map((argument) -> argument.apply(message)).toArray();
-		try {
-			return this.returnType.toAnswer(this.method.invoke(this.bean, values));
+		Invocation invocation = this.bean.bind(this.method);
+		Object answer = this.signature.returnType()
+			.toAnswer(this.signature.isSuspending() ? Coroutines.runBlocking(invocation, values)
+					: invocation.invoke(values));
+		Type type = this.signature.returnType().answerType();
+		if (type instanceof Class<?>) {
+			return answer;
 		}
-		catch (InvocationTargetException ex) {
-			Throwable cause = ex.getTargetException();
-			if (cause instanceof Exception failure) {
-				throw failure;
-			}
-			throw (Error) cause;
-		}
+		return (answer instanceof CompletionStage<?> stage) ? stage.thenApply((value) -> typed(value, type))
+				: typed(answer, type);
+	}
+
+	private static @Nullable Object typed(@Nullable Object answer, Type type) {
+		return (answer != null) ? new TypedPayload(answer, type) : null;
 	}
 
 	@Override

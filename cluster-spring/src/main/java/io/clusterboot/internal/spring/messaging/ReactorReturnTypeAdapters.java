@@ -1,15 +1,13 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.messaging.GenericTypes;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-
-import org.springframework.core.ResolvableType;
 
 /**
  * {@link ReturnTypeAdapter}s for the publishers of Reactor. Loaded only if Reactor is on
@@ -22,19 +20,17 @@ final class ReactorReturnTypeAdapters {
 	private ReactorReturnTypeAdapters() {
 	}
 
-	static @Nullable ReturnTypeAdapter forType(ResolvableType type) {
-		Class<?> raw = type.toClass();
-		if (raw == Mono.class) {
-			return new MonoAdapter(type.getGeneric(0).getType());
+	static @Nullable ReturnTypeAdapter forType(DeclaredType type) {
+		if (type.rawType() == Mono.class) {
+			return new MonoAdapter(type.content());
 		}
-		return (raw == Flux.class)
-				? new FluxAdapter(ResolvableType.forClassWithGenerics(List.class, type.getGeneric(0)).getType()) : null;
+		return (type.rawType() == Flux.class) ? new FluxAdapter(type.content()) : null;
 	}
 
 	private static final class MonoAdapter extends ReturnTypeAdapter {
 
-		private MonoAdapter(Type answerType) {
-			super(answerType);
+		private MonoAdapter(DeclaredType valueType) {
+			super(valueType);
 		}
 
 		@Override
@@ -49,15 +45,29 @@ final class ReactorReturnTypeAdapters {
 
 	}
 
-	private static final class FluxAdapter extends ReturnTypeAdapter {
+	/** A stream of elements. Subclasses convert other kinds of streams. */
+	static class FluxAdapter extends ReturnTypeAdapter {
 
-		private FluxAdapter(Type answerType) {
-			super(answerType);
+		FluxAdapter(DeclaredType element) {
+			super(element);
+		}
+
+		@Override
+		Type answerType() {
+			return GenericTypes.listOf(valueType().resolved());
+		}
+
+		Flux<?> toFlux(Object returnValue) {
+			return (Flux<?>) returnValue;
+		}
+
+		Object fromFlux(Flux<Object> elements) {
+			return elements;
 		}
 
 		@Override
 		@Nullable Object toAnswer(@Nullable Object returnValue) {
-			return (returnValue != null) ? ((Flux<?>) returnValue).collectList().toFuture() : null;
+			return (returnValue != null) ? toFlux(returnValue).collectList().toFuture() : null;
 		}
 
 	}

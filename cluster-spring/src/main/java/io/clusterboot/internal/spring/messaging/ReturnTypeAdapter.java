@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import io.clusterboot.internal.messaging.Answers;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -21,26 +20,36 @@ class ReturnTypeAdapter {
 	private static final boolean REACTOR_PRESENT = ClassUtils.isPresent("reactor.core.publisher.Mono",
 			ReturnTypeAdapter.class.getClassLoader());
 
-	private final Type answerType;
+	private final DeclaredType valueType;
 
-	ReturnTypeAdapter(Type answerType) {
-		this.answerType = answerType;
+	ReturnTypeAdapter(DeclaredType valueType) {
+		this.valueType = valueType;
 	}
 
-	static ReturnTypeAdapter forType(Type returnType) {
-		ResolvableType type = ResolvableType.forType(returnType);
-		if (CompletionStage.class.isAssignableFrom(type.toClass())) {
-			return new ReturnTypeAdapter(type.getGeneric(0).getType());
+	static ReturnTypeAdapter forType(DeclaredType type) {
+		if (CompletionStage.class.isAssignableFrom(type.rawType())) {
+			return new ReturnTypeAdapter(type.content());
 		}
-		if (type.toClass() == Optional.class) {
-			return new OptionalAdapter(type.getGeneric(0).getType());
+		if (type.rawType() == Optional.class) {
+			return new OptionalAdapter(type.content());
 		}
 		ReturnTypeAdapter reactor = REACTOR_PRESENT ? ReactorReturnTypeAdapters.forType(type) : null;
-		return (reactor != null) ? reactor : new BlockingAdapter(returnType);
+		return (reactor != null) ? reactor : forValue(type);
 	}
 
+	/** Returns the adapter for a type that is the answer itself. */
+	static ReturnTypeAdapter forValue(DeclaredType type) {
+		return new BlockingAdapter(type);
+	}
+
+	/** Returns the type of the value, or of each element of a stream. */
+	DeclaredType valueType() {
+		return this.valueType;
+	}
+
+	/** Returns the type of what {@link #toAnswer} yields. */
 	Type answerType() {
-		return this.answerType;
+		return this.valueType.resolved();
 	}
 
 	/**
@@ -62,8 +71,8 @@ class ReturnTypeAdapter {
 	/** Blocks the caller until the answer arrives. */
 	private static final class BlockingAdapter extends ReturnTypeAdapter {
 
-		private BlockingAdapter(Type answerType) {
-			super(answerType);
+		private BlockingAdapter(DeclaredType valueType) {
+			super(valueType);
 		}
 
 		@Override
@@ -76,8 +85,8 @@ class ReturnTypeAdapter {
 	/** An empty {@link Optional} travels as an empty answer. */
 	private static final class OptionalAdapter extends ReturnTypeAdapter {
 
-		private OptionalAdapter(Type answerType) {
-			super(answerType);
+		private OptionalAdapter(DeclaredType valueType) {
+			super(valueType);
 		}
 
 		@Override

@@ -2,20 +2,24 @@ package io.clusterboot.internal.spring.messaging;
 
 import java.io.Closeable;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.messaging.GenericTypes;
+
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.io.InputStreamSource;
 
 /**
- * Refuses types that cannot be part of a message, because they stand for content that is
- * read later: streams, resources, files that are uploaded, and publishers.
+ * Refuses types that cannot be part of a message. Some stand for content that is read
+ * later: streams, resources, files that are uploaded, and publishers. Others do not tell
+ * the receiver which class to create.
  */
 final class SendableTypes {
 
@@ -27,12 +31,60 @@ final class SendableTypes {
 	 * @throws IllegalStateException if its type cannot be sent
 	 */
 	static void check(Type type, Method method) {
-		if (type instanceof ParameterizedType parameterized) {
-			for (Type argument : parameterized.getActualTypeArguments()) {
-				check(argument, method);
+		GenericTypes.parts(type).forEach((part) -> checkIsReadAtOnce(GenericTypes.erase(part), method));
+	}
+
+	/**
+	 * Checks a parameter or the answer of a service. Only JSON is known to need a class.
+	 * @throws IllegalStateException if a value cannot arrive as it is declared
+	 */
+	static void check(DeclaredType type, Method method, Codecs codecs) {
+		check(type.resolved(), method);
+		GenericTypes.parts(type.resolved())
+			.map(GenericTypes::erase)
+			.filter((part) -> Modifier.isAbstract(part.getModifiers()) && !part.isArray()
+					&& !part.getName().startsWith("java."))
+			.filter((part) -> type.codec(codecs) instanceof JsonCodec json && json.lacksClassFor(part))
+			.findFirst()
+			.ifPresent((part) -> {
+				throw new IllegalStateException("The method " + method + " uses " + part.getName()
+						+ ", which does not tell the receiver the class of a value. Use a concrete or a sealed type, "
+						+ "or name its subclasses with @JsonTypeInfo and @JsonSubTypes");
+			});
+	}
+
+	/**
+	 * Checks that the caller does not choose the type of the answer, as in
+	 * {@code <T> T load(String key)}, because a client cannot learn this choice.
+	 */
+	static void checkAnswer(DeclaredType answer, Method method, Class<?> service, Codecs codecs) {
+		check(answer, method, codecs);
+		for (TypeVariable<?> variable : method.getTypeParameters()) {
+			if (GenericTypes.parts(answer.written()).anyMatch(variable::equals)
+					&& GenericTypes.resolve(variable, service) == Object.class
+					&& answer.codec(codecs) instanceof JsonCodec) {
+				throw new IllegalStateException(
+						"The answer of " + method.toGenericString() + " depends on the type variable " + variable
+								+ ", which is not known when the answer arrives. Declare its class, or Object");
 			}
 		}
-		Class<?> raw = ResolvableType.forType(type).toClass();
+	}
+
+	/**
+	 * Checks that a bean does not expect more specific types than its interface tells the
+	 * clients.
+	 */
+	static void checkImplementation(DeclaredType type, Method method, Class<?> bean, Codecs codecs) {
+		DeclaredType expected = DeclaredType.of(type.written(), bean);
+		if (!expected.equals(type) && !expected.isReadUnresolved() && type.codec(codecs) instanceof JsonCodec) {
+			throw new IllegalStateException("The method " + method.toGenericString() + " uses "
+					+ expected.resolved().getTypeName() + " in " + bean.getName() + ", which its clients cannot know. "
+					+ "Put @ClusterExchange on an interface that extends " + method.getDeclaringClass().getSimpleName()
+					+ " with its type arguments");
+		}
+	}
+
+	private static void checkIsReadAtOnce(Class<?> raw, Method method) {
 		boolean isReadLater = Stream
 			.of(Closeable.class, BaseStream.class, InputStreamSource.class, CompletionStage.class, Flow.Publisher.class)
 			.anyMatch((refused) -> refused.isAssignableFrom(raw))

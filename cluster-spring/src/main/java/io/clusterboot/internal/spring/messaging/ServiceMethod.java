@@ -1,26 +1,24 @@
 package io.clusterboot.internal.spring.messaging;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.RoutingKey;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A method of a {@link ClusterExchange @ClusterExchange} interface. The client uses it to
@@ -34,22 +32,33 @@ final class ServiceMethod {
 
 	private final Codecs codecs;
 
-	private final ReturnTypeAdapter returnType;
+	private final Signature signature;
+
+	private final List<Value> parameters;
+
+	private final Value answer;
 
 	private final int routingKeyIndex;
 
 	ServiceMethod(Class<?> type, Method method, Codecs codecs) {
 		this.type = type;
 		this.method = method;
-		// The interface may be package-private.
-		ReflectionUtils.makeAccessible(method);
 		this.codecs = codecs;
-		this.returnType = ReturnTypeAdapter.forType(method.getGenericReturnType());
+		this.signature = new Signature(method, type);
+		this.parameters = this.signature.parameters()
+			.stream()
+			.map((parameter) -> new Value(this.signature.typeOf(parameter), codecs))
+			.toList();
+		this.answer = new Value(returnType().valueType(), codecs);
 		this.routingKeyIndex = routingKeyIndex(method);
-		SendableTypes.check(this.returnType.answerType(), method);
-		for (Type parameter : method.getGenericParameterTypes()) {
-			SendableTypes.check(parameter, method);
-		}
+		SendableTypes.checkAnswer(this.answer.type, method, type, codecs);
+		this.parameters.forEach((parameter) -> SendableTypes.check(parameter.type, method, codecs));
+	}
+
+	/** Checks that the class of a bean can serve this method. */
+	void checkImplementation(Class<?> bean) {
+		Stream.concat(this.parameters.stream(), Stream.of(this.answer))
+			.forEach((value) -> SendableTypes.checkImplementation(value.type, this.method, bean, this.codecs));
 	}
 
 	private static int routingKeyIndex(Method method) {
@@ -74,7 +83,7 @@ final class ServiceMethod {
 
 	/**
 	 * Returns the name on the wire. It contains the parameter types to distinguish
-	 * overloads.
+	 * overloads, as they are written: a type variable has the name of its bound.
 	 */
 	String handlerName() {
 		ClusterExchange exchange = ExchangeSettings.annotationOf(this.method);
@@ -82,12 +91,16 @@ final class ServiceMethod {
 			return serviceName() + "." + exchange.value();
 		}
 		String parameters = String.join(",",
-				Arrays.stream(this.method.getParameterTypes()).map(Class::getSimpleName).toList());
+				this.signature.parameters().stream().map((parameter) -> parameter.getType().getSimpleName()).toList());
 		return serviceName() + "." + this.method.getName() + "(" + parameters + ")";
 	}
 
 	ReturnTypeAdapter returnType() {
-		return this.returnType;
+		return this.signature.returnType();
+	}
+
+	boolean isSuspending() {
+		return this.signature.isSuspending();
 	}
 
 	@Nullable Object routingKey(@Nullable Object[] arguments) {
@@ -95,74 +108,50 @@ final class ServiceMethod {
 	}
 
 	Arguments encodeArguments(@Nullable Object[] arguments) {
-		Type[] types = this.method.getGenericParameterTypes();
 		List<byte @Nullable []> encoded = new ArrayList<>();
-		for (int i = 0; i < types.length; i++) {
+		for (int i = 0; i < this.parameters.size(); i++) {
 			Object argument = arguments[i];
-			encoded.add((argument != null) ? this.codecs.of(boxed(types[i])).encode(argument) : null);
+			encoded.add((argument != null) ? this.parameters.get(i).encode(argument) : null);
 		}
 		return new Arguments(encoded);
 	}
 
-	/**
-	 * Returns whether the answer is a {@code Flux}, whose elements are sent one by one.
-	 */
-	boolean returnsFlux() {
-		return this.method.getReturnType().getName().equals("reactor.core.publisher.Flux");
-	}
-
-	/** Invokes the method on the service. */
-	@Nullable Object invoke(Object service, IncomingMessage message) throws Exception {
+	@Nullable Object[] decodeArguments(IncomingMessage message) {
 		List<byte @Nullable []> encoded = ((Arguments) message.payload()).values();
-		Type[] types = this.method.getGenericParameterTypes();
-		if (encoded.size() != types.length) {
+		if (encoded.size() != this.parameters.size()) {
 			throw new IllegalArgumentException(
-					this.method + " requires " + types.length + " arguments but received " + encoded.size());
+					this.method + " requires " + this.parameters.size() + " arguments but received " + encoded.size());
 		}
-		@Nullable Object[] arguments = new Object[types.length];
-		for (int i = 0; i < types.length; i++) {
+		@Nullable Object[] arguments = new Object[encoded.size()];
+		for (int i = 0; i < arguments.length; i++) {
 			byte[] bytes = encoded.get(i);
-			arguments[i] = (bytes != null) ? this.codecs.of(boxed(types[i])).decode(bytes, boxed(types[i])) : null;
+			arguments[i] = (bytes != null) ? this.parameters.get(i).decode(bytes) : null;
 		}
-		try {
-			return this.method.invoke(service, arguments);
-		}
-		catch (InvocationTargetException ex) {
-			if (ex.getTargetException() instanceof Exception failure) {
-				throw failure;
-			}
-			throw (Error) ex.getTargetException();
-		}
+		return arguments;
 	}
 
 	/** Encodes what the method returned, or returns a stage that does so. */
 	@Nullable Object encodeReturnValue(@Nullable Object returnValue) {
-		Object value = this.returnType.toAnswer(returnValue);
+		Object value = returnType().toAnswer(returnValue);
 		return (value instanceof CompletionStage<?> stage) ? stage.thenApply(this::encodeAnswer) : encodeAnswer(value);
 	}
 
-	/** Encodes an element of a returned {@code Flux}. */
+	/** Encodes an element of a returned stream. */
 	byte[] encodeElement(Object element) {
-		return this.codecs.of(elementType()).encode(element);
+		return this.answer.encode(element);
 	}
 
-	/** Decodes an element of a returned {@code Flux}. */
+	/** Decodes an element of a returned stream. */
 	Object decodeElement(byte[] element) {
-		return this.codecs.of(elementType()).decode(element, elementType());
-	}
-
-	private Type elementType() {
-		return ResolvableType.forMethodReturnType(this.method).getGeneric(0).getType();
+		return this.answer.decode(element);
 	}
 
 	private byte @Nullable [] encodeAnswer(@Nullable Object value) {
-		Type type = boxed(this.returnType.answerType());
-		return (value != null) ? this.codecs.of(type).encode(value) : null;
+		return (value != null) ? this.answer.encode(value) : null;
 	}
 
 	@Nullable Object decodeAnswer(byte @Nullable [] answer) {
-		Type type = boxed(this.returnType.answerType());
-		return (answer != null) ? this.codecs.of(type).decode(answer, type) : null;
+		return (answer != null) ? this.answer.decode(answer) : null;
 	}
 
 	/**
@@ -190,8 +179,26 @@ final class ServiceMethod {
 		return this.routingKeyIndex >= 0;
 	}
 
-	private static Type boxed(Type type) {
-		return (type instanceof Class<?> raw) ? ClassUtils.resolvePrimitiveIfNecessary(raw) : type;
+	/** Chooses its codec on first use, as a value that is always null needs none. */
+	private static final class Value {
+
+		private final DeclaredType type;
+
+		private final SingletonSupplier<MessageCodec> codec;
+
+		private Value(DeclaredType type, Codecs codecs) {
+			this.type = type;
+			this.codec = SingletonSupplier.of(() -> type.codec(codecs));
+		}
+
+		private byte[] encode(Object value) {
+			return this.codec.obtain().encode(value, this.type.resolved());
+		}
+
+		private Object decode(byte[] bytes) {
+			return this.codec.obtain().decode(bytes, this.type.resolved());
+		}
+
 	}
 
 }
