@@ -10,7 +10,7 @@
 	</parent>
 	<artifactId>kotlin-application</artifactId>
 	<name>Kotlin Application</name>
-	<description>An application with jobs in Kotlin, and the tracing agents under which KotlinAndAgentsIT starts it</description>
+	<description>An application with jobs and services in Kotlin, and the tracing agents under which KotlinAndAgentsIT starts it</description>
 
 	<properties>
 		<!-- The version of Spring Boot, whose imported bill of materials does not apply to plugins. -->
@@ -39,6 +39,10 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>tools.jackson.module</groupId>
+			<artifactId>jackson-module-kotlin</artifactId>
 		</dependency>
 	</dependencies>
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,8 +61,18 @@ class KotlinAndAgentsIT {
 	}
 
 	@Test
-	void workRunsOnceWithoutAnAgent() {
-		runAndCheck("kotlin", List.of());
+	void workRunsOnceAndCallsArriveWithoutAnAgent() {
+		runAndCheck("kotlin", List.of(), KotlinAndAgentsIT::assertCallsArrive);
+	}
+
+	private static void assertCallsArrive(ClusterProcess node) {
+		assertThat(Shop.send(node, "GET", "/calls", "").body().lines()).containsExactly("inherited: Card(number=7)",
+				"sealed: Paid(value=[Card(number=7), Cash])", "object: Declined", "null: null",
+				"value class: Cents(value=8)", "unit: kotlin.Unit", "default method: Cash",
+				"flow: [Card(number=7), Cash]", "suspending flow: [Cash]", "declared exception: IOException: offline",
+				"other exception: IllegalStateException: closed", "exception of a flow: IllegalStateException: closed",
+				"timeout: TIMEOUT", "cancelled call: true", "cancelled flow: true", "listener: [1, 2]",
+				"flow of a listener: [Cash]", "exception of a listener: IOException: offline");
 	}
 
 	@ParameterizedTest
@@ -71,7 +82,8 @@ class KotlinAndAgentsIT {
 		HttpServer collector = startCollector(reports);
 		try {
 			String url = "http://127.0.0.1:" + collector.getAddress().getPort();
-			for (ClusterProcess node : runAndCheck("kotlin-" + agent, agent.jvmOptions(TARGET, url))) {
+			for (ClusterProcess node : runAndCheck("kotlin-" + agent, agent.jvmOptions(TARGET, url), (seed) -> {
+			})) {
 				assertThat(node.log()).filteredOn((line) -> line.contains("CALLERS"))
 					.as("callers of the jobs on %s", node)
 					.isNotEmpty()
@@ -99,12 +111,14 @@ class KotlinAndAgentsIT {
 		return collector;
 	}
 
-	private static List<ClusterProcess> runAndCheck(String name, List<String> jvmOptions) {
+	private static List<ClusterProcess> runAndCheck(String name, List<String> jvmOptions,
+			Consumer<ClusterProcess> further) {
 		ClusterProcess seed = new ClusterProcess(name + "-seed", JAR, jvmOptions);
 		ClusterProcess other = new ClusterProcess(name + "-other", JAR, jvmOptions);
 		try (Fleet fleet = new Fleet(List.of(seed, other))) {
 			fleet.nodes().forEach((node) -> node.withJvm("-Xmx256m").withSeeds(List.of(seed)));
 			fleet.startAndAgree();
+			further.accept(seed);
 			SINGLETONS.forEach((singleton) -> awaitBegin(singleton, fleet.nodes(), Instant.MIN));
 			SINGLETONS.forEach((singleton) -> move(singleton, other));
 			SINGLETONS.forEach((singleton) -> awaitBegin(singleton, List.of(other), Instant.MIN));

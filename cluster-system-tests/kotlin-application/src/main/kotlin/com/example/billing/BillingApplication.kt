@@ -1,5 +1,6 @@
 package com.example.billing
 
+import io.clusterboot.spring.ImportClusterServices
 import org.springframework.boot.autoconfigure.SpringBootApplication
 import org.springframework.boot.runApplication
 import org.springframework.context.annotation.Bean
@@ -7,6 +8,7 @@ import org.springframework.scheduling.annotation.EnableScheduling
 
 @SpringBootApplication
 @EnableScheduling
+@ImportClusterServices(Payments::class)
 class BillingApplication {
 
 	@Bean
