@@ -6,7 +6,7 @@ import io.clusterboot.spring.RoutingKey;
 
 /** A service of all members. It is not idempotent, so no retry hides a lost call. */
 @ClusterExchange(role = "pricing", strategy = RoutingStrategy.CONSISTENT_HASH)
-public interface Pricing {
+public interface Pricing extends Directory<String> {
 
 	Quote quote(@RoutingKey String symbol);
 

@@ -16,7 +16,7 @@ class QuoteController {
 
 	@GetMapping("/quotes/{symbol}")
 	Pricing.Quote quote(@PathVariable String symbol) {
-		Pricing.Quote quote = this.pricing.quote(symbol);
+		Pricing.Quote quote = this.pricing.quote(this.pricing.canonical(symbol));
 		Assert.state(quote.symbol().equals(symbol), () -> "The answer for " + symbol + " is " + quote);
 		return quote;
 	}
