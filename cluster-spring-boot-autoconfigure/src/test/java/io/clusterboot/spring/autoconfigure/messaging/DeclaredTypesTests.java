@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.google.protobuf.StringValue;
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.MessageCodec;
@@ -123,9 +122,9 @@ class DeclaredTypesTests {
 	void servesACallOfTheRelease() {
 		this.node.withUserConfiguration(Services.class).run((context) -> {
 			byte[] quoted = "\"Emma\"".getBytes(StandardCharsets.UTF_8);
-			byte[] answer = context.getBean(Messenger.class)
-				.call(context.getBean(Cluster.class).self(), "Titles.one(Object)", new Arguments(List.of(quoted)),
-						Map.of(), byte[].class, TIMEOUT);
+			byte[] answer = context.getBean(ClusterTemplate.class)
+				.anyMember()
+				.askAndWait("Titles.one(Object)", new Arguments(List.of(quoted)), byte[].class);
 			assertThat(answer).isEqualTo(quoted);
 		});
 	}

@@ -43,10 +43,10 @@ final class CancellableCalls implements MessageSender {
 	}
 
 	/**
-	 * Returns the answer of a call.
+	 * Returns the encoded answer of a call.
 	 * @param call asks the router, with the given headers
 	 */
-	Mono<Object> call(Function<Map<String, String>, CompletableFuture<@Nullable Object>> call) {
+	Mono<byte[]> call(Function<Map<String, String>, CompletableFuture<byte @Nullable []>> call) {
 		return Mono.using(this::begin, (number) -> Mono.fromFuture(call.apply(Map.of(RunningCalls.NUMBER_HEADER, number,
 				RunningCalls.TIMEOUT_MILLIS_HEADER, String.valueOf(this.timeout.toMillis())))), this::end);
 	}

@@ -66,7 +66,7 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 			return route.suspend(calls, arguments);
 		}
 		try {
-			return route.method.returnType().toReturnValue(() -> route.ask(arguments, Map.of()));
+			return route.method.returnType().toReturnValue(() -> route.ask(arguments));
 		}
 		catch (HandlerFailedException ex) {
 			throw route.method.declaredException(ex);
@@ -113,21 +113,22 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 	 */
 	record Route(ServiceMethod method, Router router, MessageSender messenger, Duration timeout, boolean idempotent) {
 
-		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments, Map<String, String> headers) {
-			CompletableFuture<byte @Nullable []> answer = ask(arguments, headers, byte[].class);
+		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments) {
+			CompletableFuture<byte @Nullable []> answer = ask(arguments, Map.of(), byte[].class);
 			return answer.thenApply(this.method::decodeAnswer);
 		}
 
 		private Object suspend(CancellableCalls calls, @Nullable Object[] arguments) {
 			return Coroutines.withUnit(
-					calls.call((headers) -> ask(arguments, headers))
+					calls.call((headers) -> ask(arguments, headers, byte[].class))
+						.map(this.method::decodeValue)
 						.onErrorMap(HandlerFailedException.class, this.method::declaredException),
 					this.method.returnType().valueType());
 		}
 
 		private Object stream(FluxAdapter stream, @Nullable Object[] arguments) {
 			Flux<Object> elements = FluxClient.create(this.messenger, this.method.handlerName(), this.timeout,
-					() -> ask(arguments, Map.of(), Arguments.class), this.method::decodeElement);
+					() -> ask(arguments, Map.of(), Arguments.class), this.method::decodeValue);
 			return this.method.isSuspending() ? elements : stream.fromFlux(elements);
 		}
 

@@ -117,10 +117,10 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 			}
 			@Nullable Object[] arguments = service.decodeArguments(message);
 			if (service.isSuspending()) {
-				return server.open(Coroutines.toFlux(invocation, arguments), message, service::encodeElement);
+				return server.open(Coroutines.toFlux(invocation, arguments), message, service::encodeValue);
 			}
 			Object returned = invocation.invoke(arguments);
-			return server.open((returned != null) ? stream.toFlux(returned) : null, message, service::encodeElement);
+			return server.open((returned != null) ? stream.toFlux(returned) : null, message, service::encodeValue);
 		}, Arguments.class, String.class);
 	}
 

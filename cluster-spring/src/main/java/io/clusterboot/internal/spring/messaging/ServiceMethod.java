@@ -136,22 +136,22 @@ final class ServiceMethod {
 		return (value instanceof CompletionStage<?> stage) ? stage.thenApply(this::encodeAnswer) : encodeAnswer(value);
 	}
 
-	/** Encodes an element of a returned stream. */
-	byte[] encodeElement(Object element) {
-		return this.answer.encode(element);
+	/** Encodes the answer, or an element of a returned stream. */
+	byte[] encodeValue(Object value) {
+		return this.answer.encode(value);
 	}
 
-	/** Decodes an element of a returned stream. */
-	Object decodeElement(byte[] element) {
-		return this.answer.decode(element);
+	/** Decodes the answer, or an element of a returned stream. */
+	Object decodeValue(byte[] value) {
+		return this.answer.decode(value);
 	}
 
 	private byte @Nullable [] encodeAnswer(@Nullable Object value) {
-		return (value != null) ? this.answer.encode(value) : null;
+		return (value != null) ? encodeValue(value) : null;
 	}
 
 	@Nullable Object decodeAnswer(byte @Nullable [] answer) {
-		return (answer != null) ? this.answer.decode(answer) : null;
+		return (answer != null) ? decodeValue(answer) : null;
 	}
 
 	/**
