@@ -2,12 +2,16 @@ package io.clusterboot.internal.runtime;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
+import io.clusterboot.internal.secret.QuickKeys;
 import io.clusterboot.internal.transport.grpc.Authority;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +63,26 @@ class ClusterWithTlsTests {
 	@Test
 	void aNodeWithACertificateOfAnotherAuthorityCannotJoin() {
 		assertStaysOutside(ours, foreign);
+	}
+
+	@Test
+	@Tag("long")
+	@Tag("turn-18")
+	void aNodeWithAnotherSecretFormsNoGroupOfItsOwn() {
+		TlsMaterial secret = TlsMaterial.of(new QuickKeys().accepting());
+		ClusterRuntime member = add(secret);
+		member.join();
+		this.cluster.awaitAgreement(1);
+		ClusterRuntime outsider = this.cluster.sharing(new InMemoryLeaseStore())
+			.add(TlsMaterial.of(new QuickKeys().accepting()),
+					(settings) -> settings.seedNodes(List.of())
+						.contactPoints(List.of(() -> List.of(member.self().address())))
+						.joinTimeout(Duration.ofSeconds(10)));
+		outsider.join();
+		this.cluster.await("given up or formed", () -> outsider.state().clusterId() != null
+				|| outsider.state().blockedBy().toString().contains("join timeout"));
+		assertThat(outsider.state().clusterId()).isNull();
+		assertThat(outsider.state().blockedBy().toString()).contains("the secret or the cluster name differs");
 	}
 
 	private void assertStaysOutside(@Nullable TlsMaterial inside, @Nullable TlsMaterial outside) {

@@ -118,7 +118,9 @@ final class ReloadableTls {
 		KeyManager key = first(material.keyManagers(), X509KeyManager.class, "a certificate and its key");
 		TrustManager trust = first(material.trustManagers(), X509TrustManager.class, "the authorities to trust");
 		if (trust instanceof SecretTrust) {
-			return contexts(key, trust, material.peerName(), null, SharedSecret.PROTOCOL);
+			Contexts contexts = contexts(key, trust, material.peerName(), null, SharedSecret.PROTOCOL);
+			TrialHandshake.run(contexts.client, contexts.server);
+			return contexts;
 		}
 		if (trust instanceof X509ExtendedTrustManager extended) {
 			trust = new CertificateCheck(extended);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests which nodes can connect when a shared secret is in use.
@@ -94,6 +95,12 @@ class SecretTlsTests {
 	void onlyTls13IsAccepted() throws Exception {
 		handshake("TLSv1.3");
 		assertThatIOException().isThrownBy(() -> handshake("TLSv1.2")).withMessageContaining("protocol_version");
+	}
+
+	@Test
+	void keysThatFailAHandshakeFailTheStart() {
+		Secrets.Keys unfit = new Secrets.Keys(this.old.accepting().keyManager(), this.next.accepting().trustManager());
+		assertThatIllegalStateException().isThrownBy(() -> peer(unfit)).withMessageContaining("TLS 1.3 with Ed25519");
 	}
 
 	@Test
