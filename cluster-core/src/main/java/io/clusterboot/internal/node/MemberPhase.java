@@ -2,12 +2,14 @@ package io.clusterboot.internal.node;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
@@ -76,6 +78,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	private long shownAt = Long.MIN_VALUE / 2;
 
 	private Voter.@Nullable State shownWitness;
+
+	private @Nullable String shownHolder;
 
 	private boolean membersChanged;
 
@@ -198,7 +202,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		}
 		while ((this.leadership.act(this.now) || this.resolver.resolve(this.now)) && ++round < MAX_ROUNDS);
 		this.changed |= this.missingVoters.takeChange()
-				|| this.election.witnesses.current().state() != this.shownWitness;
+				|| this.election.witnesses.current().state() != this.shownWitness
+				|| !Objects.equals(this.election.witnesses.current().outsideHolder(), this.shownHolder);
 		showAgreement(before);
 		this.termination.check(this.leadership.primarySince() != Long.MAX_VALUE, this.now);
 		if (this.termination.cause() != null) {
@@ -362,13 +367,14 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.changed = false;
 		this.membership.lastStatuses.clear();
 		this.shownWitness = this.election.witnesses.current().state();
+		this.shownHolder = this.election.witnesses.current().outsideHolder();
 		Agreement agreement = this.leadership.agreement();
 		MembershipView membershipView = this.membership.membershipView();
 		return ClusterState.builder(this.membership.settings.name(), this.membership.self)
 			.clusterId(this.membership.clusterId)
 			.view(view)
 			.agreed(agreement.holds())
-			.blockedBy(agreement.holds() ? List.of() : agreement.blockedBy())
+			.blockedBy(blockedBy(agreement))
 			.members(membershipView.members())
 			.unreachable(membershipView.unreachable())
 			.suspected(membershipView.suspected())
@@ -380,6 +386,14 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 			.expiredVoters(this.missingVoters.expired())
 			.keysWait(this.membership.keysWait())
 			.build();
+	}
+
+	private List<String> blockedBy(Agreement agreement) {
+		if (agreement.primary() || this.shownWitness != Voter.State.VOTES_ELSEWHERE) {
+			return agreement.holds() ? List.of() : agreement.blockedBy();
+		}
+		return Stream.concat(agreement.blockedBy().stream(), Stream.of(WitnessNotices.blockedBy(this.shownHolder)))
+			.toList();
 	}
 
 	private Group group() {

@@ -79,7 +79,7 @@ final class SoleWitness implements Witness {
 			this.lease.retryAt(now + SUCCESSION_RETRY_MS);
 		}
 		else {
-			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN, WitnessNotices.ELSEWHERE, now);
+			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN, WitnessNotices.elsewhere(null), now);
 		}
 	}
 

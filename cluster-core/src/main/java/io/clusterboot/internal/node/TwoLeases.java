@@ -379,6 +379,11 @@ final class TwoLeases implements Witness {
 	}
 
 	@Override
+	public @Nullable String outsideHolder() {
+		return this.status.outsideHolder();
+	}
+
+	@Override
 	public @Nullable Tenure tenure() {
 		return (this.held != null && this.taken != null)
 				? new Tenure(this.taken.token(), this.taken.vacantSince(), this.held.confirmed().tokenBound()) : null;

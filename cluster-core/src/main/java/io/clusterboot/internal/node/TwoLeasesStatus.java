@@ -22,6 +22,8 @@ final class TwoLeasesStatus {
 
 	private Voter.@Nullable State state;
 
+	private @Nullable String outsideHolder;
+
 	TwoLeasesStatus(Membership membership) {
 		this.membership = membership;
 	}
@@ -29,6 +31,11 @@ final class TwoLeasesStatus {
 	/** See {@link Witness#state}. */
 	Voter.@Nullable State state() {
 		return this.state;
+	}
+
+	/** See {@link Witness#outsideHolder}. */
+	@Nullable String outsideHolder() {
+		return (this.state == Voter.State.VOTES_ELSEWHERE) ? this.outsideHolder : null;
 	}
 
 	void onWritten() {
@@ -61,14 +68,18 @@ final class TwoLeasesStatus {
 			this.lastRevision = reading.revision();
 			this.revisedAt = now;
 		}
-		if (this.membership.live().stream().noneMatch((member) -> member.id().toString().equals(reading.holder()))) {
+		boolean outside = this.membership.live()
+			.stream()
+			.noneMatch((member) -> member.id().toString().equals(reading.holder()));
+		this.outsideHolder = outside ? reading.holder() : null;
+		if (outside) {
 			// jobs must know at once that another group may run them
 			this.state = Voter.State.VOTES_ELSEWHERE;
 		}
 		if (overdue) {
 			boolean abandoned = now - this.revisedAt > PlainLease.RENEWAL_MS + TwoLeases.LAST_PAUSE_MS;
 			report(Voter.State.VOTES_ELSEWHERE, Output.Severity.WARN,
-					abandoned ? WitnessNotices.abandoned(reading) : WitnessNotices.ELSEWHERE);
+					abandoned ? WitnessNotices.abandoned(reading) : WitnessNotices.elsewhere(reading.holder()));
 		}
 	}
 

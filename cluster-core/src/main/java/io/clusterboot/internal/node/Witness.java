@@ -45,6 +45,14 @@ interface Witness {
 	/** The last known state; null while this node does not need the witness. */
 	Voter.@Nullable State state();
 
+	/**
+	 * Returns the node outside this group that the witness votes for; null if there is
+	 * none, or the store does not tell.
+	 */
+	default @Nullable String outsideHolder() {
+		return null;
+	}
+
 	/** The lease, if this node holds it as the only vote of the cluster. */
 	default @Nullable Tenure tenure() {
 		return null;

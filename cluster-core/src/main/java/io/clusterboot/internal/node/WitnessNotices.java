@@ -1,15 +1,17 @@
 package io.clusterboot.internal.node;
 
 import java.util.List;
+import java.util.Objects;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** The log lines about the witness. */
 final class WitnessNotices {
 
-	static final String ELSEWHERE = "The witness votes for another group. "
-			+ "This group has no leader until the groups merge or the other one stops";
+	private static final String CANNOT_JOIN = "this group cannot join it: check that the nodes reach each other, and "
+			+ "have the same secret or trust each other's certificates";
 
 	static final String ELSEWHERE_WITH_SEED_NODES = "The witness votes for another group. "
 			+ "This group has no leader until the witness votes for it or the missing seed nodes are back";
@@ -23,6 +25,18 @@ final class WitnessNotices {
 			+ "holder, or was deleted";
 
 	private WitnessNotices() {
+	}
+
+	static String elsewhere(@Nullable String holder) {
+		return "The witness votes for another group. This group has no leader until the groups merge or the other one "
+				+ "stops. If " + Objects.requireNonNullElse(holder, "the holder of the lease") + " keeps running, "
+				+ CANNOT_JOIN;
+	}
+
+	/** Returns the same as a reason why there is no agreement. */
+	static String blockedBy(@Nullable String holder) {
+		return "the witness votes for " + Objects.requireNonNullElse(holder, "a node")
+				+ " outside this group. If that node keeps running, " + CANNOT_JOIN;
 	}
 
 	static String lapsed(List<NodeId> silentDeputies) {

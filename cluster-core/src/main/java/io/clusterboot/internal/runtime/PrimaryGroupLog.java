@@ -308,6 +308,7 @@ final class PrimaryGroupLog {
 		List<Voter> missing = this.group.missingVoters();
 		if (this.group.voters().isEmpty() && mode(this.group) == QuorumMode.WITNESS) {
 			return "This group takes over when the witness answers and the lease of the former leader has expired. "
+					+ "If this lasts, a node that this group cannot join may hold the lease: check the network and the secret. "
 					+ "If all nodes outside this group have certainly ended, use take-over";
 		}
 		if (missing.isEmpty()) {

@@ -120,6 +120,23 @@ class TwoLeasesTests {
 		assertThat(held.validUntil((deputy) -> 0)).as("without promises").isEqualTo(8500);
 	}
 
+	@Test
+	void aHolderOutsideTheGroupIsNamedWhileItRenewsTheLease() {
+		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		String outsider = Some.node(9).toString();
+		for (long now = 0; now < 60_000; now += 5000) {
+			read(new DeputyLeaseStore.Reading("r" + now, outsider, 7, now, List.of(), Duration.ofSeconds(5),
+					Duration.ofSeconds(50), 0, false), now);
+		}
+		assertThat(this.leases.outsideHolder()).isEqualTo(outsider);
+		assertThat(this.outputs).filteredOn(Output.Notice.class::isInstance)
+			.singleElement()
+			.asString()
+			.contains("If " + outsider + " keeps running, this group cannot join it", "the same secret");
+		this.leases.release(60_000);
+		assertThat(this.leases.outsideHolder()).isNull();
+	}
+
 	private boolean promises(long version, long now) {
 		return this.own.answer(Some.node(2), new Frame.VoteRequest(now, 1, version, 0, null), true, now).granted();
 	}

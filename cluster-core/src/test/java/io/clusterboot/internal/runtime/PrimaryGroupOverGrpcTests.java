@@ -89,6 +89,7 @@ class PrimaryGroupOverGrpcTests {
 		this.cluster.await("refused by the witness",
 				() -> second.isLeader() || second.state().group().witness() == Voter.State.VOTES_ELSEWHERE);
 		assertThat(second.isLeader()).isFalse();
+		assertThat(second.state().blockedBy()).anyMatch((reason) -> reason.contains("this group cannot join it"));
 		assertThat(first.isLeader()).isTrue();
 	}
 

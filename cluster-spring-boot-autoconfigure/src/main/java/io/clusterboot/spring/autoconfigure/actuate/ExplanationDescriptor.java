@@ -14,6 +14,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.Voter;
 import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.internal.runtime.UncallableMember;
@@ -60,6 +61,8 @@ record ExplanationDescriptor(String address, boolean member, String answer,
 	private static String votes(NodeAddress address, ClusterState state) {
 		boolean expired = state.expiredVoters().stream().anyMatch((voter) -> voter.address().equals(address));
 		return (expired ? ". It is a seed node whose vote has expired" : "")
+				+ ((state.group().witness() == Voter.State.VOTES_ELSEWHERE && !state.isPrimary()) ? ". The group of "
+						+ state.self().address() + " has no leader: " + String.join("; ", state.blockedBy()) : "")
 				+ (state.keysWait() ? ". " + KeyWait.describe(state) : "");
 	}
 

@@ -120,6 +120,19 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	void explainsThatTheWitnessVotesForANodeOutsideTheGroup() {
+		Group group = new Group(false, List.of(), null, Map.of(), Voter.State.VOTES_ELSEWHERE);
+		this.cluster.show(FakeCluster.withGroup(FakeCluster.state(18, SELF), group)
+			.toBuilder()
+			.blockedBy(List.of("the witness votes for 10.0.0.9:7946"))
+			.build());
+		http((mvc) -> assertThat(mvc.get().uri("/actuator/cluster/127.0.0.1:7946/why")).bodyJson()
+			.extractingPath("$.answer")
+			.asString()
+			.contains("has no leader: the witness votes for 10.0.0.9:7946"));
+	}
+
+	@Test
 	void showsExpiredVotersAndWhyKeysWait() {
 		Voter expired = new Voter(OTHER.address(), Voter.State.REFUSES, Instant.EPOCH, null);
 		this.cluster
