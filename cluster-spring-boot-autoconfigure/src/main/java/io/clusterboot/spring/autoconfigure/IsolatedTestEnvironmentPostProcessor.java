@@ -64,14 +64,17 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 		}
 	}
 
-	/** The variable with the secret of production is not set where tests run. */
+	/**
+	 * The variable with the secret of production is not set where tests run. All members
+	 * of a test get the same replacement.
+	 */
 	private static void replaceMissingSecret(ConfigurableEnvironment environment, Map<String, Object> properties) {
 		boolean missing = SourcedProperty.findAll("clusterboot", environment)
 			.stream()
 			.filter((property) -> LegacyProperties.letters(property.name()).matches("security.*secret.*"))
 			.anyMatch((property) -> environment.resolvePlaceholders(property.value().toString()).contains("${"));
 		if (missing) {
-			properties.put(ConfiguredSecrets.SECRET, UUID.randomUUID().toString());
+			properties.put(ConfiguredSecrets.SECRET, TestSecret.VALUE);
 			properties.put(ConfiguredSecrets.ACCEPTED, "");
 		}
 	}
@@ -83,6 +86,13 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 	@Override
 	public int getOrder() {
 		return ConfigDataEnvironmentPostProcessor.ORDER - 1;
+	}
+
+	/** Is loaded only by a test that needs it, as randomness delays the start. */
+	private static final class TestSecret {
+
+		private static final String VALUE = UUID.randomUUID().toString();
+
 	}
 
 }

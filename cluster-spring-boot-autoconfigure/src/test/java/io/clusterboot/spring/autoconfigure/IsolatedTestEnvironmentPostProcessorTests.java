@@ -78,21 +78,26 @@ class IsolatedTestEnvironmentPostProcessorTests {
 	@Test
 	@Tag("long")
 	@Tag("turn-18")
-	void aTestNeedsNoVariableWithTheSecret() throws IOException {
+	void contextsOfATestShareASecretIfItsVariableIsMissing() throws IOException {
 		Files.writeString(this.directory.resolve("application.properties"), """
 				clusterboot.security.secret=${NO_SUCH_SECRET}
 				clusterboot.security.accepted-secrets[0]=${NO_SUCH_OLD_SECRET}
 				""");
-		assertThat(start().name()).isEqualTo("orders");
+		assertThat(start(ClusterProperties.class).security().secret()).isNotNull()
+			.isEqualTo(start(ClusterProperties.class).security().secret());
 	}
 
 	private ClusterSettings start(String... arguments) {
+		return start(ClusterSettings.class, arguments);
+	}
+
+	private <T> T start(Class<T> bean, String... arguments) {
 		String location = "spring.config.location=" + this.directory.toUri();
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties(location)
 			.run(arguments)) {
-			return context.getBean(ClusterSettings.class);
+			return context.getBean(bean);
 		}
 	}
 
