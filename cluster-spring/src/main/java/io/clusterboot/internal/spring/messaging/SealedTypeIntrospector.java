@@ -26,8 +26,6 @@ import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.jsontype.TypeDeserializer;
 import tools.jackson.databind.jsontype.TypeIdResolver;
 import tools.jackson.databind.jsontype.TypeSerializer;
-import tools.jackson.databind.jsontype.impl.AsPropertyTypeDeserializer;
-import tools.jackson.databind.jsontype.impl.AsPropertyTypeSerializer;
 import tools.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import tools.jackson.databind.jsontype.impl.TypeIdResolverBase;
 
@@ -37,7 +35,8 @@ import tools.jackson.databind.jsontype.impl.TypeIdResolverBase;
  */
 final class SealedTypeIntrospector extends NopAnnotationIntrospector {
 
-	private static final String PROPERTY = "@type";
+	private static final JsonTypeInfo.Value NAMES = JsonTypeInfo.Value.construct(JsonTypeInfo.Id.CUSTOM,
+			JsonTypeInfo.As.PROPERTY, "@type", null, false, true);
 
 	private static final JsonTypeInfo.Value NO_NAMES = JsonTypeInfo.Value.construct(JsonTypeInfo.Id.NONE, null, null,
 			null, false, null);
@@ -87,14 +86,17 @@ final class SealedTypeIntrospector extends NopAnnotationIntrospector {
 		@Override
 		public TypeSerializer buildTypeSerializer(SerializationContext context, JavaType type,
 				Collection<NamedType> subtypes) {
-			return new AsPropertyTypeSerializer(new SubclassNames(type), null, PROPERTY);
+			return standard(type).buildTypeSerializer(context, type, subtypes);
 		}
 
 		@Override
 		public TypeDeserializer buildTypeDeserializer(DeserializationContext context, JavaType type,
 				Collection<NamedType> subtypes) {
-			return new AsPropertyTypeDeserializer(type, new SubclassNames(type), PROPERTY, false, null,
-					JsonTypeInfo.As.PROPERTY, true);
+			return standard(type).buildTypeDeserializer(context, type, subtypes);
+		}
+
+		private static StdTypeResolverBuilder standard(JavaType type) {
+			return new StdTypeResolverBuilder().init(NAMES, new SubclassNames(type));
 		}
 
 	}
