@@ -138,6 +138,7 @@ class DeclaredTypesTests {
 			ParameterizedTypeReference<Outcome<Payment>> outcome = new ParameterizedTypeReference<>() {
 			};
 			assertThat(member.askAndWait("inherited", BOOK, Book.class)).isEqualTo(BOOK);
+			assertThat(member.askAndWait("implemented", BOOK, Book.class)).isEqualTo(BOOK);
 			assertThat(member.askAndWait("inherited-all", Set.of(BOOK), Book.class)).isEqualTo(BOOK);
 			assertThat(member.askAndWait("generic-bean", Cash.COINS, Payment.class)).isEqualTo(Cash.COINS);
 			assertThat(member.askAndWait("generic-bean", new Voucher(7), Payment.class)).isEqualTo(new Voucher(7));
@@ -173,6 +174,10 @@ class DeclaredTypesTests {
 	}
 
 	record Book(String title) {
+	}
+
+	@SuppressWarnings("UnusedTypeParameter")
+	record Id<T>(long value) {
 	}
 
 	record Page<T>(List<T> items) {
@@ -364,6 +369,9 @@ class DeclaredTypesTests {
 
 		List<Card> cards(List<Card> cards);
 
+		/** It works, as no task is sent. */
+		void cancel(Id<Task> id);
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -395,7 +403,19 @@ class DeclaredTypesTests {
 
 	}
 
+	/** The compiler copies the annotation to a bridge method. */
+	static class Shelf implements Single<Book> {
+
+		@Override
+		@ClusterListener("implemented")
+		public Book one(Book book) {
+			return book;
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
+	@Import(Shelf.class)
 	static class Listeners extends Inbox<Book> {
 
 		@Bean

@@ -1,8 +1,10 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.io.Closeable;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.concurrent.CompletionStage;
@@ -40,17 +42,30 @@ final class SendableTypes {
 	 */
 	static void check(DeclaredType type, Method method, Codecs codecs) {
 		check(type.resolved(), method);
-		GenericTypes.parts(type.resolved())
-			.map(GenericTypes::erase)
-			.filter((part) -> Modifier.isAbstract(part.getModifiers()) && !part.isArray()
-					&& !part.getName().startsWith("java."))
-			.filter((part) -> type.codec(codecs) instanceof JsonCodec json && json.lacksClassFor(part))
-			.findFirst()
-			.ifPresent((part) -> {
-				throw new IllegalStateException("The method " + method + " uses " + part.getName()
-						+ ", which does not tell the receiver the class of a value. Use a concrete or a sealed type, "
-						+ "or name its subclasses with @JsonTypeInfo and @JsonSubTypes");
-			});
+		Class<?> value = GenericTypes.erase(innermostValue(type.resolved()));
+		if (Modifier.isAbstract(value.getModifiers()) && !value.isPrimitive() && !value.getName().startsWith("java.")
+				&& type.codec(codecs) instanceof JsonCodec json && json.lacksClassFor(value)) {
+			throw new IllegalStateException("The method " + method + " uses " + value.getName()
+					+ ", which does not tell the receiver the class of a value. Use a concrete or a sealed type, "
+					+ "or name its subclasses with @JsonTypeInfo and @JsonSubTypes");
+		}
+	}
+
+	/**
+	 * Looks into arrays and the containers of the JDK. Other type arguments need not
+	 * stand for a value, as that of {@code Id<Customer>} does not.
+	 */
+	private static Type innermostValue(Type type) {
+		Class<?> raw = GenericTypes.erase(type);
+		if (raw.isArray()) {
+			return innermostValue((type instanceof GenericArrayType array) ? array.getGenericComponentType()
+					: raw.getComponentType());
+		}
+		if (type instanceof ParameterizedType generic && raw.getPackageName().equals("java.util")) {
+			Type[] arguments = generic.getActualTypeArguments();
+			return innermostValue(GenericTypes.bound(arguments[arguments.length - 1]));
+		}
+		return type;
 	}
 
 	/**
