@@ -23,6 +23,7 @@ import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfi
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeBehindAMappedPortRegistersItsAddressOnTheOutside() {
 		this.runner.withBean(DataSource.class, () -> this.database)
 			.withPropertyValues("clusterboot.host=127.0.0.2", "clusterboot.port=24000",
@@ -179,6 +181,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theFailureAnalysisShowsTheStatements(CapturedOutput output) {
 		this.jdbc.execute("CREATE USER application PASSWORD 'application'");
 		SpringApplicationBuilder application = application().properties("spring.datasource.username=application",
