@@ -8,7 +8,6 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
@@ -80,14 +79,17 @@ final class SecretOptions {
 	}
 
 	private String clusterName() {
-		return Stream
-			.concat(Stream.of(this.clusterName),
-					Stream.of("CLUSTERCTL_CLUSTER_NAME", "CLUSTERBOOT_NAME", "SPRING_APPLICATION_NAME")
-						.map(this.variables::get))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElseThrow(() -> new CommandException(CommandException.USAGE,
-					"A secret needs --cluster-name: the value of clusterboot.name, or else of spring.application.name"));
+		if (this.clusterName != null) {
+			return this.clusterName;
+		}
+		for (String variable : List.of("CLUSTERCTL_CLUSTER_NAME", "CLUSTERBOOT_NAME", "SPRING_APPLICATION_NAME")) {
+			String name = this.variables.get(variable);
+			if (name != null) {
+				return name;
+			}
+		}
+		throw new CommandException(CommandException.USAGE,
+				"A secret needs --cluster-name: the value of clusterboot.name, or else of spring.application.name");
 	}
 
 	private Secrets secrets() {

@@ -127,7 +127,7 @@ class SecretPropertiesTests {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
 			.environment(environment)
-			.run(Stream.of(arguments.split(" +"))
+			.run(Stream.of(arguments.split(" +", -1))
 				.map((argument) -> argument.replace("~", "--clusterboot").replace("@", SECRET))
 				.toArray(String[]::new));
 	}
