@@ -45,6 +45,8 @@ final class Handshakes {
 			refuse(id, refused);
 			boolean wrong = refused.reason() == Rejection.CLUSTER_NAME || refused.reason() == Rejection.WRONG_ADDRESS
 					|| refused.reason() == Rejection.PROTOCOL_VERSION;
+			// An outdated host name may have led this node to itself.
+			wrong &= !peer.equals(this.membership.self);
 			this.membership.notice(wrong ? Output.Severity.WARN : Output.Severity.DEBUG, "handshake",
 					"Rejected a connection from " + peer.address() + ": " + refused.message());
 			return null;
