@@ -119,9 +119,9 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	ClusterServiceExporter clusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster,
-			Messenger messenger, Codecs codecs, ClusterMessagingProperties properties) {
+			Messenger messenger, Codecs codecs, ClusterMessagingProperties properties, MessageThreads threads) {
 		return new ClusterServiceExporter(beans, cluster, messenger, codecs, properties.service().concurrency(),
-				properties.settings().maxPayloadBytes());
+				properties.settings().maxPayloadBytes(), threads.executor());
 	}
 
 	@Bean

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -188,9 +193,28 @@ class FluxTests {
 	}
 
 	@Test
+	void servicesThatBlockWhileTheyProduceDelayNoOther() throws InterruptedException {
+		int blocked = Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
+		CountDownLatch producing = new CountDownLatch(blocked + 1);
+		ExecutorService executor = Executors.newCachedThreadPool();
+		try (FluxServer server = new FluxServer(new FakeCluster(), 1000, executor)) {
+			for (int i = 0; i <= blocked; i++) {
+				server.open(Mono.fromCallable(() -> {
+					producing.countDown();
+					return producing.await(1, TimeUnit.MINUTES);
+				}).flux(), request("", Map.of()), (element) -> new byte[0]);
+			}
+			TwoNodes.await("all produce", () -> producing.getCount() == 0);
+		}
+		finally {
+			executor.shutdownNow();
+		}
+	}
+
+	@Test
 	void fluxEndsIfItsClientDoesNotRenewTheLease() {
 		VirtualTimeScheduler time = VirtualTimeScheduler.getOrSet();
-		try (FluxServer server = new FluxServer(new FakeCluster(), 1000)) {
+		try (FluxServer server = new FluxServer(new FakeCluster(), 1000, Runnable::run)) {
 			AtomicInteger cancelled = new AtomicInteger();
 			server.open(Flux.never().doOnCancel(cancelled::incrementAndGet), request("", Map.of()),
 					(element) -> new byte[0]);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
@@ -41,16 +42,19 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 
 	private final int maxPayloadBytes;
 
+	private final Executor executor;
+
 	private @Nullable FluxServer fluxServer;
 
 	public ClusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster, Messenger messenger,
-			Codecs codecs, int concurrency, int maxPayloadBytes) {
+			Codecs codecs, int concurrency, int maxPayloadBytes, Executor executor) {
 		this.beans = beans;
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.codecs = codecs;
 		this.concurrency = concurrency;
 		this.maxPayloadBytes = maxPayloadBytes;
+		this.executor = executor;
 	}
 
 	@Override
@@ -140,7 +144,7 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 	private FluxServer fluxServer() {
 		FluxServer server = this.fluxServer;
 		if (server == null) {
-			server = new FluxServer(this.cluster, this.maxPayloadBytes / 2);
+			server = new FluxServer(this.cluster, this.maxPayloadBytes / 2, this.executor);
 			this.fluxServer = server;
 		}
 		return server;

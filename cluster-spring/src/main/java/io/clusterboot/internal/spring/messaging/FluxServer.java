@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -25,6 +26,7 @@ import org.reactivestreams.Subscription;
 import reactor.core.Disposable;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -57,13 +59,17 @@ public final class FluxServer implements AutoCloseable {
 
 	private final int pageBytes;
 
+	private final Scheduler producers;
+
 	private final Cluster.Subscription subscription;
 
 	/**
 	 * Creates the server.
 	 * @param pageBytes the maximum size of a page of several elements
+	 * @param executor runs the services while they produce elements, any number at a time
 	 */
-	public FluxServer(Cluster cluster, int pageBytes) {
+	public FluxServer(Cluster cluster, int pageBytes, Executor executor) {
+		this.producers = Schedulers.fromExecutor(executor, true);
 		this.cluster = cluster;
 		this.pageBytes = pageBytes;
 		this.subscription = cluster.subscribe((event) -> {
@@ -89,7 +95,7 @@ public final class FluxServer implements AutoCloseable {
 		this.open.put(number, opened);
 		opened.renew();
 		// The service may block while it produces elements.
-		((flux != null) ? (Flux<?>) flux : Flux.empty()).subscribeOn(Schedulers.boundedElastic()).subscribe(opened);
+		((flux != null) ? (Flux<?>) flux : Flux.empty()).subscribeOn(this.producers).subscribe(opened);
 		return new FluxPage(opened.source(), List.of()).encode();
 	}
 
