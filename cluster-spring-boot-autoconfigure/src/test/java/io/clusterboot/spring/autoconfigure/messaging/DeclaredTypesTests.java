@@ -24,8 +24,11 @@ import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.MemberTarget;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -151,9 +154,16 @@ class DeclaredTypesTests {
 		});
 	}
 
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void answerWhoseTypeTheCallerChoosesWorksForStringsAndCausesAWarning(CapturedOutput output) {
+		this.node.withUserConfiguration(KeyLoader.class)
+			.run((context) -> assertThat(context.getBean(Loader.class).<String>load("key")).containsExactly("key"));
+		assertThat(output).contains("depends on the type variable T, which is not known when the answer arrives");
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			Loader  | depends on the type variable T, which is not known when the answer arrives
 			Tasks   | DeclaredTypesTests$Task, which does not tell the receiver the class of a value
 			Uploads | uses java.io.InputStream as a message
 			""")
@@ -442,6 +452,17 @@ class DeclaredTypesTests {
 
 	}
 
+	@ImportClusterServices(Loader.class)
+	static class KeyLoader implements Loader {
+
+		@Override
+		@SuppressWarnings("unchecked")
+		public <T> List<T> load(String key) {
+			return (List<T>) List.of(key);
+		}
+
+	}
+
 	interface Task {
 
 	}
@@ -457,7 +478,7 @@ class DeclaredTypesTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportClusterServices({ Loader.class, Tasks.class, Uploads.class })
+	@ImportClusterServices({ Tasks.class, Uploads.class })
 	static class RefusedClients {
 
 	}

@@ -12,6 +12,7 @@ import java.util.concurrent.Flow;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.GenericTypes;
 
@@ -69,8 +70,9 @@ final class SendableTypes {
 	}
 
 	/**
-	 * Checks that the caller does not choose the type of the answer, as in
-	 * {@code <T> T load(String key)}, because a client cannot learn this choice.
+	 * Also warns if the caller chooses the type of the answer, as in
+	 * {@code <T> T load(String key)}, because a client cannot learn this choice. Such a
+	 * method works for strings, so it is not refused.
 	 */
 	static void checkAnswer(DeclaredType answer, Method method, Class<?> service, Codecs codecs) {
 		check(answer, method, codecs);
@@ -78,9 +80,9 @@ final class SendableTypes {
 			if (GenericTypes.parts(answer.written()).anyMatch(variable::equals)
 					&& GenericTypes.resolve(variable, service) == Object.class
 					&& answer.codec(codecs) instanceof JsonCodec) {
-				throw new IllegalStateException(
-						"The answer of " + method.toGenericString() + " depends on the type variable " + variable
-								+ ", which is not known when the answer arrives. Declare its class, or Object");
+				Loggers.MESSAGING.warn("The answer of {} depends on the type variable {}, which is not known when the "
+						+ "answer arrives. Records and other objects arrive as maps. Declare its class, or Object",
+						method.toGenericString(), variable);
 			}
 		}
 	}
