@@ -71,8 +71,11 @@ class Workload {
 		return "desk-of-" + replica;
 	}
 
-	@EventListener(ApplicationReadyEvent.class)
-	void start() {
+	@EventListener
+	void start(ApplicationReadyEvent event) {
+		if (!event.getApplicationContext().getEnvironment().getProperty("replica.locks", Boolean.class, true)) {
+			return;
+		}
 		startThread(TILL, () -> holdRepeatedly(TILL, WRITE_INTERVAL));
 		startThread(LEDGER, () -> holdRepeatedly(LEDGER, UNTIL_INTERRUPTED));
 		startThread("desk", () -> holdRepeatedly(deskOf(this.name), UNTIL_INTERRUPTED));

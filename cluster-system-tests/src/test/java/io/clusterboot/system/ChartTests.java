@@ -1,0 +1,154 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Renders the chart with Helm. {@code run-as-processes} gives the result to an API
+ * server.
+ */
+@Tag("slow")
+class ChartTests {
+
+	private static final Path PAGE = Path.of("../docs/reference/kubernetes.md");
+
+	@Test
+	void commandsOfTheProductionPageGiveThePodsTheSecret() throws IOException {
+		String commands = Platform.block("Kubernetes", "shell");
+		MatchResult created = Pattern.compile("create secret generic (\\S+) --from-file=(\\w+)=")
+			.matcher(commands)
+			.results()
+			.findFirst()
+			.orElseThrow();
+		List<JsonNode> resources = Chart.PRESENT
+			.render(commands.replaceFirst("(?s).*helm install shop deploy/kubernetes/chart ", "").trim().split(" "));
+		assertThat(cluster(only(resources, "Deployment")).security().secret())
+			.isEqualTo(created.group(1) + "/" + created.group(2));
+		assertThat(resources).extracting((resource) -> resource.path("kind").asString())
+			.doesNotContain("Secret", "Certificate", "Issuer");
+	}
+
+	@Test
+	void applicationAndLighthousesReadAllSecretsOfARotationAndNoCertificate() throws IOException {
+		List<JsonNode> resources = Chart.PRESENT.render("--set=topology=lighthouses,secret.name=keys,secret.key=next",
+				"--set-string=secret.acceptedKeys={secret,2026}");
+		for (JsonNode workload : List.of(only(resources, "Deployment"), only(resources, "StatefulSet"))) {
+			ClusterProperties cluster = cluster(workload);
+			assertThat(cluster.security().secret()).isEqualTo("keys/next");
+			assertThat(cluster.security().acceptedSecrets()).containsExactly("keys/secret", "keys/2026");
+			assertThat(cluster.security().insecure()).isFalse();
+			assertThat(cluster.ssl().bundle()).isNull();
+			assertThat(workload.findValues("secretName")).isEmpty();
+		}
+	}
+
+	@Test
+	void exampleOfThePageOpensGrpcTheTunnelTheProbesAndItsOwnPort(@TempDir Path directory) throws IOException {
+		Path values = Files.writeString(directory.resolve("values.yaml"),
+				Platform.block(PAGE, "Ports and the NetworkPolicy", "yaml"));
+		List<JsonNode> resources = Chart.PRESENT.render("--values=" + values);
+		assertThat(only(resources, "NetworkPolicy").at("/spec/ingress")).containsExactlyInAnyOrderElementsOf(yaml("""
+				- ports: [ { port: 8080 } ]
+				- ports: [ { port: 9090 } ]
+				- ports: [ { port: 15008 } ]
+				- ports: [ { port: 7946 } ]
+				  from: [ { podSelector: { matchLabels: { clusterboot.io/cluster: shop } } } ]
+				- ports: [ { port: 8081 } ]
+				  from: [ { namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } } ]
+				- ports: [ { port: 8081 } ]
+				  from:
+				    - ipBlock: { cidr: 169.254.7.127/32 }
+				    - ipBlock: { cidr: "fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128" }
+				- ports: [ { port: 5005 } ]
+				  from: [ { podSelector: { matchLabels: { app: debugger } } } ]
+				"""));
+		assertThat(all(resources, "Service")).hasSize(2)
+			.allSatisfy((service) -> assertThat(service.findValuesAsString("port")).contains("9090"));
+	}
+
+	@Test
+	void tunnelDoesNotOpenTheClusterAndTheActuatorToTheMesh() {
+		List<JsonNode> resources = Chart.PRESENT
+			.render("--set=networkPolicy.istioAmbient=true,monitoringNamespace=prometheus");
+		assertThat(only(resources, "AuthorizationPolicy").path("spec")).isEqualTo(yaml("""
+				selector: { matchLabels: { clusterboot.io/cluster: shop } }
+				action: DENY
+				rules:
+				  - to: [ { operation: { ports: [ "7946" ] } } ]
+				    from: [ { source: { principals: [ "*" ], notPrincipals: [ "*/ns/prod/sa/shop" ] } } ]
+				  - to: [ { operation: { ports: [ "8081" ] } } ]
+				    from: [ { source: { principals: [ "*" ], notNamespaces: [ prometheus ] } } ]
+				"""));
+		assertThat(only(resources, "Deployment").findValuesAsString("serviceAccountName")).containsExactly("shop");
+	}
+
+	@Test
+	void policyCanBeLeftOut() {
+		List<JsonNode> resources = Chart.PRESENT.render("--set=networkPolicy.enabled=false");
+		assertThat(all(resources, "NetworkPolicy")).isEmpty();
+		assertThat(all(resources, "Service")).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			secret.name=shop,tls=false                                  | but tls is false
+			secret.key=next                                             | need secret.name
+			secret.acceptedKeys={next}                                  | need secret.name
+			secret.name=shop,secret.value=text                          | value
+			secret=text                                                 | secret
+			secret.name=shop,secret.key=a b                             | key
+			grpcPort=7946                                               | grpcPort
+			networkPolicy.istio=true                                    | istio
+			networkPolicy.extraIngress[0].form[0].ipBlock.cidr=::1/128  | form
+			networkPolicy.enabled=false,networkPolicy.istioAmbient=true | networkPolicy.enabled is false
+			""")
+	void valuesThatWouldNotTakeEffectAreRefused(String values, String reason) {
+		assertThatIllegalStateException().isThrownBy(() -> Chart.PRESENT.render("--set=" + values))
+			.withMessageMatching("(?s).*Error: .*" + reason + ".*");
+	}
+
+	/** Binds the environment of a pod. The value of a key of a Secret is "name/key". */
+	private static ClusterProperties cluster(JsonNode workload) throws IOException {
+		Map<String, String> environment = new HashMap<>();
+		for (JsonNode variable : workload.requiredAt("/spec/template/spec/containers/0/env")) {
+			JsonNode reference = variable.at("/valueFrom/secretKeyRef");
+			environment.put(variable.path("name").asString(),
+					reference.isMissingNode() ? variable.path("value").asString("")
+							: reference.path("name").stringValue() + "/" + reference.path("key").stringValue());
+		}
+		return new BoundConfiguration(environment, "").cluster();
+	}
+
+	private static JsonNode only(List<JsonNode> resources, String kind) {
+		assertThat(all(resources, kind)).as(kind).hasSize(1);
+		return all(resources, kind).get(0);
+	}
+
+	private static List<JsonNode> all(List<JsonNode> resources, String kind) {
+		return resources.stream().filter((resource) -> resource.path("kind").asString().equals(kind)).toList();
+	}
+
+	private static JsonNode yaml(String text) {
+		return JsonMapper.shared().valueToTree(new Yaml().load(text));
+	}
+
+}

@@ -1,0 +1,70 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Binds the configurations of {@code docs/production.md}. {@link ProductionIT} runs them,
+ * and {@link ChartTests} has the one for Kubernetes.
+ */
+class ProductionPageTests {
+
+	private static final String SECRET = "a-secret-of-more-than-32-characters";
+
+	private static final Host HOST = new Host("192.0.2.7", List.of());
+
+	@ParameterizedTest
+	@EnumSource
+	void eachPlatformHasTheSecretAndIsReadyOnlyAsAMember(Platform platform) throws IOException {
+		BoundConfiguration configuration = bind(platform);
+		assertThat(configuration.cluster().security().secret()).isEqualTo(SECRET);
+		assertThat(configuration.cluster().port()).isEqualTo(platform.clusterPort());
+		assertThat(configuration.values("management.endpoint.health.group.readiness.include"))
+			.containsExactly("readinessState", "cluster");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MACHINES", "COMPOSE" })
+	void seedNodesAreTheServicesOfTheComposeFile(Platform platform) throws IOException {
+		assertThat(bind(platform).cluster().seedNodes()).extracting(NodeAddress::host)
+			.hasSize(3)
+			.containsExactlyElementsOf(Platform.yaml("Compose").path("services").propertyNames());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "DATABASE", "ECS", "CLOUD_FOUNDRY", "NOMAD" })
+	void otherPlatformsUseTheDatabase(Platform platform) throws IOException {
+		BoundConfiguration configuration = bind(platform);
+		assertThat(configuration.values("clusterboot.contact-points.jdbc")).containsExactly("true");
+		assertThat(configuration.values("spring.datasource.url")).hasSize(1);
+		assertThat(configuration.cluster().seedNodes()).isEmpty();
+	}
+
+	@Test
+	void onCloudFoundryAnInstanceLeavesBeforeItIsKilledAndItsPortIsOpen() throws IOException {
+		ClusterProperties cluster = bind(Platform.CLOUD_FOUNDRY).cluster();
+		assertThat(cluster.shutdownDelay().plus(cluster.shutdownTimeout())).isLessThan(Duration.ofSeconds(10));
+		assertThat(Platform.block("Cloud Foundry", "shell")).contains("--port " + cluster.port() + "\n");
+	}
+
+	@Test
+	void onNomadATaskAnnouncesItsHostAndListensInItsContainer() throws IOException {
+		ClusterProperties cluster = bind(Platform.NOMAD).cluster();
+		assertThat(cluster.host()).isEqualTo(HOST.address());
+		assertThat(cluster.bindHost()).isEqualTo("0.0.0.0");
+	}
+
+	private static BoundConfiguration bind(Platform platform) throws IOException {
+		return new BoundConfiguration(platform.environment(SECRET, HOST), platform.configuration());
+	}
+
+}
