@@ -18,7 +18,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -34,7 +33,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * members. The same database holds the contact points if
  * {@code clusterboot.contact-points.jdbc} is set.
  */
-@AutoConfiguration(after = DataSourceAutoConfiguration.class, before = ClusterAutoConfiguration.class)
+@AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+		before = ClusterAutoConfiguration.class)
 @ConditionalOnClass({ LeaseStore.class, JdbcTemplate.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @Conditional(OnWitnessDatabaseCondition.class)
