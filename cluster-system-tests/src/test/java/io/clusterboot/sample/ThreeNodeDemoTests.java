@@ -34,7 +34,8 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the three nodes of the demo, and their page in a browser.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-22")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -33,6 +33,8 @@ class StartIT {
 	}
 
 	@Test
+	@Tag("long")
+	@Tag("turn-22")
 	void fiveNodesFormOneClusterAfterAllWereKilled() {
 		Duration bound = Duration.ofSeconds(15);
 		try (Fleet fleet = new Fleet(samples("again", 5))) {

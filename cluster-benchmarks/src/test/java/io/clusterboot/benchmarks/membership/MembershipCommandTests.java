@@ -22,7 +22,8 @@ class MembershipCommandTests {
 	private final StringWriter err = new StringWriter();
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
+	@Tag("turn-21")
 	void printsALineForEachMeasure() {
 		assertThat(execute("--system", "clusterboot", "--nodes", "3", "--measures", "formation,leave,crash", "--here"))
 			.isZero();

@@ -17,7 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the command measures each system. The tests do not check the results.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-21")
 class MessagingCommandTests {
 
 	@ParameterizedTest

@@ -15,7 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the command measures the topology that needs no server.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-21")
 class TakeoverCommandTests {
 
 	@Test

@@ -47,7 +47,8 @@ import static org.mockito.BDDMockito.given;
 @SpringBootTest(classes = { SampleApplication.class, ClusterPageTests.Fake.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT, properties = "clusterboot.enabled=false")
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
-@Tag("slow")
+@Tag("long")
+@Tag("turn-23")
 class ClusterPageTests {
 
 	@RegisterExtension

@@ -51,7 +51,8 @@ import static org.awaitility.Awaitility.await;
 		properties = { "clusterboot.enabled=false", "management.endpoint.cluster.access=unrestricted" })
 @MockitoBean(types = TrafficController.class)
 @DirtiesContext
-@Tag("slow")
+@Tag("long")
+@Tag("turn-23")
 class JobPageTests {
 
 	private static final Instant LAST_NIGHT = Instant.parse("2026-01-30T02:00:00Z");
