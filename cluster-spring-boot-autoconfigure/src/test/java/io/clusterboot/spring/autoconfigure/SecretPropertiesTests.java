@@ -98,6 +98,22 @@ class SecretPropertiesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource(delimiter = '|', textBlock = """
+			CLUSTERBOOT_SECRET           | ~.security.insecure=true                     | true
+			CLUSTER_BOOT_SECURITY_SECRET | ~.security.insecure=true                     | true
+			CLUSTERBOOT_SECRET           | ~.security.insecure=true ~.security.secret=@ | false
+			CLUSTERBOOT_SEEDS            | ~.security.insecure=true                     | false
+			""")
+	void aMisnamedSecretWarnsThatTheNodeIsUnencrypted(String variable, String arguments, boolean warns,
+			CapturedOutput output) {
+		start(Map.of(variable, SECRET), arguments).close();
+		assertThat(output).contains(variable + " has no effect").doesNotContain(MARK);
+		assertThat(output.getAll().contains("? This node runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET"))
+			.isEqualTo(warns);
+	}
+
+	@ParameterizedTest
 	@Tag("long")
 	@Tag("turn-18")
 	@CsvSource({ "never, CLUSTERBOOT_SECURITY_ACCEPTEDSECRETS", "always, CLUSTERBOOT_SECURITY_ACCEPTED_SECRETS" })

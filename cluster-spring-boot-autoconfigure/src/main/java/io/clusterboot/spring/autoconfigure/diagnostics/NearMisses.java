@@ -110,8 +110,17 @@ final class NearMisses {
 		boolean service = SERVICE_VARIABLE.matcher(name).matches()
 				|| values(name).anyMatch((value) -> value.startsWith("tcp://"));
 		if (!service && !isUsedInPlaceholder(name)) {
-			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}", name, hint);
+			boolean unprotected = name.toUpperCase(Locale.ROOT).contains("SECRET") && !usesTls();
+			Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. {}{}", name, hint,
+					unprotected ? " This node runs unencrypted until you set CLUSTERBOOT_SECURITY_SECRET" : "");
 		}
+	}
+
+	private boolean usesTls() {
+		Binder binder = Binder.get(this.environment);
+		return binder.bind("clusterboot.security.secret", String.class).isBound()
+				|| binder.bind("clusterboot.ssl.enabled", Boolean.class)
+					.orElseGet(() -> binder.bind("clusterboot.ssl.bundle", String.class).isBound());
 	}
 
 	private boolean isUsedInPlaceholder(String name) {
