@@ -293,14 +293,14 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * A query has failed because the two nodes do not trust each other.
+	 * A query has failed because the other node has another shared secret.
 	 * @param from the address that was queried
 	 * @param detail the reason as text
 	 * @param now the time
 	 * @return the next steps
 	 */
-	public List<BootstrapAction> onTlsFailure(NodeAddress from, String detail, long now) {
-		this.objections.onTlsFailure(from, now);
+	public List<BootstrapAction> onOtherSecret(NodeAddress from, String detail, long now) {
+		this.objections.onOtherSecret(from, now);
 		return onFailure(from, detail, now);
 	}
 

@@ -11,22 +11,23 @@ import io.clusterboot.NodeAddress;
  * Decides whether rejections keep a node from forming a group. Times are monotonic ms.
  *
  * <p>
- * If two nodes have different cluster names, or TLS fails between them, neither knows
- * which one is wrong. So the side that has more of the answering nodes may form a group,
- * and after a tie none may. Any other lasting rejection prevents it, however many nodes
- * accept this one. It can come from a running cluster of the same name, with which the
- * new group could never merge.
+ * If two nodes have different cluster names or secrets, neither knows which one is wrong.
+ * So the side that has more of the answering nodes may form a group, and after a tie none
+ * may. Any other lasting rejection prevents it, however many nodes accept this one. It
+ * can come from a running cluster of the same name, with which the new group could never
+ * merge. Other failures of TLS do not count: they can come from a broken node, from
+ * another program, or from this node under another name.
  *
  * <p>
- * A node with another secret competes for the same lease at the witness. So a failure of
- * TLS outlasts its round, and only an answer ends it early: a round may reach none of the
+ * A node with another secret competes for the same lease at the witness. So its refusal
+ * outlasts its round, and only an answer ends it early: a round may reach none of the
  * running nodes, as they are replaced, slow, or few among the contact points.
  */
 final class Objections {
 
 	/**
-	 * How long an answer or a failure of TLS counts. Several lookups of contact points
-	 * fit into this time, so that the successor of a replaced node is found.
+	 * How long an answer or another secret counts. Several lookups of contact points fit
+	 * into this time, so that the successor of a replaced node is found.
 	 */
 	static final long MEMORY_MS = 15_000;
 
@@ -35,7 +36,7 @@ final class Objections {
 	/** The starting nodes that accept this one, by the address that was queried. */
 	private final Map<NodeAddress, Acceptance> accepting = new TreeMap<>();
 
-	/** When TLS last failed with each address. */
+	/** When each address last had another secret. */
 	private final Map<NodeAddress, Long> distrusting = new TreeMap<>();
 
 	private final Set<NodeAddress> otherName = new HashSet<>();
@@ -78,11 +79,11 @@ final class Objections {
 		this.accepting.remove(from);
 	}
 
-	void onTlsFailure(NodeAddress from, long now) {
+	void onOtherSecret(NodeAddress from, long now) {
 		this.distrusting.put(from, now);
 	}
 
-	/** Returns the addresses with which TLS has failed recently, in their order. */
+	/** Returns the addresses that recently had another secret, in their order. */
 	Set<NodeAddress> distrusting() {
 		return this.distrusting.keySet();
 	}

@@ -21,9 +21,15 @@ public enum Disconnect {
 	PROTOCOL,
 
 	/**
-	 * TLS failed: another secret, an unknown certificate authority, a wrong name, or
-	 * plain text instead of TLS.
+	 * TLS failed: an unknown certificate authority, a wrong name, or plain text instead
+	 * of TLS.
 	 */
-	SECURITY
+	SECURITY,
+
+	/**
+	 * TLS failed, and the other side is certainly a node with a shared secret that does
+	 * not fit this node. Only calls tell this apart from {@link #SECURITY}.
+	 */
+	OTHER_SECRET
 
 }

@@ -185,13 +185,12 @@ final class JoiningPhase {
 
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
-				if (reason == Disconnect.SECURITY) {
+				if (reason == Disconnect.SECURITY || reason == Disconnect.OTHER_SECRET) {
 					warn(seed, Output.Severity.WARN, detail);
-					perform(JoiningPhase.this.bootstrap.onTlsFailure(seed, detail, now), now);
 				}
-				else {
-					perform(JoiningPhase.this.bootstrap.onFailure(seed, detail, now), now);
-				}
+				Bootstrap bootstrap = JoiningPhase.this.bootstrap;
+				perform((reason == Disconnect.OTHER_SECRET) ? bootstrap.onOtherSecret(seed, detail, now)
+						: bootstrap.onFailure(seed, detail, now), now);
 			}
 
 		});

@@ -206,7 +206,7 @@ final class Links {
 			case RESET -> QUICK_REDIAL_MS;
 			// the time spent connecting is part of the pause
 			case UNREACHABLE -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
-			case REFUSED, PROTOCOL, SECURITY -> REDIAL_PAUSE_MS;
+			case REFUSED, PROTOCOL, SECURITY, OTHER_SECRET -> REDIAL_PAUSE_MS;
 		};
 	}
 

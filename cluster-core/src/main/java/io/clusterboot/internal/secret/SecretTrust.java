@@ -37,9 +37,13 @@ public final class SecretTrust extends X509ExtendedTrustManager {
 	}
 
 	private void check(X509Certificate[] chain) throws CertificateException {
-		String problem = (chain.length > 0) ? findProblem(chain[0]) : "it has no certificate";
+		if (chain.length == 0) {
+			throw new CertificateException("it has no certificate");
+		}
+		String problem = findProblem(chain[0]);
 		if (problem != null) {
-			throw new CertificateException(problem);
+			throw SecretCertificate.isOfASecret(chain[0]) ? new OtherSecretException(problem)
+					: new CertificateException(problem);
 		}
 	}
 

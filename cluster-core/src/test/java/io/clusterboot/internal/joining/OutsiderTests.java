@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests when a node without seed nodes forms a group although TLS fails with others.
+ * Tests when a node without seed nodes forms a group although others have another secret.
  */
 class OutsiderTests {
 
@@ -150,7 +150,7 @@ class OutsiderTests {
 		if (this.starting.contains(from)) {
 			return this.node.onResponse(from, new Response.Starting(new NodeId(from, 1), 0), this.now);
 		}
-		return this.distrusting.contains(from) ? this.node.onTlsFailure(from, "differs", this.now)
+		return this.distrusting.contains(from) ? this.node.onOtherSecret(from, "differs", this.now)
 				: this.node.onFailure(from, "connection refused", this.now);
 	}
 

@@ -85,6 +85,22 @@ class ClusterWithTlsTests {
 		assertThat(outsider.state().blockedBy().toString()).contains("the secret or the cluster name differs");
 	}
 
+	@Test
+	@Tag("slow")
+	void aNodeFormsAGroupAlthoughItsOnlyContactHasAnUnknownCertificate() {
+		ClusterRuntime stranger = add(foreign);
+		stranger.join();
+		this.cluster.awaitAgreement(1);
+		ClusterRuntime node = this.cluster.sharing(new InMemoryLeaseStore())
+			.add(ours,
+					(settings) -> settings.seedNodes(List.of())
+						.contactPoints(List.of(() -> List.of(stranger.self().address())))
+						.formationTimeout(Duration.ofSeconds(2)));
+		node.join();
+		this.cluster.await("formed", () -> node.state().clusterId() != null);
+		assertThat(node.state().clusterId()).isNotEqualTo(stranger.state().clusterId());
+	}
+
 	private void assertStaysOutside(@Nullable TlsMaterial inside, @Nullable TlsMaterial outside) {
 		add(inside).join();
 		add(inside).join();

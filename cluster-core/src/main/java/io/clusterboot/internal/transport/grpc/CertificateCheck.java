@@ -11,6 +11,7 @@ import java.time.Instant;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
+import io.clusterboot.internal.secret.OtherSecretException;
 import io.clusterboot.internal.secret.SecretCertificate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,14 +60,15 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 			validation.run();
 		}
 		catch (CertificateException ex) {
+			if (SecretCertificate.isOfASecret(chain[0])) {
+				throw new OtherSecretException(
+						"it uses a shared secret and this node uses certificates: " + TlsFailures.SAME_TLS);
+			}
 			throw new CertificateException(describe(chain, host, ex), ex);
 		}
 	}
 
 	private static String describe(X509Certificate[] chain, @Nullable String host, CertificateException failure) {
-		if (SecretCertificate.isOfASecret(chain[0])) {
-			return "it uses a shared secret and this node uses certificates: " + TlsFailures.SAME_TLS;
-		}
 		String problem = findDateProblem(chain);
 		if (problem == null && hasUnknownAuthority(failure.getCause())) {
 			problem = nameAndDate(chain[0]) + " was issued by the unknown authority '"

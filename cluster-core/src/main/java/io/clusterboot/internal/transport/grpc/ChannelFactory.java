@@ -46,6 +46,10 @@ final class ChannelFactory {
 		this.customizer = customizer;
 	}
 
+	boolean usesSecret() {
+		return this.tls != null && this.tls.usesSecret();
+	}
+
 	/** Creates a channel that connects at its first use, and runs on one event loop. */
 	ManagedChannel create(Route route, EventLoop loop) {
 		NettyChannelBuilder builder = builder(route).eventLoopGroup(loop)

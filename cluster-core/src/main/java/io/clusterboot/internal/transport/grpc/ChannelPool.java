@@ -136,6 +136,10 @@ final class ChannelPool {
 			return this.connection.loop;
 		}
 
+		boolean usesSecret() {
+			return ChannelPool.this.factory.usesSecret();
+		}
+
 		/** Ends the use. Only the first call counts. */
 		void release(boolean failed) {
 			if (!this.released) {

@@ -57,7 +57,8 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 		this.connection.release(!status.isOk());
 		if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
-			fail(failure.reason(), failure.detail());
+			boolean otherSecret = TlsFailures.showsOtherSecret(status.getCause(), this.connection.usesSecret());
+			fail(otherSecret ? Disconnect.OTHER_SECRET : failure.reason(), failure.detail());
 		}
 		else if (this.response == null) {
 			fail(Disconnect.PROTOCOL, "a response without content");

@@ -1,6 +1,10 @@
 package io.clusterboot.internal.transport.grpc;
 
+import javax.net.ssl.SSLException;
+
+import io.clusterboot.internal.secret.OtherSecretException;
 import io.clusterboot.internal.secret.SecretTrust;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains failures of TLS to operators. An alert of the other node does not state its
@@ -33,6 +37,22 @@ final class TlsFailures {
 	/** Returns whether a failure is about the identity of one of the two nodes. */
 	static boolean isAboutIdentity(String failure) {
 		return failure.contains("certificate") || failure.contains("secret");
+	}
+
+	/**
+	 * Returns whether a failure shows that the dialled node has another secret. Either
+	 * this node has refused its key, or it has refused the key of this node. A client
+	 * presents its key only to a server that it trusts, so the alert is from a node with
+	 * a secret. The JDK reports an alert only as text.
+	 */
+	static boolean showsOtherSecret(@Nullable Throwable failure, boolean usesSecret) {
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof OtherSecretException || (usesSecret && cause instanceof SSLException
+					&& isRejection(String.valueOf(cause.getMessage())))) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static boolean isRejection(String failure) {

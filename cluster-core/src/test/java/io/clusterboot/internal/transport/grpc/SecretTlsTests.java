@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -58,15 +59,15 @@ class SecretTlsTests {
 	@Test
 	void bothSidesSayThatTheSecretDiffers() {
 		try (Peer other = peer(this.next.accepting())) {
-			assertRefused(other, DIFFERS, this.node, DIFFERS);
+			assertRefused(Disconnect.OTHER_SECRET, other, DIFFERS, this.node, DIFFERS);
 		}
 	}
 
 	@Test
 	void aNodeThatSkipsAStepOfARotationIsRefusedInBothDirections() {
 		try (Peer use = peer(this.next.accepting(this.old))) {
-			assertRefused(use, DIFFERS, this.node, DIFFERS);
-			assertRefused(this.node, DIFFERS, use, DIFFERS);
+			assertRefused(Disconnect.OTHER_SECRET, use, DIFFERS, this.node, DIFFERS);
+			assertRefused(Disconnect.OTHER_SECRET, this.node, DIFFERS, use, DIFFERS);
 		}
 	}
 
@@ -75,8 +76,8 @@ class SecretTlsTests {
 		String plain = "it uses plain text and this node uses TLS: set clusterboot.security.secret";
 		String tls = "it uses TLS and this node does not: set clusterboot.security.secret";
 		try (Peer other = Peer.plain()) {
-			assertRefused(other, tls, this.node, plain);
-			assertRefused(this.node, plain, other, tls);
+			assertRefused(Disconnect.SECURITY, other, tls, this.node, plain);
+			assertRefused(Disconnect.SECURITY, this.node, plain, other, tls);
 		}
 	}
 
@@ -84,10 +85,21 @@ class SecretTlsTests {
 	@Tag("slow")
 	void bothSidesSayThatOneUsesCertificates(@TempDir Path directory) throws Exception {
 		try (Peer other = Peer.secure(new Authority(directory).issue("ip:127.0.0.1"))) {
-			assertRefused(other, "it uses a shared secret and this node uses certificates", this.node,
-					"the other node uses certificates");
-			assertRefused(this.node, "it uses certificates instead of a shared secret", other,
+			assertRefused(Disconnect.OTHER_SECRET, other, "it uses a shared secret and this node uses certificates",
+					this.node, "the other node uses certificates");
+			assertRefused(Disconnect.SECURITY, this.node, "it uses certificates instead of a shared secret", other,
 					"rejects the certificate of this node");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aRejectedCertificateIsNotTakenForAnotherSecret(@TempDir Path directory) throws Exception {
+		TlsMaterial trusted = new Authority(Files.createDirectory(directory.resolve("a"))).issue("ip:127.0.0.1");
+		TlsMaterial foreign = new Authority(Files.createDirectory(directory.resolve("b"))).issue("ip:127.0.0.1");
+		try (Peer server = Peer.secure(trusted);
+				Peer client = Peer.secure(new TlsMaterial(foreign.keyManagers(), trusted.trustManagers(), null))) {
+			assertRefused(Disconnect.SECURITY, client, "rejects the certificate of this node", server, "certificate");
 		}
 	}
 
@@ -133,7 +145,8 @@ class SecretTlsTests {
 		assertThat(one.transport.refused(Refusal.CONNECTION) + other.transport.refused(Refusal.CONNECTION)).isZero();
 	}
 
-	private static void assertRefused(Peer client, String clientReason, Peer server, String serverReason) {
+	private static void assertRefused(Disconnect reason, Peer client, String clientReason, Peer server,
+			String serverReason) {
 		CompletableFuture<String> rejection = new CompletableFuture<>();
 		server.transport.addMonitor(new NodeMonitor() {
 
@@ -146,7 +159,7 @@ class SecretTlsTests {
 		client.call(server.address(), client.join(), 20_000);
 		Input.CallFailed failure = client.next(Input.CallFailed.class);
 		assertThat(failure.detail()).contains(clientReason);
-		assertThat(failure.reason()).isEqualTo(Disconnect.SECURITY);
+		assertThat(failure.reason()).isEqualTo(reason);
 		assertThat(rejection).succeedsWithin(Duration.ofSeconds(20)).asString().contains(serverReason);
 		assertThat(server.unreadInputs()).isEmpty();
 	}
