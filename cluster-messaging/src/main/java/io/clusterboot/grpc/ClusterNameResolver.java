@@ -77,7 +77,7 @@ final class ClusterNameResolver extends NameResolver {
 			else if (event instanceof MemberJoiningEvent joining
 					&& (this.role.isEmpty() || joining.member().hasRole(this.role))) {
 				// The result is then known when the member serves.
-				this.context.execute(() -> this.hosts.addresses(joining.member().id()));
+				this.context.execute(() -> this.hosts.prefetch(joining.member().id()));
 			}
 			if (!(event instanceof LoadChangedEvent)) {
 				this.context.execute(this::resolve);

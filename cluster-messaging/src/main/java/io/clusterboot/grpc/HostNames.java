@@ -41,6 +41,9 @@ final class HostNames {
 
 	private final Set<NodeId> underWay = new HashSet<>();
 
+	/** The members under way whose addresses no channel needs yet. */
+	private final Set<NodeId> prefetching = new HashSet<>();
+
 	/**
 	 * Creates an empty cache.
 	 * @param lookup finds the addresses of a member with a host name
@@ -63,11 +66,24 @@ final class HostNames {
 		if (LITERAL.matcher(member.address().host()).matches()) {
 			return find(MemberLookup.BY_NAME, member);
 		}
+		this.prefetching.remove(member);
 		List<InetAddress> addresses = this.known.get(member);
 		if (addresses == null || addresses.isEmpty()) {
 			lookUp(member);
 		}
 		return addresses;
+	}
+
+	/**
+	 * Looks up a member that may serve later. A failure leaves no trace, as the name of a
+	 * new pod may not be published yet.
+	 */
+	void prefetch(NodeId member) {
+		if (!LITERAL.matcher(member.address().host()).matches() && !this.known.containsKey(member)
+				&& !this.underWay.contains(member)) {
+			this.prefetching.add(member);
+			lookUp(member);
+		}
 	}
 
 	/** Looks up all names again. */
@@ -79,6 +95,7 @@ final class HostNames {
 	void forget(NodeId member) {
 		this.known.remove(member);
 		this.underWay.remove(member);
+		this.prefetching.remove(member);
 	}
 
 	private void lookUp(NodeId member) {
@@ -91,7 +108,8 @@ final class HostNames {
 	}
 
 	private void onFound(NodeId member, List<InetAddress> addresses) {
-		if (!this.underWay.remove(member)) {
+		boolean needed = !this.prefetching.remove(member);
+		if (!this.underWay.remove(member) || (addresses.isEmpty() && !needed)) {
 			return;
 		}
 		List<InetAddress> before = this.known.get(member);

@@ -7,10 +7,17 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
 import io.grpc.SynchronizationContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +30,10 @@ class HostNamesTests {
 
 	private static final List<InetAddress> FOUND = List.of(InetAddress.getLoopbackAddress());
 
+	private final Logger logger = (Logger) LoggerFactory.getLogger(Loggers.NETWORK.getName());
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
 	private final Queue<Runnable> lookUps = new ArrayDeque<>();
 
 	private final AtomicInteger changes = new AtomicInteger();
@@ -33,6 +44,17 @@ class HostNamesTests {
 			}), this.changes::incrementAndGet);
 
 	private boolean unknown;
+
+	@BeforeEach
+	void collectLog() {
+		this.log.start();
+		this.logger.addAppender(this.log);
+	}
+
+	@AfterEach
+	void stopCollecting() {
+		this.logger.detachAppender(this.log);
+	}
 
 	@Test
 	void anAddressNeedsNoLookUp() {
@@ -75,6 +97,25 @@ class HostNamesTests {
 	}
 
 	@Test
+	void anUnknownNameIsReportedOnlyOnceTheMemberIsNeeded() {
+		this.unknown = true;
+		this.hosts.prefetch(ORDERS);
+		runLookUps();
+		assertThat(this.log.list).noneMatch(HostNamesTests::isUnknownName);
+		this.hosts.prefetch(ORDERS);
+		assertThat(this.hosts.addresses(ORDERS)).isNull();
+		runLookUps();
+		assertThat(this.log.list).filteredOn(HostNamesTests::isUnknownName).hasSize(1);
+	}
+
+	@Test
+	void aPrefetchedMemberIsKnownAtOnce() {
+		this.hosts.prefetch(ORDERS);
+		runLookUps();
+		assertThat(this.hosts.addresses(ORDERS)).isEqualTo(FOUND);
+	}
+
+	@Test
 	void aFailedLookUpKeepsTheKnownAddresses() {
 		this.hosts.addresses(ORDERS);
 		runLookUps();
@@ -114,6 +155,10 @@ class HostNamesTests {
 		while (!this.lookUps.isEmpty()) {
 			this.lookUps.remove().run();
 		}
+	}
+
+	private static boolean isUnknownName(ILoggingEvent line) {
+		return line.getFormattedMessage().contains("orders-0 of a member is not known to DNS");
 	}
 
 	private static NodeId member(String host, long incarnation) {
