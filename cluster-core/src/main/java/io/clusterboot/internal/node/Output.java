@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.PreviousIncarnation;
@@ -227,8 +228,15 @@ public sealed interface Output {
 	 * @param cause the cause
 	 * @param message the cause as text
 	 * @param previous the state that the next incarnation in this process inherits
+	 * @param lastStatus the status of a member that left or was removed, otherwise null
 	 */
-	record Terminated(Cause cause, String message, PreviousIncarnation previous) implements Output {
+	record Terminated(Cause cause, String message, PreviousIncarnation previous,
+			@Nullable MemberStatus lastStatus) implements Output {
+
+		/** Creates an end without a last status. */
+		public Terminated(Cause cause, String message, PreviousIncarnation previous) {
+			this(cause, message, previous, null);
+		}
 	}
 
 	/** The cause for the end of a membership. */

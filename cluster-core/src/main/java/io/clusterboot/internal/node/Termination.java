@@ -36,6 +36,9 @@ final class Termination {
 
 	private boolean leaving;
 
+	/** The status of this node in the last table that listed it. */
+	private MemberStatus status = MemberStatus.JOINING;
+
 	private Output.@Nullable Terminated cause;
 
 	Termination(Membership membership, OwnVote vote) {
@@ -50,7 +53,10 @@ final class Termination {
 
 	void onOwnRecordChanged() {
 		MemberRecord own = this.membership.own();
-		this.leaving |= own != null && (own.status() == MemberStatus.LEAVING || own.status() == MemberStatus.EXITING);
+		if (own != null) {
+			this.status = own.status();
+			this.leaving |= this.status == MemberStatus.LEAVING || this.status == MemberStatus.EXITING;
+		}
 	}
 
 	/**
@@ -114,9 +120,17 @@ final class Termination {
 			this.cause = this.leaving
 					? new Output.Terminated(Output.Cause.LEFT,
 							(cause == Output.Cause.LEFT) ? message : "this node left the cluster",
-							this.vote.remember(List.of()))
-					: new Output.Terminated(cause, message, this.vote.remember(contacts));
+							this.vote.remember(List.of()), lastStatus(cause))
+					: new Output.Terminated(cause, message, this.vote.remember(contacts), lastStatus(cause));
 		}
+	}
+
+	/** A removal implies the status before it, even if this node never received that. */
+	private @Nullable MemberStatus lastStatus(Output.Cause cause) {
+		if (cause == Output.Cause.REMOVED) {
+			return (this.leaving && this.status != MemberStatus.DOWN) ? MemberStatus.EXITING : MemberStatus.DOWN;
+		}
+		return this.leaving ? this.status : null;
 	}
 
 	/**

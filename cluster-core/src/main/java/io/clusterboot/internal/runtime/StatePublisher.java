@@ -137,11 +137,8 @@ final class StatePublisher implements Executor {
 	void publishOutside(NodeId self, Output.Terminated termination) {
 		ClusterState outside = outside(self,
 				(termination.cause() == Output.Cause.LEFT) ? List.of() : List.of(termination.message()));
-		publish(outside, switch (termination.cause()) {
-			case LEFT -> Map.of(self, MemberStatus.EXITING);
-			case REMOVED -> Map.of(self, MemberStatus.DOWN);
-			case DISSOLVED, JOIN_TIMEOUT, FAILED -> Map.of();
-		});
+		MemberStatus lastStatus = termination.lastStatus();
+		publish(outside, (lastStatus != null) ? Map.of(self, lastStatus) : Map.of());
 	}
 
 	private ClusterState outside(NodeId self, List<String> blockedBy) {

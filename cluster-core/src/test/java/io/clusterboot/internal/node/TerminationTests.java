@@ -10,6 +10,8 @@ import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,6 +78,21 @@ class TerminationTests {
 	}
 
 	@Test
+	void aLeavingMemberThatIsDeclaredDownEndsAsDown() {
+		know(Some.member(1, MemberStatus.LEAVING), Some.member(2, MemberStatus.UP));
+		know(Some.member(1, MemberStatus.DOWN));
+		assertThat(this.end.cause().lastStatus()).isEqualTo(MemberStatus.DOWN);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UP, DOWN", "LEAVING, EXITING", "EXITING, EXITING" })
+	void aRemovalImpliesTheLastStatus(MemberStatus known, MemberStatus last) {
+		know(Some.member(1, known), Some.member(2, MemberStatus.UP));
+		remove();
+		assertThat(this.end.cause().lastStatus()).isEqualTo(last);
+	}
+
+	@Test
 	void aMemberLeavesAGroupThatIsNotPrimaryAfterFiveSeconds() {
 		know(Some.member(1, MemberStatus.LEAVING), Some.member(2, MemberStatus.UP));
 		this.end.check(false, 1000);
@@ -86,6 +103,7 @@ class TerminationTests {
 		assertThat(this.end.cause()).isNotNull();
 		assertThat(this.end.cause().cause()).isEqualTo(Output.Cause.LEFT);
 		assertThat(this.end.cause().message()).contains("without a confirmation", "not primary");
+		assertThat(this.end.cause().lastStatus()).isEqualTo(MemberStatus.LEAVING);
 		assertThat(this.end.cause().previous().contacts()).isEmpty();
 	}
 
