@@ -54,7 +54,7 @@ public interface Transport extends AutoCloseable {
 	default void setAnnouncedAddresses(@Nullable AnnouncedAddresses addresses) {
 	}
 
-	/** Returns how this transport finds the IP addresses of other nodes. */
+	/** Returns how the channels of an application find the IP addresses of nodes. */
 	default MemberLookup lookup() {
 		return MemberLookup.BY_NAME;
 	}

@@ -164,6 +164,7 @@ public final class GrpcTransport implements Transport {
 		this.server = listening;
 		this.lagMonitor.start();
 		NodeAddress address = (advertised.port() != 0) ? advertised : advertised.withPort(listening.getPort());
+		this.routes.setOwnSockets(listening.getListenSockets());
 		this.ipAddresses = OwnIpAddresses.of(address, listening.getListenSockets());
 		return address;
 	}
@@ -185,7 +186,7 @@ public final class GrpcTransport implements Transport {
 
 	@Override
 	public MemberLookup lookup() {
-		return this.routes;
+		return this.routes::lookUpForApplication;
 	}
 
 	private ServerCall.Listener<byte[]> accept(ServerCall<byte[], byte[]> call, Refusal refusal,

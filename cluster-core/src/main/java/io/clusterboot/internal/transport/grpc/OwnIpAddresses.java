@@ -9,6 +9,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
@@ -17,6 +18,13 @@ import io.netty.util.NetUtil;
 
 /** Selects the IP addresses that a node announces for the {@link Routes} of others. */
 final class OwnIpAddresses {
+
+	/**
+	 * The default names of the bridges of Docker, Podman, CNI, LXC and libvirt. Many
+	 * machines have the same address there.
+	 */
+	private static final Pattern CONTAINER_BRIDGE = Pattern
+		.compile("docker_gwbridge|br-[0-9a-f]{12}|(docker|podman|cni-podman|cni|lxcbr|lxdbr|virbr)[0-9]+");
 
 	private OwnIpAddresses() {
 	}
@@ -45,10 +53,35 @@ final class OwnIpAddresses {
 			.toList();
 	}
 
-	/** Bridges and tunnels come last, as they are created after the network cards. */
+	/** Returns whether a connection to an address would reach one of some sockets. */
+	static boolean isListening(List<? extends SocketAddress> sockets, InetAddress address, int port) {
+		return sockets.stream()
+			.anyMatch((socket) -> socket instanceof InetSocketAddress bound && bound.getPort() == port
+					&& (bound.getAddress().isAnyLocalAddress() ? isOfMachine(address)
+							: bound.getAddress().equals(address)));
+	}
+
+	private static boolean isOfMachine(InetAddress address) {
+		try {
+			return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+		}
+		catch (SocketException ex) {
+			Loggers.NETWORK.debug("{} counts as remote, as the network interfaces are unknown", address, ex);
+			return false;
+		}
+	}
+
+	static boolean isContainerBridge(String device) {
+		return CONTAINER_BRIDGE.matcher(device).matches();
+	}
+
+	/**
+	 * Other bridges and tunnels come last, as they are created after the network cards.
+	 */
 	private static List<InetAddress> ofMachine() {
 		try {
 			return NetworkInterface.networkInterfaces()
+				.filter((device) -> !isContainerBridge(device.getName()))
 				.sorted(Comparator.comparingInt(NetworkInterface::getIndex))
 				.flatMap(
 						(device) -> device.inetAddresses().sorted(Comparator.comparing(Inet6Address.class::isInstance)))

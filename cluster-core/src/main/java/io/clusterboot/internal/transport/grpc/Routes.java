@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.net.InetAddress;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -59,6 +61,8 @@ final class Routes implements MemberLookup {
 
 	private volatile @Nullable AnnouncedAddresses announced;
 
+	private volatile List<? extends SocketAddress> ownSockets = List.of();
+
 	/**
 	 * Creates the routes.
 	 * @param channels opens the connections of queries
@@ -71,6 +75,10 @@ final class Routes implements MemberLookup {
 
 	void setAnnounced(@Nullable AnnouncedAddresses announced) {
 		this.announced = announced;
+	}
+
+	void setOwnSockets(List<? extends SocketAddress> sockets) {
+		this.ownSockets = sockets;
 	}
 
 	/** Returns the route to an address. Does not block. */
@@ -87,7 +95,7 @@ final class Routes implements MemberLookup {
 		AnnouncedAddresses.Entry entry = find(address);
 		if (entry != null && this.translated.putIfAbsent(entry.member(), Set.of()) == null) {
 			forgetFormerMembers();
-			tryName(entry, (confirmed) -> {
+			tryName(entry, EventLoops.LOOKUPS, (confirmed) -> {
 			});
 		}
 	}
@@ -99,9 +107,22 @@ final class Routes implements MemberLookup {
 
 	@Override
 	public List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
+		return lookUp(address, EventLoops.LOOKUPS);
+	}
+
+	/**
+	 * Looks up a member for a port of its application, which may be mapped although the
+	 * cluster port is not. The head start therefore begins only once the name server has
+	 * answered.
+	 */
+	List<InetAddress> lookUpForApplication(NodeAddress address) throws UnknownHostException {
+		return lookUp(address, Runnable::run);
+	}
+
+	private List<InetAddress> lookUp(NodeAddress address, Executor nameLookups) throws UnknownHostException {
 		AnnouncedAddresses.Entry entry = find(address);
 		try {
-			List<InetAddress> confirmed = (entry != null) ? confirm(entry) : List.of();
+			List<InetAddress> confirmed = (entry != null) ? confirm(entry, nameLookups) : List.of();
 			return confirmed.isEmpty() ? this.names.lookUp(address) : confirmed;
 		}
 		catch (InterruptedException ex) {
@@ -111,9 +132,10 @@ final class Routes implements MemberLookup {
 	}
 
 	/** Returns the first addresses that prove to lead to a member; none if all fail. */
-	private List<InetAddress> confirm(AnnouncedAddresses.Entry entry) throws InterruptedException {
+	private List<InetAddress> confirm(AnnouncedAddresses.Entry entry, Executor nameLookups)
+			throws InterruptedException {
 		BlockingQueue<List<InetAddress>> results = new LinkedBlockingQueue<>();
-		tryName(entry, results::add);
+		tryName(entry, nameLookups, results::add);
 		List<InetAddress> early = results.poll(HEAD_START_MS, TimeUnit.MILLISECONDS);
 		if (early != null && !early.isEmpty()) {
 			return early;
@@ -131,8 +153,8 @@ final class Routes implements MemberLookup {
 	}
 
 	/** Passes on the addresses of a name if they lead to its member, otherwise none. */
-	private void tryName(AnnouncedAddresses.Entry entry, Consumer<List<InetAddress>> result) {
-		EventLoops.LOOKUPS.execute(() -> {
+	private void tryName(AnnouncedAddresses.Entry entry, Executor nameLookups, Consumer<List<InetAddress>> result) {
+		nameLookups.execute(() -> {
 			List<InetAddress> found;
 			try {
 				found = this.names.lookUp(entry.member().address());
@@ -173,6 +195,13 @@ final class Routes implements MemberLookup {
 	/** Passes on some addresses if a member answers there, otherwise none. */
 	private void query(AnnouncedAddresses.Entry entry, List<InetAddress> at, Consumer<List<InetAddress>> result) {
 		NodeId member = entry.member();
+		if (!member.equals(entry.self().self()) && at.stream()
+			.allMatch((one) -> OwnIpAddresses.isListening(this.ownSockets, one, member.address().port()))) {
+			// Containers on different hosts share addresses. This node would reject
+			// itself.
+			result.accept(List.of());
+			return;
+		}
 		ChannelPool.Handle connection;
 		try {
 			connection = this.channels.open(new Route(member.address(), member, (address) -> at));

@@ -6,12 +6,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
@@ -56,6 +58,8 @@ class RoutesTests {
 	private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
 
 	private final List<AutoCloseable> resources = new ArrayList<>();
+
+	private CompletableFuture<String> nameServer = CompletableFuture.completedFuture("answers");
 
 	@AfterEach
 	void close() throws Exception {
@@ -151,17 +155,66 @@ class RoutesTests {
 			.isEqualTo((announced != null) ? List.of(announced) : List.of());
 	}
 
+	@Test
+	void aNodeDoesNotQueryItsOwnPort() {
+		List<Input> inputs = new CopyOnWriteArrayList<>();
+		GrpcTransport caller = transport();
+		int port = caller.bind(new NodeAddress("shop-0", 0), NEW.getHostAddress(), 0, inputs::add).port();
+		NodeId id = new NodeId(new NodeAddress(NAME, port), 5);
+		announce(caller, id, NEW.getHostAddress());
+		this.names.put(NAME, List.of(OLD));
+		assertThat(lookUpSoon(caller, id)).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(List.of(OLD));
+		assertThat(inputs).noneMatch(Input.CallReceived.class::isInstance);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.0.0.0, 127.0.0.3, 7946, true", "0.0.0.0, 127.0.0.3, 7947, false",
+			"0.0.0.0, 192.0.2.77, 7946, false", "127.0.0.2, 127.0.0.3, 7946, false" })
+	void anAddressIsOwnOnlyAtASocketOfThisNode(String bound, String address, int port, boolean own) {
+		assertThat(OwnIpAddresses.isListening(List.of(new InetSocketAddress(ip(bound), 7946)), ip(address), port))
+			.isEqualTo(own);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "docker0, true", "br-0123456789ab, true", "cni0, true", "eth0, false", "br0, false", "br-ex, false" })
+	void onlyTheBridgesOfContainersAreLeftOut(String device, boolean leftOut) {
+		assertThat(OwnIpAddresses.isContainerBridge(device)).isEqualTo(leftOut);
+	}
+
+	@Test
+	void aChannelOfTheApplicationWaitsForASlowNameServer() {
+		Peer mapped = add(Peer.at(new NodeAddress(OLD.getHostAddress(), 0)));
+		Peer direct = add(Peer.at(new NodeAddress(NEW.getHostAddress(), mapped.address().port())));
+		NodeId id = new NodeId(new NodeAddress(NAME, mapped.address().port()), 5);
+		this.names.put(NAME, List.of(OLD));
+		this.nameServer = new CompletableFuture<>();
+		CompletableFuture<List<InetAddress>> found = lookUpSoon(callerOf(id, NEW.getHostAddress()), id);
+		assertThat(found.copy()).failsWithin(Duration.ofMillis(600));
+		assertThat(direct.unreadInputs()).isEmpty();
+		this.nameServer.complete("answers");
+		answer(mapped, new Response.Starting(id, 0));
+		assertThat(found).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(List.of(OLD));
+	}
+
 	/** Returns a transport that knows the announcement of a member. */
 	private GrpcTransport callerOf(NodeId member, String announced) {
-		GrpcTransport transport = add(new GrpcTransport(null, (server) -> {
+		GrpcTransport transport = transport();
+		announce(transport, member, announced);
+		return transport;
+	}
+
+	private GrpcTransport transport() {
+		return add(new GrpcTransport(null, (server) -> {
 		}, (channel) -> {
 		}, GrpcTransport.PAYLOAD_BYTES, this::lookUp));
+	}
+
+	private static void announce(GrpcTransport transport, NodeId member, String announced) {
 		Delta delta = new Delta(List.of(MemberRecord.of(member, MemberStatus.UP, 1, new TreeSet<>(), "")), List.of(), 0,
 				List.of(), List.of(NodeData.of(member, 1, Map.of("clusterboot.supports", "jobs,@" + announced))));
 		transport.setAnnouncedAddresses(
 				new AnnouncedAddresses(Greeting.of("test", new NodeId(new NodeAddress("127.0.0.1", 1), 1)),
 						Tables.EMPTY.merge(delta).tables()));
-		return transport;
 	}
 
 	private static CompletableFuture<List<InetAddress>> lookUpSoon(GrpcTransport caller, NodeId member) {
@@ -203,6 +256,7 @@ class RoutesTests {
 	}
 
 	private List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
+		this.nameServer.join();
 		List<InetAddress> found = this.names.get(address.host());
 		if (found == null) {
 			throw new UnknownHostException(address.host());
