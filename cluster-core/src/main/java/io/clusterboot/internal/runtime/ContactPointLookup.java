@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.clusterboot.ClusterState;
@@ -31,8 +32,8 @@ final class ContactPointLookup {
 
 	private static final long INTERVAL_MS = 1000;
 
-	/** A member skips all but every fifth lookup. */
-	private static final int MEMBER_INTERVALS = 5;
+	/** Measured on the clock, because a registry that is away may block each tick. */
+	private static final long MEMBER_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
 
@@ -46,6 +47,8 @@ final class ContactPointLookup {
 
 	private final Consumer<Input> inputs;
 
+	private final LongSupplier nanoTime;
+
 	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor((task) -> {
 		Thread thread = new Thread(task, "cluster-contact-points");
 		thread.setDaemon(true);
@@ -54,9 +57,16 @@ final class ContactPointLookup {
 
 	private @Nullable Future<?> ticks;
 
-	private long intervals;
+	private long lookedUpAt;
 
 	ContactPointLookup(List<ContactPointProvider> providers, Supplier<ClusterState> state, Consumer<Input> inputs) {
+		this(providers, state, inputs, System::nanoTime);
+	}
+
+	ContactPointLookup(List<ContactPointProvider> providers, Supplier<ClusterState> state, Consumer<Input> inputs,
+			LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
+		this.lookedUpAt = nanoTime.getAsLong();
 		this.providers = providers;
 		this.registries = providers.stream()
 			.filter(ContactPointRegistry.class::isInstance)
@@ -110,7 +120,9 @@ final class ContactPointLookup {
 		ClusterState state = this.state.get();
 		boolean member = state.clusterId() != null;
 		boolean searches = !state.isPrimary() || state.self().equals(state.leader());
-		if (!member || (searches && ++this.intervals % MEMBER_INTERVALS == 0)) {
+		long now = this.nanoTime.getAsLong();
+		if (!member || (searches && now - this.lookedUpAt >= MEMBER_INTERVAL_NANOS)) {
+			this.lookedUpAt = now;
 			List<NodeAddress> addresses = lookUp(available, member, problems);
 			this.inputs.accept(new Input.ContactPointsFound(addresses, problems));
 		}

@@ -61,6 +61,18 @@ class ContactPointLookupTests {
 	}
 
 	@Test
+	void aLeaderAsksTheOtherSourcesAfterEachAttemptThatTakesLong() throws InterruptedException {
+		this.registry.away = true;
+		ClusterState leader = STARTING.toBuilder().clusterId(new ClusterId(1, 1)).leader(SELF).build();
+		ContactPointProvider attempts = () -> List.of(new NodeAddress("attempt", this.registry.calls.size()));
+		this.lookup = new ContactPointLookup(List.of(this.registry, attempts), () -> leader, this.inputs::add,
+				() -> TimeUnit.SECONDS.toNanos(30L * this.registry.calls.size()));
+		this.lookup.start("shop", SELF.address());
+		assertThat(nextInput())
+			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 1)), List.of("registry: away")));
+	}
+
+	@Test
 	void aNodeThatCannotRegisterFindsNothingAndStatesWhy() throws InterruptedException {
 		this.registry.away = true;
 		start(STARTING, this.registry);
