@@ -3,6 +3,7 @@ package io.clusterboot.internal.stores.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,9 @@ public final class Connections implements AutoCloseable {
 
 	private static final int NETWORK_TIMEOUT_MS = 3000;
 
+	/** MySQL applies some new privileges only to new connections. */
+	private static final Duration MAX_AGE_AFTER_REFUSAL = Duration.ofMinutes(1);
+
 	private final DataSource dataSource;
 
 	private final AtomicBoolean warningDue;
@@ -52,6 +56,12 @@ public final class Connections implements AutoCloseable {
 	public static String reason(RuntimeException ex) {
 		Throwable cause = (ex instanceof DataAccessException failure) ? failure.getMostSpecificCause() : ex;
 		return (cause.getMessage() != null) ? cause.getMessage() : cause.toString();
+	}
+
+	/** Returns whether a call has failed for lack of a table or a privilege. */
+	static boolean isRefusal(Exception ex) {
+		Throwable cause = (ex instanceof SQLException) ? ex : ex.getCause();
+		return cause instanceof SQLException failure && SqlFailure.REFUSED.matches(failure);
 	}
 
 	/** See {@link Table#prepare}. */
@@ -106,7 +116,7 @@ public final class Connections implements AutoCloseable {
 			Session session = new Session(connection, Dialect.of(connection.getMetaData()));
 			connection.setAutoCommit(true);
 			swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);
-			return new Own(connector, session);
+			return new Own(connector, session, System.nanoTime());
 		}
 		catch (SQLException | RuntimeException ex) {
 			discard(connection);
@@ -130,16 +140,20 @@ public final class Connections implements AutoCloseable {
 		return Arrays.asList(connection.getMetaData().getUserName(), connection.getCatalog(), connection.getSchema());
 	}
 
-	/** After any failure, a new connection may reach a new primary server. */
+	/** After a failure other than a refusal, a new connection may reach a new primary. */
 	private <T> T callOwn(Own own, Work<T> work) throws SQLException {
-		boolean kept = false;
+		boolean usable = false;
 		try {
 			T result = work.run(own.session());
-			kept = this.idle.compareAndSet(null, own);
+			usable = true;
 			return result;
 		}
+		catch (SQLException | RuntimeException ex) {
+			usable = isRefusal(ex) && System.nanoTime() - own.openedAt() < MAX_AGE_AFTER_REFUSAL.toNanos();
+			throw ex;
+		}
 		finally {
-			if (!kept) {
+			if (!usable || !this.idle.compareAndSet(null, own)) {
 				discard(own.session().connection());
 			}
 			else if (this.closed) {
@@ -217,7 +231,7 @@ public final class Connections implements AutoCloseable {
 
 	}
 
-	private record Own(Connector connector, Session session) {
+	private record Own(Connector connector, Session session, long openedAt) {
 	}
 
 	private record Comparison(Connector connector, boolean sameTarget) {

@@ -65,7 +65,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	/** Since when no call has failed; null if the last one has, or before the first. */
 	private @Nullable Long availableSince;
 
-	private boolean hasFailed;
+	private @Nullable Failure lastFailure;
 
 	/**
 	 * Creates the contact points of one node.
@@ -108,6 +108,10 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	@Override
 	public void register(String cluster, NodeAddress self) {
 		long now = this.nanoTime.getAsLong();
+		Failure failure = this.lastFailure;
+		if (failure != null && since(failure.at()).compareTo(failure.pause()) < 0) {
+			throw failure.exception();
+		}
 		if (!this.renewalDue && since(this.renewedAt).compareTo(RENEWAL) < 0) {
 			return;
 		}
@@ -129,7 +133,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 
 	@Override
 	public boolean isRecovering() {
-		return this.hasFailed && !isAvailableFor(RECOVERY);
+		return this.lastFailure != null && !isAvailableFor(RECOVERY.plus(this.lastFailure.pause()));
 	}
 
 	@Override
@@ -223,10 +227,12 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	}
 
 	private IllegalStateException onFailure(String what, RuntimeException ex) {
-		this.hasFailed = true;
 		this.renewalDue = true;
 		this.availableSince = null;
-		return new IllegalStateException(what + ": " + Connections.reason(ex), ex);
+		IllegalStateException exception = new IllegalStateException(what + ": " + Connections.reason(ex), ex);
+		this.lastFailure = new Failure(exception, this.nanoTime.getAsLong(),
+				Connections.isRefusal(ex) ? RENEWAL : Duration.ZERO);
+		return exception;
 	}
 
 	private boolean isAvailableFor(Duration time) {
@@ -240,6 +246,10 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	@Override
 	public String toString() {
 		return "the table clusterboot_node";
+	}
+
+	/** A refusal lasts until a person acts, so each node pauses after it. */
+	private record Failure(IllegalStateException exception, long at, Duration pause) {
 	}
 
 	private record Registration(String cluster, NodeAddress address, long startedAt) {

@@ -188,6 +188,25 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	}
 
 	@Test
+	void afterARefusalANodeKeepsItsConnectionAndPauses() {
+		Connections limited = connections(limitedPool());
+		JdbcContactPoints a = node(limited);
+		start(AT_B);
+		Connection before = limited.call(Session::connection);
+		assertThatIllegalStateException().isThrownBy(() -> a.register("shop", AT_A));
+		Connection after = limited.call(Session::connection);
+		assertThat(after).isSameAs(before);
+		jdbc().execute("GRANT SELECT, INSERT, UPDATE, DELETE ON clusterboot_node TO application");
+		assertThatIllegalStateException().isThrownBy(() -> a.register("shop", AT_A));
+		pass(RENEWAL);
+		a.register("shop", AT_A);
+		pass(RENEWAL);
+		assertThat(a.isRecovering()).isTrue();
+		pass(RECOVERY);
+		assertThat(a.isRecovering()).isFalse();
+	}
+
+	@Test
 	void rowsComeBackIfTheTableIsDropped() {
 		JdbcContactPoints a = start(AT_A);
 		jdbc().execute("DROP TABLE clusterboot_node");
