@@ -12,6 +12,7 @@ import io.clusterboot.internal.spring.address.NonLoopbackAddress;
 import io.clusterboot.internal.spring.address.OwnAddress;
 import io.clusterboot.internal.spring.address.OwnSeedSearch;
 import io.clusterboot.internal.spring.membership.ClusterTls;
+import io.clusterboot.internal.spring.membership.DefaultQuorumMode;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.DowningSettings;
 import io.clusterboot.settings.FailureDetectorSettings;
@@ -58,9 +59,10 @@ class ClusterSettingsConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(ClusterSettings.class)
 	ResolvedSettings clusterResolvedSettings(ClusterProperties properties, Environment environment,
-			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<SslBundles> bundles) {
+			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<SslBundles> bundles,
+			ObjectProvider<DefaultQuorumMode> defaultMode) {
 		NodeAddress address = address(properties);
-		ClusterSettings settings = settings(properties, address, environment, customizers);
+		ClusterSettings settings = settings(properties, address, environment, customizers, defaultMode);
 		if (StringUtils.hasText(properties.host()) || !settings.address().equals(address)) {
 			return ResolvedSettings.unchanged(settings);
 		}
@@ -85,7 +87,7 @@ class ClusterSettingsConfiguration {
 	}
 
 	private ClusterSettings settings(ClusterProperties properties, NodeAddress address, Environment environment,
-			ObjectProvider<ClusterSettingsCustomizer> customizers) {
+			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<DefaultQuorumMode> defaultMode) {
 		ClusterSettings.Builder builder = ClusterSettings.builder();
 		builder.name(name(properties, environment));
 		builder.address(address);
@@ -110,6 +112,7 @@ class ClusterSettingsConfiguration {
 			.orFrom(() -> environment.getProperty("spring.application.version"))
 			.to(builder::appVersion);
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
+		defaultMode.ifAvailable((mode) -> mode.review(builder));
 		return builder.build();
 	}
 

@@ -6,9 +6,8 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.spring.membership.DefaultQuorumMode;
 import io.clusterboot.internal.stores.dns.DnsContactPoints;
-import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
@@ -50,7 +49,7 @@ public final class ContactPointAutoConfiguration {
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	@ConditionalOnMissingBean(name = "clusterContactPointsCustomizer")
 	ClusterSettingsCustomizer clusterContactPointsCustomizer(ObjectProvider<ContactPointProvider> providers,
-			ContactPointProperties properties, Environment environment) {
+			ContactPointProperties properties, Environment environment, DefaultQuorumMode defaultMode) {
 		return (settings) -> {
 			List<ContactPointProvider> sources = providers.orderedStream().toList();
 			if (properties.jdbc()) {
@@ -62,23 +61,18 @@ public final class ContactPointAutoConfiguration {
 											? ". With ahead-of-time processing, the property must also be set at build time"
 											: ""));
 				}
-				useWitnessByDefault(settings, environment);
+				if (!Binder.get(environment).bind("clusterboot.quorum.mode", QuorumMode.class).isBound()) {
+					defaultMode.choose(settings);
+				}
 			}
 			settings.contactPoints(sources);
 		};
 	}
 
-	/**
-	 * Seed nodes remain the only voters, so that the database can be added to a running
-	 * cluster. A single one on loopback does not, as each machine would have all votes.
-	 */
-	private static void useWitnessByDefault(ClusterSettings.Builder builder, Environment environment) {
-		ClusterSettings settings = builder.build();
-		QuorumSettings witness = settings.quorum().toBuilder().mode(QuorumMode.WITNESS).build();
-		boolean onlyVoter = settings.toBuilder().quorum(witness).build().groupSettings().seedNodes().isEmpty();
-		if (onlyVoter && !Binder.get(environment).bind("clusterboot.quorum.mode", QuorumMode.class).isBound()) {
-			builder.quorum(witness);
-		}
+	@Bean
+	@ConditionalOnMissingBean
+	DefaultQuorumMode clusterDefaultQuorumMode() {
+		return new DefaultQuorumMode();
 	}
 
 }

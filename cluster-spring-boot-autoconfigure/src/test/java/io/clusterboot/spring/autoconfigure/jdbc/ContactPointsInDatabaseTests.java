@@ -12,12 +12,15 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
 import org.h2.tools.Server;
@@ -131,6 +134,20 @@ class ContactPointsInDatabaseTests {
 			assertThat(context.getBean(ClusterSettings.class).quorum().longLease()).hasSeconds(20);
 			assertThat(tables()).contains("CLUSTERBOOT_NODE").hasSize((mode == QuorumMode.WITNESS) ? 3 : 1);
 		});
+	}
+
+	@Test
+	void seedNodesOfACustomizerAreTheVotersUnlessItSetsTheQuorum() {
+		ApplicationContextRunner seeded = this.withDatabase.withBean("seeds", ClusterSettingsCustomizer.class,
+				() -> (settings) -> settings
+					.seedNodes(List.of(NodeAddress.parse("127.0.0.1:1"), NodeAddress.parse("127.0.0.1:2"))));
+		seeded.run((context) -> assertThat(context.getBean(ClusterSettings.class).quorum().mode())
+			.isEqualTo(QuorumMode.SEEDS));
+		seeded
+			.withBean("quorum", ClusterSettingsCustomizer.class,
+					() -> (settings) -> settings.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build()))
+			.run((context) -> assertThat(context.getBean(ClusterSettings.class).quorum().mode())
+				.isEqualTo(QuorumMode.WITNESS));
 	}
 
 	@Test
