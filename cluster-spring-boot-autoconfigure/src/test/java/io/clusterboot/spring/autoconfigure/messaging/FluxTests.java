@@ -212,6 +212,19 @@ class FluxTests {
 	}
 
 	@Test
+	void cancellingInterruptsAServiceThatBlocks() throws InterruptedException {
+		BlockingQueue<Thread> producers = new LinkedBlockingQueue<>();
+		try (FluxServer server = new FluxServer(new FakeCluster(), 1000, (task) -> new Thread(task).start())) {
+			server.open(Mono.fromCallable(() -> {
+				producers.add(Thread.currentThread());
+				return new CountDownLatch(1).await(2, TimeUnit.MINUTES);
+			}).onErrorComplete().flux().hide(), request("", Map.of()), (element) -> new byte[0]);
+			TwoNodes.await("it produces", () -> !producers.isEmpty());
+		}
+		TwoNodes.await("its thread ends", () -> !producers.element().isAlive());
+	}
+
+	@Test
 	void fluxEndsIfItsClientDoesNotRenewTheLease() {
 		VirtualTimeScheduler time = VirtualTimeScheduler.getOrSet();
 		try (FluxServer server = new FluxServer(new FakeCluster(), 1000, Runnable::run)) {

@@ -29,6 +29,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.core.task.support.ExecutorServiceAdapter;
+
 /**
  * Sends the elements of each {@link Flux} that a service returns, in pages that the
  * client requests. The service produces only a few elements more than the client has
@@ -69,7 +71,8 @@ public final class FluxServer implements AutoCloseable {
 	 * @param executor runs the services while they produce elements, any number at a time
 	 */
 	public FluxServer(Cluster cluster, int pageBytes, Executor executor) {
-		this.producers = Schedulers.fromExecutor(executor, true);
+		// Unlike a plain executor, a service interrupts a producer that is cancelled.
+		this.producers = Schedulers.fromExecutorService(new ExecutorServiceAdapter(executor::execute));
 		this.cluster = cluster;
 		this.pageBytes = pageBytes;
 		this.subscription = cluster.subscribe((event) -> {
