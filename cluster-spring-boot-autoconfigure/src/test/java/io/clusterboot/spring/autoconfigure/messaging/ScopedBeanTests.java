@@ -26,6 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.core.OverridingClassLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,13 +57,49 @@ class ScopedBeanTests {
 	}
 
 	@Test
-	void eachMessageReachesANewPrototype() {
+	void eachMessageCreatesAPrototypeThatTheStartHasNotCreated() {
+		with(Listener.class, BeanDefinition.SCOPE_PROTOTYPE, ScopedProxyMode.NO).run((context) -> {
+			assertThat(ask(context, "number")).isEqualTo(1);
+			assertThat(ask(context, "number")).isEqualTo(2);
+		});
+	}
+
+	@Test
+	void prototypeThatTheStartHasCreatedReceivesAllMessages() {
+		with(Listener.class, BeanDefinition.SCOPE_PROTOTYPE, ScopedProxyMode.NO).withBean(Owner.class)
+			.run((context) -> assertThat(ask(context, "number"))
+				.isEqualTo(context.getBean(Owner.class).listener().number));
+	}
+
+	@Test
+	void onePrototypeServesAllCalls() {
 		with(Numbered.class, BeanDefinition.SCOPE_PROTOTYPE, ScopedProxyMode.NO).withUserConfiguration(Client.class)
 			.run((context) -> {
-				assertThat(ask(context, "number")).isEqualTo(1);
-				assertThat(context.getBean(Numbers.class).number()).isEqualTo(2);
-				assertThat(ask(context, "number")).isEqualTo(3);
+				assertThat(context.getBean(Numbers.class).number()).isEqualTo(1);
+				assertThat(context.getBean(Numbers.class).number()).isEqualTo(1);
 			});
+	}
+
+	@Test
+	void beanThatIsNeverCreatedMayReferToAMissingClass() throws ClassNotFoundException {
+		ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
+
+			@Override
+			protected boolean isEligibleForOverriding(String name) {
+				return name.startsWith(ScopedBeanTests.class.getName());
+			}
+
+			@Override
+			protected Class<?> loadClassForOverriding(String name) throws ClassNotFoundException {
+				if (name.equals(Listener.class.getName())) {
+					throw new ClassNotFoundException(name);
+				}
+				return super.loadClassForOverriding(name);
+			}
+
+		};
+		with(loader.loadClass(Owner.class.getName()), BeanDefinition.SCOPE_PROTOTYPE, ScopedProxyMode.NO)
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -140,6 +177,9 @@ class ScopedBeanTests {
 			return this.number;
 		}
 
+	}
+
+	record Owner(Listener listener) {
 	}
 
 	static class Numbered extends Listener implements Numbers {

@@ -17,6 +17,7 @@ import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -38,8 +39,8 @@ import org.springframework.validation.Validator;
 /**
  * {@link BeanPostProcessor} that detects {@link ClusterListener @ClusterListener}
  * methods. It registers them as message handlers once all singletons exist, before this
- * node joins the cluster. It finds those of singletons on their instances, and those of
- * scoped and lazy beans on the types that their definitions declare.
+ * node joins the cluster. It finds them on the instances that the start creates, and
+ * those of other beans on the types that their definitions declare.
  */
 public final class ClusterListenerAnnotationBeanPostProcessor
 		implements BeanPostProcessor, SmartInitializingSingleton, EmbeddedValueResolverAware {
@@ -94,7 +95,7 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 		if (listeners.isEmpty()) {
 			return bean;
 		}
-		if (MessageReceiver.isSingleton(name, this.beans)) {
+		if (MessageReceiver.keepsInstance(name, this.beans)) {
 			this.knownBeans.add(name);
 			listeners.forEach((method, listener) -> add(MessageReceiver.of(bean),
 					AopUtils.selectInvocableMethod(method, bean.getClass()), genericType(name, type), listener));
@@ -172,16 +173,28 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 	@Override
 	public synchronized void afterSingletonsInstantiated() {
 		for (String name : this.beans.getBeanDefinitionNames()) {
-			Class<?> type = isCreatedOnDemand(name)
-					? this.beans.getType(MessageReceiver.targetName(name, this.beans), false) : null;
+			Class<?> type = isCreatedOnDemand(name) ? declaredTypeWithListeners(name) : null;
 			if (type != null) {
-				addByName(name, ClassUtils.getUserClass(type));
+				addByName(name, type);
 			}
 		}
 		this.registered = true;
 		int concurrency = this.defaultConcurrency.getAsInt();
 		Messenger target = this.messenger.getObject();
 		this.listenersByName.forEach((name, listeners) -> target.handle(handler(name, listeners, concurrency)));
+	}
+
+	/** A bean that is never created may refer to classes that are missing. */
+	private @Nullable Class<?> declaredTypeWithListeners(String name) {
+		try {
+			Class<?> declared = this.beans.getType(MessageReceiver.targetName(name, this.beans), false);
+			Class<?> type = (declared != null) ? ClassUtils.getUserClass(declared) : null;
+			return (type != null && !listenersOf(type).isEmpty()) ? type : null;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			Loggers.MESSAGING.debug("Could not search the bean '{}' for @ClusterListener methods", name, ex);
+			return null;
+		}
 	}
 
 	/** A {@code FactoryBean} creates its product when that is first used. */

@@ -89,7 +89,7 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 	}
 
 	private void export(Class<?> type, String name) {
-		MessageReceiver receiver = MessageReceiver.isSingleton(name, this.beans)
+		MessageReceiver receiver = MessageReceiver.keepsInstance(name, this.beans)
 				? MessageReceiver.of(this.beans.getBean(name)) : MessageReceiver.of(name, this.beans);
 		Class<?> bean = Objects.requireNonNull(typeOf(name));
 		for (Method method : ServiceMethod.methods(type)) {

@@ -12,8 +12,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A bean with listeners or a service. Unless it is a singleton, its scope is asked for
- * the current instance for each message.
+ * A bean with listeners or a service. It is either one instance, or a name whose scope is
+ * asked for the current instance for each message.
  *
  * @param bean supplies the bean as other beans see it, which may be a scoped proxy
  * @param target supplies the instance behind a scoped proxy, or else the bean
@@ -25,8 +25,8 @@ record MessageReceiver(Supplier<Object> bean, Supplier<Object> target) {
 	 */
 	private static final Set<String> INACTIVE_SCOPES = Set.of("request", "session", "websocket", "job", "step");
 
-	static MessageReceiver of(Object singleton) {
-		return new MessageReceiver(() -> singleton, () -> singleton);
+	static MessageReceiver of(Object instance) {
+		return new MessageReceiver(() -> instance, () -> instance);
 	}
 
 	/**
@@ -50,10 +50,16 @@ record MessageReceiver(Supplier<Object> bean, Supplier<Object> target) {
 		return new MessageReceiver(() -> beans.getBean(name), () -> beans.getBean(target));
 	}
 
-	/** Returns whether a bean has one instance, and no scoped proxy in front of it. */
-	static boolean isSingleton(String name, ConfigurableListableBeanFactory beans) {
-		return !beans.containsBeanDefinition(name)
-				|| (targetName(name, beans).equals(name) && beans.getMergedBeanDefinition(name).isSingleton());
+	/**
+	 * Returns whether an instance of a bean remains valid: it is a singleton or a
+	 * prototype, and has no scoped proxy in front of it.
+	 */
+	static boolean keepsInstance(String name, ConfigurableListableBeanFactory beans) {
+		if (!beans.containsBeanDefinition(name)) {
+			return true;
+		}
+		BeanDefinition definition = beans.getMergedBeanDefinition(name);
+		return targetName(name, beans).equals(name) && (definition.isSingleton() || definition.isPrototype());
 	}
 
 	/** Returns the name of the bean behind a scoped proxy, or else the name itself. */
