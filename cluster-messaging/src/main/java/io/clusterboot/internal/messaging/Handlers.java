@@ -242,8 +242,11 @@ final class Handlers {
 		 * Logs a failure with its stack trace, and reports it to the sender of an ask.
 		 */
 		private void fail(String type, Throwable failure) {
-			Handlers.this.log.log(Level.WARN, "handler " + this.message.handler(), "Handler '" + this.message.handler()
-					+ "' failed on a message of " + this.sender.address() + ": " + failure, failure);
+			if (!(failure instanceof CallCancelledException)) {
+				Handlers.this.log.log(Level.WARN, "handler " + this.message.handler(), "Handler '"
+						+ this.message.handler() + "' failed on a message of " + this.sender.address() + ": " + failure,
+						failure);
+			}
 			if (this.message.kind() == Envelope.Kind.ASK) {
 				this.origin.reply(failure(this.message, type, String.valueOf(failure.getMessage())));
 			}

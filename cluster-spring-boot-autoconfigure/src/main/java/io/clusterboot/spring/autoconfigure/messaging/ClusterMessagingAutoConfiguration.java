@@ -113,8 +113,8 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	ClusterClientFactory clusterClientFactory(DefaultClusterRouterFactory routerFactory, Messenger messenger,
-			Codecs codecs, ClusterMessagingProperties properties) {
-		return new ClusterClientFactory(routerFactory, messenger, codecs, properties.askTimeout());
+			Codecs codecs, ClusterMessagingProperties properties, MessageThreads threads) {
+		return new ClusterClientFactory(routerFactory, messenger, codecs, properties.askTimeout(), threads.executor());
 	}
 
 	@Bean

@@ -25,14 +25,12 @@ import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.MemberTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -162,25 +160,33 @@ class DeclaredTypesTests {
 		assertThat(output).contains("depends on the type variable T, which is not known when the answer arrives");
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			Tasks   | DeclaredTypesTests$Task, which does not tell the receiver the class of a value
-			Uploads | uses java.io.InputStream as a message
-			""")
-	void clientOfATypeThatCannotArriveIsRefused(String name, String reason) {
-		this.node.withUserConfiguration(RefusedClients.class)
-			.run((context) -> assertThatException()
-				.isThrownBy(() -> context.getBean(Class.forName(DeclaredTypesTests.class.getName() + "$" + name)))
+	@Test
+	void clientOfAStreamIsRefused() {
+		this.node.withUserConfiguration(UnusualClients.class)
+			.run((context) -> assertThatException().isThrownBy(() -> context.getBean(Uploads.class))
 				.havingRootCause()
-				.withMessageContaining(reason));
+				.withMessageContaining("uses java.io.InputStream as a message"));
 	}
 
 	@Test
-	void genericServiceIsRefusedUnlessItsValuesArePlainJson() {
-		this.node.withBean(BookBox.class)
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("Put @ClusterExchange on an interface that extends Box with its type arguments"));
+	@ExtendWith(OutputCaptureExtension.class)
+	void onlyTheSideThatDecodesAnInterfaceWarns(CapturedOutput output) {
+		this.node.withBean(LocalTasks.class).withUserConfiguration(UnusualClients.class).run((context) -> {
+			String warning = "DeclaredTypesTests$Task cannot be read for the method";
+			assertThat(output).containsOnlyOnce(warning).contains("Tasks.submit(").doesNotContain("Tasks.open(");
+			context.getBean(Tasks.class).submit(null);
+			assertThat(output).containsOnlyOnce("Tasks.submit(").containsOnlyOnce("Tasks.open(");
+		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void genericServiceCausesAWarningUnlessItsValuesArePlainJson(CapturedOutput output) {
+		String advice = "Put @ClusterExchange on an interface that extends Box with its type arguments";
 		this.node.withBean(TextBox.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).doesNotContain(advice);
+		this.node.withBean(BookBox.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains(advice);
 	}
 
 	record Book(String title) {
@@ -468,7 +474,24 @@ class DeclaredTypesTests {
 	}
 
 	@ClusterExchange
-	interface Tasks extends Single<List<Task>> {
+	interface Tasks {
+
+		void submit(Task task);
+
+		List<Task> open();
+
+	}
+
+	static class LocalTasks implements Tasks {
+
+		@Override
+		public void submit(Task task) {
+		}
+
+		@Override
+		public List<Task> open() {
+			return List.of();
+		}
 
 	}
 
@@ -479,7 +502,7 @@ class DeclaredTypesTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@ImportClusterServices({ Tasks.class, Uploads.class })
-	static class RefusedClients {
+	static class UnusualClients {
 
 	}
 

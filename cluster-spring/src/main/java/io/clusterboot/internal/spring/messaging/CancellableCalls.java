@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.UndeliveredException;
@@ -26,19 +25,20 @@ import reactor.core.publisher.Mono;
  */
 final class CancellableCalls implements MessageSender {
 
-	private final AtomicLong lastNumber = new AtomicLong();
+	/** Shared, because the methods of several clients may call the same handler. */
+	private static final AtomicLong lastNumber = new AtomicLong();
 
 	private final Map<String, Set<NodeId>> unanswered = new ConcurrentHashMap<>();
 
 	private final MessageSender messenger;
 
-	private final String handler;
+	private final BackgroundSender background;
 
 	private final Duration timeout;
 
-	CancellableCalls(MessageSender messenger, String handler, Duration timeout) {
+	CancellableCalls(MessageSender messenger, BackgroundSender background, Duration timeout) {
 		this.messenger = messenger;
-		this.handler = handler;
+		this.background = background;
 		this.timeout = timeout;
 	}
 
@@ -52,7 +52,7 @@ final class CancellableCalls implements MessageSender {
 	}
 
 	private String begin() {
-		String number = String.valueOf(this.lastNumber.incrementAndGet());
+		String number = String.valueOf(lastNumber.incrementAndGet());
 		this.unanswered.put(number, ConcurrentHashMap.newKeySet());
 		return number;
 	}
@@ -65,13 +65,7 @@ final class CancellableCalls implements MessageSender {
 	}
 
 	private void cancel(NodeId member, String number) {
-		try {
-			this.messenger.tell(member, this.handler, number, Map.of());
-		}
-		catch (UndeliveredException ex) {
-			// Without a message, the call ends after its timeout.
-			Loggers.MESSAGING.debug("Could not cancel a call of {} at {}", this.handler, member, ex);
-		}
+		this.background.tell(member, number, Map.of());
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
@@ -37,14 +38,17 @@ public final class ClusterClientFactory implements DisposableBean {
 
 	private final Duration askTimeout;
 
+	private final Executor executor;
+
 	private final List<Router> routers = new ArrayList<>();
 
 	public ClusterClientFactory(DefaultClusterRouterFactory routerFactory, Messenger messenger, Codecs codecs,
-			Duration askTimeout) {
+			Duration askTimeout, Executor executor) {
 		this.routerFactory = routerFactory;
 		this.messenger = messenger;
 		this.codecs = codecs;
 		this.askTimeout = askTimeout;
+		this.executor = executor;
 	}
 
 	<T> T create(Class<T> type) {
@@ -54,6 +58,7 @@ public final class ClusterClientFactory implements DisposableBean {
 
 	private Route route(Class<?> type, Method method) {
 		ServiceMethod service = new ServiceMethod(type, method, this.codecs);
+		service.checkClient();
 		ExchangeSettings exchange = ExchangeSettings.of(type, method);
 		RouterSettings settings = settings(service, exchange);
 		if (settings.strategy() == RoutingStrategy.CONSISTENT_HASH && !service.hasRoutingKey()) {
@@ -61,9 +66,10 @@ public final class ClusterClientFactory implements DisposableBean {
 					+ " uses consistent hashing. Annotate the parameter that chooses the member with @RoutingKey");
 		}
 		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.askTimeout;
+		BackgroundSender background = new BackgroundSender(this.messenger, service.handlerName(), this.executor);
 		MessageSender sender = (service.isSuspending() && !(service.returnType() instanceof FluxAdapter))
-				? new CancellableCalls(this.messenger, service.handlerName(), timeout) : this.messenger;
-		return new Route(service, createRouter(settings, sender), sender, timeout, exchange.idempotent());
+				? new CancellableCalls(this.messenger, background, timeout) : this.messenger;
+		return new Route(service, createRouter(settings, sender), sender, background, timeout, exchange.idempotent());
 	}
 
 	private RouterSettings settings(ServiceMethod service, ExchangeSettings exchange) {

@@ -108,10 +108,12 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 	 * @param method the method
 	 * @param router chooses the member
 	 * @param messenger sends further messages to this member
+	 * @param background cancels calls at this member
 	 * @param timeout how long a call may take
 	 * @param idempotent whether a call may safely run twice
 	 */
-	record Route(ServiceMethod method, Router router, MessageSender messenger, Duration timeout, boolean idempotent) {
+	record Route(ServiceMethod method, Router router, MessageSender messenger, BackgroundSender background,
+			Duration timeout, boolean idempotent) {
 
 		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments) {
 			CompletableFuture<byte @Nullable []> answer = ask(arguments, Map.of(), byte[].class);
@@ -127,7 +129,7 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 		}
 
 		private Object stream(FluxAdapter stream, @Nullable Object[] arguments) {
-			Flux<Object> elements = FluxClient.create(this.messenger, this.method.handlerName(), this.timeout,
+			Flux<Object> elements = FluxClient.create(this.messenger, this.background, this.timeout,
 					() -> ask(arguments, Map.of(), Arguments.class), this.method::decodeValue);
 			return this.method.isSuspending() ? elements : stream.fromFlux(elements);
 		}

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.UndeliveredException;
@@ -32,7 +31,7 @@ final class FluxClient {
 
 	private final MessageSender messenger;
 
-	private final String handler;
+	private final BackgroundSender background;
 
 	private final Duration timeout;
 
@@ -42,23 +41,23 @@ final class FluxClient {
 
 	private boolean cancelled;
 
-	private FluxClient(MessageSender messenger, String handler, Duration timeout) {
+	private FluxClient(MessageSender messenger, BackgroundSender background, Duration timeout) {
 		this.messenger = messenger;
-		this.handler = handler;
+		this.background = background;
 		this.timeout = timeout;
 	}
 
 	/**
 	 * Creates a flux that calls the service for each subscriber.
 	 * @param messenger requests further pages
-	 * @param handler the handler of the service method
+	 * @param background renews and cancels the flux
 	 * @param timeout how long to wait for each page
 	 * @param call calls the service, and completes with the first page
 	 * @param decoder decodes an element
 	 */
-	static Flux<Object> create(MessageSender messenger, String handler, Duration timeout,
+	static Flux<Object> create(MessageSender messenger, BackgroundSender background, Duration timeout,
 			Supplier<CompletableFuture<@Nullable Arguments>> call, Function<byte[], Object> decoder) {
-		return Flux.defer(() -> new FluxClient(messenger, handler, timeout).elements(call, decoder));
+		return Flux.defer(() -> new FluxClient(messenger, background, timeout).elements(call, decoder));
 	}
 
 	private Flux<Object> elements(Supplier<CompletableFuture<@Nullable Arguments>> call,
@@ -81,8 +80,8 @@ final class FluxClient {
 		// The other half of the timeout is for the network.
 		Map<String, String> headers = Map.of(FluxServer.REQUEST_HEADER, Request.NEXT.name(),
 				FluxServer.WAIT_MILLIS_HEADER, String.valueOf(this.timeout.toMillis() / 2));
-		return page(() -> this.messenger.ask(source.member(), this.handler, String.valueOf(source.number()), headers,
-				Arguments.class, this.timeout));
+		return page(() -> this.messenger.ask(source.member(), this.background.handler(),
+				String.valueOf(source.number()), headers, Arguments.class, this.timeout));
 	}
 
 	private FluxPage onAnswer(@Nullable Arguments message, @Nullable Throwable failure) {
@@ -134,14 +133,8 @@ final class FluxClient {
 			source = this.source;
 		}
 		if (source != null) {
-			try {
-				this.messenger.tell(source.member(), this.handler, String.valueOf(source.number()),
-						Map.of(FluxServer.REQUEST_HEADER, request.name()));
-			}
-			catch (UndeliveredException ex) {
-				// Without a message, the lease ends.
-				Loggers.MESSAGING.debug("Could not send {} for a flux of {}", request, source.member(), ex);
-			}
+			this.background.tell(source.member(), String.valueOf(source.number()),
+					Map.of(FluxServer.REQUEST_HEADER, request.name()));
 		}
 	}
 

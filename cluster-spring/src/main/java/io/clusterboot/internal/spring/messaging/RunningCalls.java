@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.messaging.CallCancelledException;
 import io.clusterboot.messaging.IncomingMessage;
 import reactor.core.publisher.Mono;
 
@@ -28,7 +29,7 @@ final class RunningCalls {
 
 	/**
 	 * Runs a call.
-	 * @return its answer, which is empty after a cancellation
+	 * @return its answer, which fails after a cancellation
 	 */
 	CompletableFuture<?> run(Mono<?> call, IncomingMessage message) {
 		String number = message.headers().get(NUMBER_HEADER);
@@ -42,6 +43,8 @@ final class RunningCalls {
 		CompletableFuture<Boolean> cancellation = new CompletableFuture<>();
 		this.cancellations.put(key, cancellation);
 		return limited.takeUntilOther(Mono.fromFuture(cancellation))
+			.switchIfEmpty(
+					Mono.defer(() -> cancellation.isDone() ? Mono.error(new CallCancelledException()) : Mono.empty()))
 			.doFinally((signal) -> this.cancellations.remove(key, cancellation))
 			.toFuture();
 	}

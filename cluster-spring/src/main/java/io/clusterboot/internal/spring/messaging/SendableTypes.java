@@ -20,9 +20,10 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.io.InputStreamSource;
 
 /**
- * Refuses types that cannot be part of a message. Some stand for content that is read
- * later: streams, resources, files that are uploaded, and publishers. Others do not tell
- * the receiver which class to create.
+ * Checks the types of messages. It refuses those that stand for content that is read
+ * later: streams, resources, files that are uploaded, and publishers. It only warns of
+ * those that do not tell the receiver which class to create, because the application may
+ * never call that method, or pass null.
  */
 final class SendableTypes {
 
@@ -37,18 +38,14 @@ final class SendableTypes {
 		GenericTypes.parts(type).forEach((part) -> checkIsReadAtOnce(GenericTypes.erase(part), method));
 	}
 
-	/**
-	 * Checks a parameter or the answer of a service. Only JSON is known to need a class.
-	 * @throws IllegalStateException if a value cannot arrive as it is declared
-	 */
-	static void check(DeclaredType type, Method method, Codecs codecs) {
-		check(type.resolved(), method);
+	/** Checks a value that this member decodes. Only JSON is known to need a class. */
+	static void checkDecoded(DeclaredType type, Method method, Codecs codecs) {
 		Class<?> value = GenericTypes.erase(innermostValue(type.resolved()));
 		if (Modifier.isAbstract(value.getModifiers()) && !value.isPrimitive() && !value.getName().startsWith("java.")
 				&& type.codec(codecs) instanceof JsonCodec json && json.lacksClassFor(value)) {
-			throw new IllegalStateException("The method " + method + " uses " + value.getName()
-					+ ", which does not tell the receiver the class of a value. Use a concrete or a sealed type, "
-					+ "or name its subclasses with @JsonTypeInfo and @JsonSubTypes");
+			Loggers.MESSAGING.warn("Values of {} cannot be read for the method {}, as their JSON names no class. "
+					+ "Use a concrete or a sealed type, or name its subclasses with @JsonTypeInfo and @JsonSubTypes",
+					value.getName(), method);
 		}
 	}
 
@@ -71,11 +68,10 @@ final class SendableTypes {
 
 	/**
 	 * Also warns if the caller chooses the type of the answer, as in
-	 * {@code <T> T load(String key)}, because a client cannot learn this choice. Such a
-	 * method works for strings, so it is not refused.
+	 * {@code <T> T load(String key)}, because a client cannot learn this choice.
 	 */
 	static void checkAnswer(DeclaredType answer, Method method, Class<?> service, Codecs codecs) {
-		check(answer, method, codecs);
+		checkDecoded(answer, method, codecs);
 		for (TypeVariable<?> variable : method.getTypeParameters()) {
 			if (GenericTypes.parts(answer.written()).anyMatch(variable::equals)
 					&& GenericTypes.resolve(variable, service) == Object.class
@@ -94,10 +90,11 @@ final class SendableTypes {
 	static void checkImplementation(DeclaredType type, Method method, Class<?> bean, Codecs codecs) {
 		DeclaredType expected = DeclaredType.of(type.written(), bean);
 		if (!expected.equals(type) && !expected.isReadUnresolved() && type.codec(codecs) instanceof JsonCodec) {
-			throw new IllegalStateException("The method " + method.toGenericString() + " uses "
-					+ expected.resolved().getTypeName() + " in " + bean.getName() + ", which its clients cannot know. "
-					+ "Put @ClusterExchange on an interface that extends " + method.getDeclaringClass().getSimpleName()
-					+ " with its type arguments");
+			Loggers.MESSAGING.warn(
+					"The clients of {} cannot know that it uses {} in {}, so records arrive as maps. "
+							+ "Put @ClusterExchange on an interface that extends {} with its type arguments",
+					method.toGenericString(), expected.resolved().getTypeName(), bean.getName(),
+					method.getDeclaringClass().getSimpleName());
 		}
 	}
 

@@ -51,14 +51,22 @@ final class ServiceMethod {
 			.toList();
 		this.answer = new Value(returnType().valueType(), codecs);
 		this.routingKeyIndex = routingKeyIndex(method);
-		SendableTypes.checkAnswer(this.answer.type, method, type, codecs);
-		this.parameters.forEach((parameter) -> SendableTypes.check(parameter.type, method, codecs));
+		values().forEach((value) -> SendableTypes.check(value.type.resolved(), method));
 	}
 
-	/** Checks that the class of a bean can serve this method. */
+	private Stream<Value> values() {
+		return Stream.concat(this.parameters.stream(), Stream.of(this.answer));
+	}
+
+	/** Warns if a client cannot decode the answer. */
+	void checkClient() {
+		SendableTypes.checkAnswer(this.answer.type, this.method, this.type, this.codecs);
+	}
+
+	/** Warns if the class of a bean cannot serve this method. */
 	void checkImplementation(Class<?> bean) {
-		Stream.concat(this.parameters.stream(), Stream.of(this.answer))
-			.forEach((value) -> SendableTypes.checkImplementation(value.type, this.method, bean, this.codecs));
+		this.parameters.forEach((parameter) -> SendableTypes.checkDecoded(parameter.type, this.method, this.codecs));
+		values().forEach((value) -> SendableTypes.checkImplementation(value.type, this.method, bean, this.codecs));
 	}
 
 	private static int routingKeyIndex(Method method) {

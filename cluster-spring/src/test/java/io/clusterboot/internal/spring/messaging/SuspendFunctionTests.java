@@ -2,6 +2,9 @@ package io.clusterboot.internal.spring.messaging;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +14,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.spring.ClusterExchange;
 import kotlin.coroutines.Continuation;
 import kotlinx.coroutines.reactor.MonoKt;
@@ -59,7 +63,31 @@ class SuspendFunctionTests {
 		assertThat(cancelled).isFalse();
 		calls.cancel(message(CLIENT, Map.of()));
 		assertThat(cancelled).isTrue();
-		assertThat(answer).isCompletedWithValue(null);
+		assertThat(answer).isCompletedExceptionally();
+	}
+
+	@Test
+	void clientsOfOneHandlerCancelTheirOwnCallsOnAnotherThread() {
+		List<Object> cancelled = new ArrayList<>();
+		MessageSender messenger = (MessageSender) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { MessageSender.class }, (proxy, method, arguments) -> {
+					if (method.getName().equals("tell")) {
+						cancelled.add(arguments[2]);
+					}
+					return new CompletableFuture<>();
+				});
+		List<Runnable> tasks = new ArrayList<>();
+		Duration timeout = Duration.ofMinutes(1);
+		for (int client = 0; client < 2; client++) {
+			CancellableCalls calls = new CancellableCalls(messenger,
+					new BackgroundSender(messenger, "name", tasks::add), timeout);
+			calls.call((headers) -> calls.ask(CLIENT, "name", "a", headers, byte[].class, timeout))
+				.subscribe()
+				.dispose();
+		}
+		assertThat(cancelled).isEmpty();
+		tasks.forEach(Runnable::run);
+		assertThat(cancelled).hasSize(2).doesNotHaveDuplicates();
 	}
 
 	private static IncomingMessage message(NodeId sender, Map<String, String> headers) {
