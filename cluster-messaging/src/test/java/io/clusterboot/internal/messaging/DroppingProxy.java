@@ -28,7 +28,7 @@ final class DroppingProxy implements AutoCloseable {
 	private final ServerSocket server;
 
 	DroppingProxy(NodeAddress target) throws IOException {
-		this.server = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+		this.server = new ServerSocket(0, 10, InetAddress.getByAddress(new byte[] { 127, 0, 0, 1 }));
 		this.threads.execute(() -> accept(target));
 	}
 
