@@ -116,7 +116,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-21")
+	@Tag("turn-24")
 	void configurationsForEcsCloudFoundryAndNomadFormACluster() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			for (Platform platform : List.of(Platform.ECS, Platform.CLOUD_FOUNDRY, Platform.NOMAD)) {
@@ -127,7 +127,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-21")
+	@Tag("turn-24")
 	void configurationsForMachinesAndComposeFormACluster() throws IOException {
 		HostsFile names = new HostsFile(this.name);
 		for (Platform platform : List.of(Platform.MACHINES, Platform.COMPOSE, Platform.MACHINES)) {
