@@ -232,6 +232,21 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	void anyThreadFreesTheLockOfAThreadThatIsAboutToEnd() throws Exception {
+		ClusterNode node = this.nodes.start();
+		FutureTask<ClusterLock> acquired = new FutureTask<>(() -> node.locks().acquire("invoice", LONG));
+		Thread closing = Thread.currentThread();
+		new Thread(() -> {
+			acquired.run();
+			while (closing.getState() != Thread.State.TIMED_WAITING) {
+				Thread.onSpinWait();
+			}
+		}).start();
+		acquired.get().close();
+		assertThat(isFree(node)).isTrue();
+	}
+
+	@Test
 	void aShortAttemptGetsAFreeLock() throws Exception {
 		this.nodes.start();
 		ClusterLocks locks = this.nodes.start().locks();

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DefaultClusterLocks implements ClusterLocks {
 
+	private static final long THREAD_END_MS = 250;
+
 	private final NodeStart start;
 
 	private final LockAttempts attempts;
@@ -169,13 +171,27 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (hold == null) {
 			hold = this.holds.values()
 				.stream()
-				.filter((other) -> other.holder.name().equals(name) && !other.holder.thread().isAlive())
+				.filter((other) -> other.holder.name().equals(name) && hasEnded(other.holder.thread()))
 				.findAny()
 				.orElseThrow(() -> new IllegalMonitorStateException(
 						Printable.of("This thread does not hold lock '" + name + "'")));
 		}
 		release(hold);
 		return !hold.claim.isLost();
+	}
+
+	/**
+	 * Returns whether a thread has ended. An executor reports its termination shortly
+	 * before its last thread ends, so this waits for a moment.
+	 */
+	private static boolean hasEnded(Thread thread) {
+		try {
+			thread.join(THREAD_END_MS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return !thread.isAlive();
 	}
 
 	/** A thread that has ended cannot release its other acquisitions, so they end too. */
@@ -252,7 +268,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		@Override
 		public void close() {
 			Thread owner = this.hold.holder.thread();
-			if (owner != Thread.currentThread() && owner.isAlive()) {
+			if (owner != Thread.currentThread() && !hasEnded(owner)) {
 				throw new IllegalMonitorStateException(Printable.of("Lock '" + name() + "' belongs to " + owner
 						+ ". For a lock that any thread can close, use acquireAsync"));
 			}
