@@ -2,13 +2,11 @@ package io.clusterboot.benchmarks.messaging;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -26,8 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "messaging", description = "Measures the rate and the latency of messages between two nodes.",
 		mixinStandardHelpOptions = true)
 public final class MessagingCommand implements Callable<Integer> {
-
-	private static final int MAX_OUTSTANDING = 64;
 
 	private final JsonMapper mapper = JsonMapper.builder().build();
 
@@ -58,14 +54,17 @@ public final class MessagingCommand implements Callable<Integer> {
 	@Override
 	public Integer call() throws Exception {
 		try (MessagingSystem messaging = start()) {
-			tell(messaging, this.warmup);
-			print("tell_one_way", tell(messaging, this.seconds), null);
-			askOne(messaging, this.warmup, new Histogram(3));
+			MessagingMeasures measures = new MessagingMeasures(messaging, this.payload);
+			Duration warmup = Duration.ofSeconds(this.warmup);
+			Duration duration = Duration.ofSeconds(this.seconds);
+			measures.tell(warmup);
+			print("tell_one_way", measures.tell(duration), null);
+			measures.askOne(warmup, new Histogram(3));
 			Histogram one = new Histogram(3);
-			print("ask_1", askOne(messaging, this.seconds, one), one);
-			askMany(messaging, this.warmup, new ConcurrentHistogram(3));
+			print("ask_1", measures.askOne(duration, one), one);
+			measures.askMany(warmup, new ConcurrentHistogram(3));
 			Histogram many = new ConcurrentHistogram(3);
-			print("ask_" + MAX_OUTSTANDING, askMany(messaging, this.seconds, many), many);
+			print("ask_" + MessagingMeasures.MAX_OUTSTANDING, measures.askMany(duration, many), many);
 		}
 		return 0;
 	}
@@ -76,71 +75,6 @@ public final class MessagingCommand implements Callable<Integer> {
 			case pekko -> new PekkoMessaging();
 			case grpc -> new GrpcMessaging();
 		};
-	}
-
-	private double tell(MessagingSystem messaging, int seconds) throws InterruptedException {
-		byte[] bytes = new byte[this.payload];
-		long before = messaging.received();
-		long start = java.lang.System.nanoTime();
-		long end = start + TimeUnit.SECONDS.toNanos(seconds);
-		long sent = 0;
-		while (java.lang.System.nanoTime() < end) {
-			for (int i = 0; i < 100; i++) {
-				messaging.tell(bytes);
-			}
-			sent += 100;
-		}
-		while (messaging.received() - before < sent) {
-			Thread.sleep(1);
-		}
-		return rate(sent, start);
-	}
-
-	private double askOne(MessagingSystem messaging, int seconds, Histogram latencies) {
-		byte[] bytes = new byte[this.payload];
-		long start = java.lang.System.nanoTime();
-		long end = start + TimeUnit.SECONDS.toNanos(seconds);
-		long count = 0;
-		long now = start;
-		while (now < end) {
-			long before = now;
-			messaging.call(bytes);
-			now = java.lang.System.nanoTime();
-			latencies.recordValue(now - before);
-			count++;
-		}
-		return rate(count, start);
-	}
-
-	private double askMany(MessagingSystem messaging, int seconds, Histogram latencies) throws InterruptedException {
-		byte[] bytes = new byte[this.payload];
-		Semaphore outstanding = new Semaphore(MAX_OUTSTANDING);
-		AtomicReference<@Nullable Throwable> failures = new AtomicReference<>();
-		long start = java.lang.System.nanoTime();
-		long end = start + TimeUnit.SECONDS.toNanos(seconds);
-		long count = 0;
-		while (java.lang.System.nanoTime() < end) {
-			outstanding.acquire();
-			long before = java.lang.System.nanoTime();
-			messaging.ask(bytes).whenComplete((answer, failure) -> {
-				if (failure != null) {
-					failures.compareAndSet(null, failure);
-				}
-				latencies.recordValue(java.lang.System.nanoTime() - before);
-				outstanding.release();
-			});
-			count++;
-		}
-		outstanding.acquire(MAX_OUTSTANDING);
-		Throwable failure = failures.get();
-		if (failure != null) {
-			throw new IllegalStateException("A request failed, so the rate is invalid", failure);
-		}
-		return rate(count, start);
-	}
-
-	private static double rate(long count, long start) {
-		return count * 1e9 / (java.lang.System.nanoTime() - start);
 	}
 
 	private void print(String measure, double rate, @Nullable Histogram latencies) {

@@ -1,17 +1,16 @@
 package io.clusterboot.benchmarks.messaging;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.function.ToLongBiFunction;
 
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;
@@ -20,117 +19,113 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the {@link MessagingCommand} of this build and of another one in turn, each time
- * in a new process. Prints one line of JSON for each measure, with the ratio of the
- * rates.
+ * Measures this build and another one in one JVM, in short turns, because the speed of a
+ * machine changes within seconds. Prints one line of JSON for each measure, with the
+ * ratio of the rates.
  */
 @Command(name = "messaging-ratio", description = "Compares the rates of messages with those of another build.",
 		mixinStandardHelpOptions = true)
 public final class MessagingRatioCommand implements Callable<Integer> {
 
-	/** The same in all builds. */
-	private static final String MAIN_CLASS = "io.clusterboot.benchmarks.BenchmarksMain";
-
 	@Spec
 	private @Nullable CommandSpec spec;
 
-	@Option(names = "--baseline", required = true, description = "The benchmarks.jar of the other build.")
+	@Option(names = "--baseline", required = true,
+			description = "The benchmarks.jar or the class path of the other build.")
 	private String baseline = "";
 
-	@Option(names = "--rounds", defaultValue = "6",
-			description = "How often each build runs. Defaults to ${DEFAULT-VALUE}.")
+	@Option(names = "--rounds", defaultValue = "100",
+			description = "The number of turns of each build in each measure. Defaults to ${DEFAULT-VALUE}.")
 	private int rounds;
 
-	@Option(names = "--seconds", defaultValue = "2",
-			description = "The duration of each measure. Defaults to ${DEFAULT-VALUE}.")
-	private int seconds;
+	@Option(names = "--millis", defaultValue = "200",
+			description = "The duration of a turn. Defaults to ${DEFAULT-VALUE}.")
+	private int millis;
 
-	@Option(names = "--warmup", defaultValue = "4",
-			description = "The warm-up in seconds before each measure. Defaults to ${DEFAULT-VALUE}.")
+	@Option(names = "--warmup", defaultValue = "6",
+			description = "The warm-up of each build in seconds before each measure. Defaults to ${DEFAULT-VALUE}.")
 	private int warmup;
 
-	private final Measurement measurement;
-
 	MessagingRatioCommand() {
-		this(MessagingRatioCommand::run);
-	}
-
-	MessagingRatioCommand(Measurement measurement) {
-		this.measurement = measurement;
 	}
 
 	@Override
-	public Integer call() throws IOException, InterruptedException {
+	public Integer call() throws Exception {
 		CommandSpec spec = Objects.requireNonNull(this.spec);
 		if (this.rounds < PairedRatio.MIN_ROUNDS) {
 			throw new ParameterException(spec.commandLine(), "--rounds must be at least " + PairedRatio.MIN_ROUNDS);
 		}
-		if (!Files.isRegularFile(Path.of(this.baseline))) {
+		if (!Files.exists(Path.of(this.baseline.split(File.pathSeparator, -1)[0]))) {
 			throw new ParameterException(spec.commandLine(), "--baseline is no file: " + this.baseline);
 		}
-		Build present = new Build(System.getProperty("java.class.path"), new LinkedHashMap<>());
-		Build other = new Build(this.baseline, new LinkedHashMap<>());
-		for (int round = 0; round < this.rounds; round++) {
-			// neither build is always the first
-			for (Build build : (round % 2 == 0) ? List.of(present, other) : List.of(other, present)) {
-				measure(build);
+		PrintWriter out = spec.commandLine().getOut();
+		try (Build present = Build.start(System.getProperty("java.class.path"));
+				Build other = Build.start(this.baseline)) {
+			for (String measure : BuildRates.MEASURES) {
+				present.rate(measure, Duration.ofSeconds(this.warmup));
+				other.rate(measure, Duration.ofSeconds(this.warmup));
+				out.println(JsonMapper.shared().writeValueAsString(compare(measure, present, other)));
+				out.flush();
 			}
 		}
-		PrintWriter out = spec.commandLine().getOut();
-		present.rates.forEach((measure, rates) -> {
-			List<Long> others = Objects.requireNonNull(other.rates.get(measure), () -> "The baseline lacks " + measure);
-			out.println(JsonMapper.shared()
-				.writeValueAsString(new Result(measure, PairedRatio.of(rates, others), rates, others)));
-		});
-		out.flush();
 		return 0;
 	}
 
-	private void measure(Build build) throws IOException, InterruptedException {
-		String output = this.measurement.run(build.classPath, List.of("messaging", "--system", "clusterboot",
-				"--seconds", String.valueOf(this.seconds), "--warmup", String.valueOf(this.warmup)));
-		for (String line : output.lines().filter((text) -> text.startsWith("{")).toList()) {
-			JsonNode result = JsonMapper.shared().readTree(line);
-			build.rates.computeIfAbsent(result.required("measure").asString(), (measure) -> new ArrayList<>())
-				.add(result.required("perSecond").asLong());
-		}
-	}
-
-	private static String run(String classPath, List<String> arguments) throws IOException, InterruptedException {
-		String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-		List<String> command = Stream.concat(Stream.of(java, "-cp", classPath, MAIN_CLASS), arguments.stream())
-			.toList();
-		Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-		try {
-			String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			if (process.waitFor() != 0) {
-				throw new IOException("The benchmark of " + classPath + " ended with code " + process.exitValue());
+	private Result compare(String measure, Build present, Build other) {
+		Duration turn = Duration.ofMillis(this.millis);
+		List<Long> rates = new ArrayList<>();
+		List<Long> others = new ArrayList<>();
+		for (int round = 0; round < this.rounds; round++) {
+			// neither build is always the first
+			if (round % 2 == 0) {
+				rates.add(present.rate(measure, turn));
 			}
-			return output;
+			others.add(other.rate(measure, turn));
+			if (round % 2 != 0) {
+				rates.add(present.rate(measure, turn));
+			}
 		}
-		finally {
-			process.destroy();
-		}
+		return new Result(measure, PairedRatio.of(rates, others), mean(rates), mean(others));
 	}
 
-	/** Runs a command of a build. */
-	@FunctionalInterface
-	interface Measurement {
-
-		/** Returns the output of the command. */
-		String run(String classPath, List<String> arguments) throws IOException, InterruptedException;
-
+	private static long mean(List<Long> rates) {
+		return rates.stream().mapToLong(Long::longValue).sum() / rates.size();
 	}
 
-	private record Build(String classPath, Map<String, List<Long>> rates) {
+	/** The {@link BuildRates} of a build. Its class loader outlives their threads. */
+	private record Build(Object rates) implements AutoCloseable {
+
+		static Build start(String classPath) throws IOException, ReflectiveOperationException {
+			ClassLoader loader = new BuildClassLoader(classPath);
+			Thread thread = Thread.currentThread();
+			ClassLoader before = thread.getContextClassLoader();
+			// libraries find their providers with it
+			thread.setContextClassLoader(loader);
+			try {
+				return new Build(loader.loadClass(BuildRates.class.getName()).getConstructor().newInstance());
+			}
+			finally {
+				thread.setContextClassLoader(before);
+			}
+		}
+
+		@SuppressWarnings("unchecked")
+		long rate(String measure, Duration duration) {
+			return ((ToLongBiFunction<String, Duration>) this.rates).applyAsLong(measure, duration);
+		}
+
+		@Override
+		public void close() throws Exception {
+			((AutoCloseable) this.rates).close();
+		}
+
 	}
 
 	/** One line of the output. */
-	record Result(String measure, PairedRatio ratio, List<Long> perSecond, List<Long> baselinePerSecond) {
+	record Result(String measure, PairedRatio ratio, long perSecond, long baselinePerSecond) {
 	}
 
 }

@@ -1,16 +1,13 @@
 package io.clusterboot.benchmarks.messaging;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,24 +15,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link MessagingRatioCommand}.
  */
+@Tag("long")
+@Tag("turn-21")
 class MessagingRatioCommandTests {
 
 	@Test
-	void alternatesTheBuildsAndDividesWithinEachRound(@TempDir Path directory) throws IOException {
-		String baseline = Files.createFile(directory.resolve("benchmarks.jar")).toString();
-		List<Boolean> ranBaseline = new ArrayList<>();
-		MessagingRatioCommand command = new MessagingRatioCommand((classPath, arguments) -> {
-			int speed = 1 + ranBaseline.size() / 2;
-			ranBaseline.add(classPath.equals(baseline));
-			return "a line of the log\n{\"measure\":\"ask_1\",\"perSecond\":"
-					+ speed * (classPath.equals(baseline) ? 100 : 80) + "}";
-		});
+	void printsARatioForEachMeasure() {
 		StringWriter out = new StringWriter();
-		assertThat(
-				new CommandLine(command).setOut(new PrintWriter(out)).execute("--baseline", baseline, "--rounds", "3"))
-			.isZero();
-		assertThat(ranBaseline).containsExactly(false, true, true, false, false, true);
-		assertThat(JsonMapper.shared().readTree(out.toString()).at("/ratio/mean").asDouble()).isEqualTo(0.8);
+		int exit = new CommandLine(new MessagingRatioCommand()).setOut(new PrintWriter(out))
+			.execute("--baseline", System.getProperty("java.class.path"), "--rounds", "3", "--millis", "50", "--warmup",
+					"1");
+		assertThat(exit).isZero();
+		List<JsonNode> lines = out.toString().lines().map(JsonMapper.shared()::readTree).toList();
+		assertThat(lines).extracting((line) -> line.path("measure").asString()).isEqualTo(BuildRates.MEASURES);
+		assertThat(lines).allSatisfy((line) -> assertThat(line.at("/ratio/mean").asDouble()).isPositive());
 	}
 
 }
