@@ -3,8 +3,6 @@ package io.clusterboot.internal.messaging;
 import java.util.HashMap;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Divides a limited resource, such as the bytes of a queue, among handlers, so that those
  * that block cannot use up what the others need. Not thread-safe.
@@ -25,7 +23,11 @@ final class Shares {
 	/** Higher, as each blocked handler may hold a message of the largest size. */
 	private static final int WINDOW_CEILING = 16;
 
-	private final Map<String, Share> byHandler = new HashMap<>();
+	/** The share that was used last, as most messages follow one for the same handler. */
+	private Share current = new Share("");
+
+	/** By handler, without the current one and without empty ones. */
+	private final Map<String, Share> others = new HashMap<>();
 
 	private final long limit;
 
@@ -64,18 +66,16 @@ final class Shares {
 
 	/** Returns whether a handler may use an amount more. */
 	boolean hasRoom(String handler, long amount) {
-		Share share = this.byHandler.get(handler);
-		return fits((share != null) ? share.used : 0, amount);
+		return fits(share(handler).used, amount);
 	}
 
 	/** Adds to the share of a handler; returns false if there is no room for that. */
 	boolean tryAdd(String handler, long amount) {
-		Share share = this.byHandler.get(handler);
-		if (!fits((share != null) ? share.used : 0, amount)) {
-			return false;
+		boolean fits = hasRoom(handler, amount);
+		if (fits) {
+			add(handler, amount);
 		}
-		add(handler, share, amount);
-		return true;
+		return fits;
 	}
 
 	private boolean fits(long used, long amount) {
@@ -85,30 +85,27 @@ final class Shares {
 
 	/** Adds to the share of a handler, whether there is room or not. */
 	void add(String handler, long amount) {
-		add(handler, this.byHandler.get(handler), amount);
-	}
-
-	private void add(String handler, @Nullable Share known, long amount) {
-		Share share = known;
-		if (share == null) {
-			share = new Share();
-			this.byHandler.put(handler, share);
-		}
-		share.used += amount;
+		share(handler).used += amount;
 		this.total += amount;
 	}
 
 	/** Takes an amount from the share of a handler, but no more than it uses. */
 	void remove(String handler, long amount) {
-		Share share = this.byHandler.get(handler);
-		if (share != null && amount > 0) {
-			long removed = Math.min(amount, share.used);
-			share.used -= removed;
-			this.total -= removed;
-			if (share.used == 0) {
-				this.byHandler.remove(handler);
+		Share share = share(handler);
+		long removed = Math.max(0, Math.min(amount, share.used));
+		share.used -= removed;
+		this.total -= removed;
+	}
+
+	private Share share(String handler) {
+		if (!handler.equals(this.current.handler)) {
+			if (this.current.used > 0) {
+				this.others.put(this.current.handler, this.current);
 			}
+			Share known = this.others.remove(handler);
+			this.current = (known != null) ? known : new Share(handler);
 		}
+		return this.current;
 	}
 
 	long total() {
@@ -117,7 +114,13 @@ final class Shares {
 
 	private static final class Share {
 
+		private final String handler;
+
 		private long used;
+
+		private Share(String handler) {
+			this.handler = handler;
+		}
 
 	}
 

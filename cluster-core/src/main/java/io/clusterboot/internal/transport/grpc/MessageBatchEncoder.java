@@ -22,17 +22,29 @@ final class MessageBatchEncoder {
 
 	private final Map<String, Integer> places = new HashMap<>();
 
+	/** For each message its size, and the places of its handler and of its type. */
 	private int[] sizes = new int[16];
+
+	private int[] handlers = new int[16];
+
+	private int[] types = new int[16];
 
 	byte[] write(List<Envelope> envelopes) {
 		this.names.clear();
 		this.places.clear();
 		if (this.sizes.length < envelopes.size()) {
 			this.sizes = new int[Math.max(envelopes.size(), 2 * this.sizes.length)];
+			this.handlers = new int[this.sizes.length];
+			this.types = new int[this.sizes.length];
 		}
 		int total = 0;
 		for (int i = 0; i < envelopes.size(); i++) {
-			int size = size(envelopes.get(i));
+			Envelope envelope = envelopes.get(i);
+			boolean asBefore = i > 0 && envelope.handler().equals(envelopes.get(i - 1).handler())
+					&& envelope.type().equals(envelopes.get(i - 1).type());
+			this.handlers[i] = asBefore ? this.handlers[i - 1] : place(envelope.handler());
+			this.types[i] = asBefore ? this.types[i - 1] : place(envelope.type());
+			int size = size(envelope, this.handlers[i], this.types[i]);
 			this.sizes[i] = size;
 			total += CodedOutputStream.computeTagSize(Wire.MessageBatch.ENVELOPES_FIELD_NUMBER)
 					+ CodedOutputStream.computeUInt32SizeNoTag(size) + size;
@@ -57,20 +69,18 @@ final class MessageBatchEncoder {
 		for (int i = 0; i < envelopes.size(); i++) {
 			out.writeTag(Wire.MessageBatch.ENVELOPES_FIELD_NUMBER, 2);
 			out.writeUInt32NoTag(this.sizes[i]);
-			write(envelopes.get(i), out);
+			write(envelopes.get(i), this.handlers[i], this.types[i], out);
 		}
 		out.checkNoSpaceLeft();
 	}
 
-	private void write(Envelope envelope, CodedOutputStream out) throws IOException {
+	private void write(Envelope envelope, int handler, int type, CodedOutputStream out) throws IOException {
 		if (envelope.kind() != Envelope.Kind.TELL) {
 			out.writeEnum(Wire.Envelope.KIND_FIELD_NUMBER, envelope.kind().ordinal());
 		}
-		int handler = place(envelope.handler());
 		if (handler != 0) {
 			out.writeUInt32(Wire.Envelope.HANDLER_FIELD_NUMBER, handler);
 		}
-		int type = place(envelope.type());
 		if (type != 0) {
 			out.writeUInt32(Wire.Envelope.TYPE_FIELD_NUMBER, type);
 		}
@@ -86,16 +96,14 @@ final class MessageBatchEncoder {
 		}
 	}
 
-	private int size(Envelope envelope) {
+	private int size(Envelope envelope, int handler, int type) {
 		int size = CodedOutputStream.computeByteArraySize(Wire.Envelope.PAYLOAD_FIELD_NUMBER, envelope.payload());
 		if (envelope.kind() != Envelope.Kind.TELL) {
 			size += CodedOutputStream.computeEnumSize(Wire.Envelope.KIND_FIELD_NUMBER, envelope.kind().ordinal());
 		}
-		int handler = place(envelope.handler());
 		if (handler != 0) {
 			size += CodedOutputStream.computeUInt32Size(Wire.Envelope.HANDLER_FIELD_NUMBER, handler);
 		}
-		int type = place(envelope.type());
 		if (type != 0) {
 			size += CodedOutputStream.computeUInt32Size(Wire.Envelope.TYPE_FIELD_NUMBER, type);
 		}
