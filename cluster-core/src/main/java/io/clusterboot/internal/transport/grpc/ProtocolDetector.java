@@ -1,6 +1,5 @@
 package io.clusterboot.internal.transport.grpc;
 
-import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -62,14 +61,13 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 		if (handler != null) {
 			handler.handshakeFuture().addListener((handshake) -> {
 				Throwable failure = handshake.cause();
-				// a handshake also fails if a member has abandoned it during a pause
 				if (failure instanceof SSLException
 						&& TlsFailures.isAboutIdentity(String.valueOf(failure.getMessage()))) {
 					this.connections.reportTls(Refusal.CONNECTION, context.channel().remoteAddress(),
 							"the TLS handshake failed: " + TlsFailures.ofAccepted(String.valueOf(failure.getMessage()),
 									this.connections.usesSecret()));
 				}
-				else if (failure != null && !(failure instanceof ClosedChannelException)) {
+				else if (failure != null && !TlsFailures.isAbandoned(failure)) {
 					report(context, "the TLS handshake failed: " + failure.getMessage());
 				}
 			});

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.nio.channels.ClosedChannelException;
+
 import javax.net.ssl.SSLException;
 
 import io.clusterboot.internal.secret.OtherSecretException;
@@ -32,6 +34,16 @@ final class TlsFailures {
 			return failure;
 		}
 		return usesSecret ? SecretTrust.DIFFERS + ", or the other node uses certificates" : rejected(failure);
+	}
+
+	/**
+	 * Returns whether the dialling node has given up a handshake, as it does when this
+	 * node is busy with its start. If it has no keys yet, its alert of two bytes is not
+	 * encrypted, which the JDK reports as a fragment that is too short.
+	 */
+	static boolean isAbandoned(Throwable failure) {
+		return failure instanceof ClosedChannelException || String.valueOf(failure.getMessage())
+			.matches(".*(AEAD cipher fragment \\(2\\)|close_notify|user_canceled).*");
 	}
 
 	/** Returns whether a failure is about the identity of one of the two nodes. */

@@ -1,14 +1,17 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
@@ -107,6 +110,28 @@ class SecretTlsTests {
 	void onlyTls13IsAccepted() throws Exception {
 		handshake("TLSv1.3");
 		assertThatIOException().isThrownBy(() -> handshake("TLSv1.2")).withMessageContaining("protocol_version");
+	}
+
+	@Test
+	void aNodeThatGivesUpDuringTheHandshakeIsNotReported() throws Exception {
+		Secrets.Keys keys = this.old.accepting();
+		SSLContext context = SSLContext.getInstance("TLS");
+		context.init(new KeyManager[] { keys.keyManager() }, new TrustManager[] { keys.trustManager() }, null);
+		SSLEngine client = context.createSSLEngine();
+		client.setUseClientMode(true);
+		ByteBuffer sent = ByteBuffer.allocate(4 * client.getSession().getPacketBufferSize());
+		client.wrap(ByteBuffer.allocate(0), sent);
+		client.closeOutbound();
+		while (!client.isOutboundDone()) {
+			client.wrap(ByteBuffer.allocate(0), sent);
+		}
+		try (RawHttp2 connection = RawHttp2.connect(this.node.address())) {
+			connection.send(Arrays.copyOf(sent.array(), sent.position()));
+			connection.awaitEnd();
+		}
+		try (Peer other = peer(keys)) {
+			assertConnect(this.node, other);
+		}
 	}
 
 	@Test
