@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.nio.channels.ClosedChannelException;
+import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
@@ -19,6 +20,8 @@ final class TlsFailures {
 	static final String PEER_USES_TLS = "it uses TLS and this node does not: " + SAME_TLS;
 
 	static final String PEER_USES_PLAIN_TEXT = "it uses plain text and this node uses TLS: " + SAME_TLS;
+
+	private static final Pattern ABANDONED = Pattern.compile("AEAD cipher fragment \\(2\\)|close_notify|user_canceled");
 
 	private TlsFailures() {
 	}
@@ -42,8 +45,13 @@ final class TlsFailures {
 	 * encrypted, which the JDK reports as a fragment that is too short.
 	 */
 	static boolean isAbandoned(Throwable failure) {
-		return failure instanceof ClosedChannelException || String.valueOf(failure.getMessage())
-			.matches(".*(AEAD cipher fragment \\(2\\)|close_notify|user_canceled).*");
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof ClosedChannelException
+					|| ABANDONED.matcher(String.valueOf(cause.getMessage())).find()) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/** Returns whether a failure is about the identity of one of the two nodes. */
