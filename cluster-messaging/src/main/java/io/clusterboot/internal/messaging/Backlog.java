@@ -28,6 +28,9 @@ final class Backlog {
 	/** By handler. They are older than its arrivals, and no queue is empty. */
 	private final Map<String, Deque<QueuedMessage>> held = new LinkedHashMap<>();
 
+	/** The messages of the last frame, which count as queued until it is sent. */
+	private final List<QueuedMessage> taken = new ArrayList<>();
+
 	private final Shares queued;
 
 	/** What was sent without credit so far; null without flow control. */
@@ -77,6 +80,7 @@ final class Backlog {
 	 * @return the frame; empty if no message can be sent now
 	 */
 	List<Envelope> nextFrame(List<QueuedMessage> tooLarge) {
+		onSent();
 		List<Envelope> frame = new ArrayList<>();
 		long weight = this.held.isEmpty() ? 0 : takeHeld(frame, tooLarge);
 		while (weight < FULL_FRAME_BYTES && !this.arrivals.isEmpty()) {
@@ -94,6 +98,16 @@ final class Backlog {
 			}
 		}
 		return frame;
+	}
+
+	/** The connection has taken the last frame, so that its room is free. */
+	void onSent() {
+		this.taken.forEach(this::free);
+		this.taken.clear();
+	}
+
+	private void free(QueuedMessage message) {
+		this.queued.remove(message.envelope.handler(), message.weight);
 	}
 
 	private long takeHeld(List<Envelope> frame, List<QueuedMessage> tooLarge) {
@@ -119,7 +133,7 @@ final class Backlog {
 	/** Returns the weight that a message adds to a frame. */
 	private int take(QueuedMessage message, List<Envelope> frame, List<QueuedMessage> tooLarge) {
 		Envelope envelope = message.envelope;
-		this.queued.remove(envelope.handler(), message.weight);
+		this.taken.add(message);
 		if (envelope.payload().length > this.payloadBytes) {
 			tooLarge.add(message);
 			return 0;
@@ -143,7 +157,7 @@ final class Backlog {
 		this.held.values().forEach((messages) -> move(messages, condition, removed));
 		this.held.values().removeIf(Deque::isEmpty);
 		move(this.arrivals, condition, removed);
-		removed.forEach((message) -> this.queued.remove(message.envelope.handler(), message.weight));
+		removed.forEach(this::free);
 		return removed;
 	}
 

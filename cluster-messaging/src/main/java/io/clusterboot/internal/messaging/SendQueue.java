@@ -194,6 +194,7 @@ final class SendQueue {
 		Consumer<Conversation> finished = this.onFinished;
 		boolean empty;
 		synchronized (this.backlog) {
+			this.backlog.onSent();
 			if (!this.blocked.isEmpty()
 					&& (finished != null || this.blocked.stream().anyMatch(this.backlog::hasRoom))) {
 				this.backlog.notifyAll();

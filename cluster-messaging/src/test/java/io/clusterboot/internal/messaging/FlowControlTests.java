@@ -101,6 +101,16 @@ class FlowControlTests {
 	}
 
 	@Test
+	void aFrameKeepsItsRoomInTheQueueUntilItIsSent() {
+		Backlog backlog = new Backlog(WINDOW);
+		backlog.offer(message("a", 1, WINDOW));
+		assertThat(backlog.nextFrame(new ArrayList<>())).hasSize(1);
+		assertThat(backlog.offer(message("a", 2, WINDOW))).isFalse();
+		backlog.onSent();
+		assertThat(backlog.offer(message("a", 2, WINDOW))).isTrue();
+	}
+
+	@Test
 	void aNewConversationStartsWithEmptyWindows() {
 		Backlog backlog = new Backlog(QUEUE);
 		backlog.open(WINDOW, WINDOW);
