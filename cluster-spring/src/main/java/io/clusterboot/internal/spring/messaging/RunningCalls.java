@@ -42,7 +42,8 @@ final class RunningCalls {
 		Key key = new Key(message.sender(), number);
 		CompletableFuture<Boolean> cancellation = new CompletableFuture<>();
 		this.cancellations.put(key, cancellation);
-		return limited.takeUntilOther(Mono.fromFuture(cancellation))
+		// The end of the call must not cancel the future, which would then count as done.
+		return limited.takeUntilOther(Mono.fromFuture(cancellation, true))
 			.switchIfEmpty(
 					Mono.defer(() -> cancellation.isDone() ? Mono.error(new CallCancelledException()) : Mono.empty()))
 			.doFinally((signal) -> this.cancellations.remove(key, cancellation))

@@ -67,6 +67,13 @@ class SuspendFunctionTests {
 	}
 
 	@Test
+	void callWithAnEmptyAnswerIsNotTakenForCancelled() {
+		Map<String, String> headers = Map.of(RunningCalls.NUMBER_HEADER, "7", RunningCalls.TIMEOUT_MILLIS_HEADER,
+				"60000");
+		assertThat(new RunningCalls().run(Mono.empty(), message(CLIENT, headers))).isCompletedWithValue(null);
+	}
+
+	@Test
 	void clientsOfOneHandlerCancelTheirOwnCallsOnAnotherThread() {
 		List<Object> cancelled = new ArrayList<>();
 		MessageSender messenger = (MessageSender) Proxy.newProxyInstance(getClass().getClassLoader(),
