@@ -1,0 +1,198 @@
+package io.clusterboot.internal.topics.protocol;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Ack;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Poll;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Resend;
+import io.clusterboot.internal.topics.protocol.TopicFrame.ToPublisher;
+
+/**
+ * The publishing half of a process: its logs, their readers, and the rules for space.
+ */
+final class Publisher {
+
+	/** Leaves room for the topics of the library. */
+	private static final int MAX_READERS_OF_PEER = 2 * TopicLimits.TOPICS;
+
+	private final Map<String, Feed> feeds = new LinkedHashMap<>();
+
+	private final TopicLimits limits;
+
+	private long totalBytes;
+
+	private boolean closed;
+
+	Publisher(TopicLimits limits) {
+		this.limits = limits;
+	}
+
+	/** Appends a message, whatever must be discarded for it. */
+	void publish(String topic, byte[] message, long now) {
+		Feed feed = feed(topic);
+		makeRoom(feed, message.length, (any) -> true);
+		feed.log.append(message, now);
+		this.totalBytes += message.length;
+		for (Reader reader : feed.readers.values()) {
+			reader.push(false);
+		}
+	}
+
+	/** See {@link TopicProtocol#positionToAwait}. */
+	OptionalLong positionToAwait(String topic, int bytes) {
+		Feed feed = feed(topic);
+		if (makeRoom(feed, bytes, (other) -> !other.isAwaited(other.log.endOfOldest()))) {
+			return OptionalLong.empty();
+		}
+		// a quiet topic does not wait because others fill the space
+		long size = feed.log.size();
+		if (size == 0 || (fitsLog(feed, bytes) && size < largest((any) -> true).orElseThrow().log.size() / 4)) {
+			return OptionalLong.empty();
+		}
+		return OptionalLong.of(Math.max(feed.log.endOfOldest(), feed.log.oldest() + size / 4));
+	}
+
+	/** Discards the oldest segments of some logs; returns whether that sufficed. */
+	private boolean makeRoom(Feed feed, int bytes, Predicate<Feed> mayDiscard) {
+		while (!fitsLog(feed, bytes)) {
+			if (feed.log.size() == 0 || !mayDiscard.test(feed)) {
+				return false;
+			}
+			this.totalBytes -= feed.log.discardOldest();
+		}
+		while (this.totalBytes + bytes > this.limits.totalBytes()) {
+			Optional<Feed> largest = largest(mayDiscard);
+			if (largest.isEmpty()) {
+				return false;
+			}
+			this.totalBytes -= largest.get().log.discardOldest();
+		}
+		return true;
+	}
+
+	private boolean fitsLog(Feed feed, int bytes) {
+		return feed.log.size() + bytes <= this.limits.logBytes();
+	}
+
+	private Optional<Feed> largest(Predicate<Feed> eligible) {
+		return this.feeds.values()
+			.stream()
+			.filter((feed) -> feed.log.size() > 0 && eligible.test(feed))
+			.max(Comparator.comparingLong((feed) -> feed.log.size()));
+	}
+
+	boolean isAwaited(String topic, long position) {
+		return feed(topic).isAwaited(position);
+	}
+
+	List<NodeId> disregard(String topic, long position) {
+		List<Reader> slow = feed(topic).readers.values()
+			.stream()
+			.filter((reader) -> reader.isAwaited(position))
+			.toList();
+		slow.forEach(Reader::disregard);
+		return slow.stream().map((reader) -> reader.peer.id).toList();
+	}
+
+	void onFrame(Peer peer, ToPublisher frame) {
+		if (frame instanceof Poll poll) {
+			register(peer, poll);
+		}
+		Feed feed = this.feeds.get(frame.topic());
+		Reader reader = (feed != null) ? feed.readers.get(peer) : null;
+		if (feed == null || reader == null || reader.subscription != frame.subscription()) {
+			return;
+		}
+		if (frame instanceof Poll poll) {
+			reader.onPoll(poll, this.closed);
+		}
+		else if (frame instanceof Ack ack) {
+			reader.onAck(ack.handled());
+		}
+		else if (frame instanceof Resend resend) {
+			reader.onResend(resend.received());
+		}
+		else {
+			feed.readers.remove(peer);
+			return;
+		}
+		reader.push(this.closed);
+	}
+
+	private void register(Peer peer, Poll poll) {
+		Feed known = this.feeds.get(poll.topic());
+		Reader present = (known != null) ? known.readers.get(peer) : null;
+		if ((present != null) ? present.subscription < poll.subscription() : readersOf(peer) < MAX_READERS_OF_PEER) {
+			Feed feed = feed(poll.topic());
+			feed.readers.put(peer, new Reader(peer, poll, feed.log, this.limits.windowBytes()));
+		}
+	}
+
+	private long readersOf(Peer peer) {
+		return this.feeds.values().stream().filter((feed) -> feed.readers.containsKey(peer)).count();
+	}
+
+	void onGone(Peer peer) {
+		this.feeds.values().forEach((feed) -> feed.readers.remove(peer));
+	}
+
+	/** Discards what has expired. A log that was written to keeps its positions. */
+	void expire(long now) {
+		for (Feed feed : this.feeds.values()) {
+			while (feed.log.hasExpired(now)) {
+				this.totalBytes -= feed.log.discardOldest();
+			}
+		}
+		this.feeds.values().removeIf((feed) -> feed.log.end() == 0 && feed.readers.isEmpty());
+	}
+
+	/** Sends the end marks. */
+	void close() {
+		this.closed = true;
+		this.feeds.values()
+			.forEach((feed) -> feed.readers.values().forEach((reader) -> reader.sendStatus(TopicFrame.UNASKED, true)));
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	long retainedBytes(String topic) {
+		return feed(topic).log.size();
+	}
+
+	int laggingReaders(String topic) {
+		return (int) feed(topic).readers.values().stream().filter(Reader::isLagging).count();
+	}
+
+	private Feed feed(String topic) {
+		Feed known = this.feeds.get(topic);
+		return (known != null) ? known
+				: this.feeds.computeIfAbsent(topic, (unknown) -> new Feed(new TopicLog(this.limits.batchBytes())));
+	}
+
+	/** A log with its readers. */
+	private static final class Feed {
+
+		private final TopicLog log;
+
+		private final Map<Peer, Reader> readers = new LinkedHashMap<>();
+
+		private Feed(TopicLog log) {
+			this.log = log;
+		}
+
+		private boolean isAwaited(long position) {
+			return this.readers.values().stream().anyMatch((reader) -> reader.isAwaited(position));
+		}
+
+	}
+
+}

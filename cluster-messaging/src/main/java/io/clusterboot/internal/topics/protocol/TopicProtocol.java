@@ -1,0 +1,394 @@
+package io.clusterboot.internal.topics.protocol;
+
+import java.util.ArrayDeque;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberRemovedEvent;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Cancel;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Finished;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Finishing;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
+import io.clusterboot.internal.topics.protocol.TopicFrame.ToPublisher;
+import io.clusterboot.internal.topics.protocol.TopicFrame.ToSubscriber;
+
+/**
+ * The topics of one process. It follows the members that use topics, and passes their
+ * frames to the {@link Publisher} or a {@link Subscription}. Times are milliseconds of a
+ * monotonic clock. Not thread-safe.
+ */
+public final class TopicProtocol {
+
+	/** The interval at which to call {@link #onTick}. */
+	public static final long TICK_MS = 100;
+
+	/**
+	 * The key in the metadata of members that use topics; its value names the process.
+	 */
+	public static final String FLAG = "clusterboot.topics";
+
+	private static final long POLL_INTERVAL_MS = 1000;
+
+	/** How long a process that leaves waits for its end marks to be confirmed. */
+	private static final long FINISH_TIMEOUT_MS = 5000;
+
+	/** How long end marks may arrive after their sender has left. */
+	private static final long END_MARK_GRACE_MS = 2000;
+
+	private final Map<NodeId, Peer> peers = new TreeMap<>();
+
+	private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
+
+	/** The frames of this process to itself. */
+	private final Queue<TopicFrame> loopback = new ArrayDeque<>();
+
+	private final TopicLimits limits;
+
+	private final TopicOutput output;
+
+	private final Publisher publisher;
+
+	private final Peer self;
+
+	private @Nullable ClusterState state;
+
+	private boolean member;
+
+	private @Nullable NodeId announcedAs;
+
+	private long subscriptionCount;
+
+	private long nextPollAt;
+
+	/** The last poll at which all members were known and reachable. */
+	private long completeAsOf = Validity.NEVER;
+
+	private long finishDeadline;
+
+	private boolean finished;
+
+	/**
+	 * Creates the protocol.
+	 * @param process a random number that identifies this process
+	 */
+	public TopicProtocol(NodeId self, long process, TopicLimits limits, TopicOutput output, long now) {
+		this.self = new Peer(process, self, (to, frame) -> this.loopback.add(frame));
+		this.limits = limits;
+		this.output = output;
+		this.publisher = new Publisher(limits);
+		this.nextPollAt = now;
+	}
+
+	/**
+	 * Returns the position that subscribers should handle before a message is published,
+	 * because messages that they lack would be discarded for it. It is a quarter into the
+	 * log, so that a publisher does not wait for each message.
+	 * @return empty if there is no reason to wait
+	 */
+	public OptionalLong positionToAwait(String topic, int bytes) {
+		return this.publisher.positionToAwait(topic, bytes);
+	}
+
+	/** Returns whether a subscriber that is worth waiting for is before a position. */
+	public boolean isAwaited(String topic, long position) {
+		return this.publisher.isAwaited(topic, position);
+	}
+
+	/**
+	 * Stops waiting for the subscribers before a position, until they have caught up.
+	 * @return their members
+	 */
+	public List<NodeId> disregard(String topic, long position) {
+		return this.publisher.disregard(topic, position);
+	}
+
+	/**
+	 * Publishes a message that fits into a log.
+	 * @return false if this process has sent its end marks
+	 */
+	public boolean publish(String topic, byte[] message, long now) {
+		if (this.publisher.isClosed()) {
+			return false;
+		}
+		this.publisher.publish(topic, message, now);
+		loop(now);
+		return true;
+	}
+
+	/**
+	 * Subscribes to a topic that has no subscription.
+	 * @param own whether it also receives the messages of this process
+	 */
+	public void subscribe(String topic, boolean own, long now) {
+		Subscription added = new Subscription(topic, ++this.subscriptionCount, this.limits.windowBytes(), this.output,
+				now);
+		this.subscriptions.put(topic, added);
+		if (own) {
+			added.onAppeared(this.self, now);
+		}
+		this.peers.values().forEach((peer) -> added.onAppeared(peer, now));
+		loop(now);
+		report(added);
+	}
+
+	public void unsubscribe(String topic, long now) {
+		Subscription removed = this.subscriptions.remove(topic);
+		if (removed != null) {
+			removed.cancel();
+			loop(now);
+		}
+	}
+
+	/** Called when the listeners have handled messages. */
+	public void onHandled(String topic, long subscription, Delivery.Messages messages, long now) {
+		Subscription present = this.subscriptions.get(topic);
+		if (present != null && present.number == subscription) {
+			present.onHandled(messages);
+			loop(now);
+		}
+	}
+
+	/** Handles a frame. That of a node whose flag is not known yet counts as lost. */
+	public void onFrame(NodeId from, TopicFrame frame, long now) {
+		Peer peer = this.peers.get(from);
+		if (peer != null) {
+			dispatch(peer, frame, now);
+		}
+	}
+
+	private void loop(long now) {
+		for (TopicFrame frame = this.loopback.poll(); frame != null; frame = this.loopback.poll()) {
+			dispatch(this.self, frame, now);
+		}
+	}
+
+	private void dispatch(Peer peer, TopicFrame frame, long now) {
+		if (frame instanceof ToPublisher request) {
+			this.publisher.onFrame(peer, request);
+		}
+		else if (frame instanceof ToSubscriber answer) {
+			Subscription subscription = this.subscriptions.get(answer.topic());
+			if (subscription == null || subscription.number != answer.subscription()) {
+				peer.send(new Cancel(answer.topic(), answer.subscription()));
+				return;
+			}
+			subscription.onFrame(peer, answer, now);
+			if (answer instanceof Status) {
+				report(subscription);
+			}
+		}
+		else if (frame instanceof Finishing && hasEnded(peer)) {
+			peer.send(new Finished());
+		}
+		else if (frame instanceof Finished) {
+			peer.finished = true;
+			checkFinished(now);
+		}
+	}
+
+	private boolean hasEnded(Peer peer) {
+		return this.subscriptions.values().stream().allMatch((subscription) -> subscription.hasEnded(peer));
+	}
+
+	private void report(Subscription subscription) {
+		if (this.member) {
+			subscription.report(this.completeAsOf);
+		}
+	}
+
+	/** Handles each event of the cluster, in order. */
+	public void onEvent(ClusterEvent event, long now) {
+		if (event instanceof MemberRemovedEvent removal && !removal.member().id().equals(this.self.id)
+				&& !removal.member().id().equals(this.announcedAs)) {
+			onRemoved(removal, now);
+		}
+		// after a merge, a member that was removed may be in the same state again
+		if (event.state() != this.state || event instanceof MemberRemovedEvent) {
+			onState(event.state(), now);
+		}
+		checkFinished(now);
+	}
+
+	private void onState(ClusterState next, long now) {
+		this.state = next;
+		this.self.id = next.self();
+		this.member = next.selfMember().isPresent();
+		for (Member other : next.members()) {
+			if (other.id().equals(next.self())) {
+				onOwnMember(other, now);
+			}
+			else {
+				processOf(other).ifPresent((process) -> onMember(other, process, now));
+			}
+		}
+		this.subscriptions.values().forEach(this::report);
+	}
+
+	private void onOwnMember(Member own, long now) {
+		if (!own.id().equals(this.announcedAs)) {
+			this.announcedAs = own.id();
+			this.output.announce(Map.of(FLAG, Long.toHexString(this.self.process)));
+		}
+		if (isLeaving(own.status())) {
+			finish(now);
+		}
+	}
+
+	private void onMember(Member other, long process, long now) {
+		Peer peer = this.peers.get(other.id());
+		if (peer != null) {
+			peer.reachable = isReachable(other);
+			return;
+		}
+		// a process may be listed with two incarnations, of which the later one counts
+		Optional<Peer> known = this.peers.values().stream().filter((any) -> any.process == process).findFirst();
+		if (process == this.self.process
+				|| known.filter((any) -> any.id.incarnation() > other.id().incarnation()).isPresent()) {
+			return;
+		}
+		known.ifPresent(this::remove);
+		Peer added = new Peer(process, other.id(), this.output::send);
+		added.reachable = isReachable(other);
+		this.peers.put(other.id(), added);
+		this.subscriptions.values().forEach((subscription) -> subscription.onAppeared(added, now));
+	}
+
+	private void onRemoved(MemberRemovedEvent removal, long now) {
+		NodeId id = removal.member().id();
+		boolean left = isLeaving(removal.previousStatus());
+		Peer peer = this.peers.get(id);
+		if (peer == null) {
+			// it may have published before its flag arrived. A leave spreads the flag
+			if (!left && !this.publisher.isClosed()) {
+				this.subscriptions.values()
+					.stream()
+					.filter(Subscription::isReady)
+					.forEach((subscription) -> subscription.onRemoved(id));
+			}
+		}
+		else if (left && !hasEnded(peer)) {
+			peer.leftAt = now;
+			peer.reachable = false;
+			this.publisher.onGone(peer);
+		}
+		else {
+			remove(peer);
+		}
+	}
+
+	private void remove(Peer peer) {
+		this.peers.remove(peer.id);
+		this.publisher.onGone(peer);
+		for (Subscription subscription : this.subscriptions.values()) {
+			// a node that leaves has chosen to receive nothing further
+			if (subscription.onGone(peer) && !this.publisher.isClosed()) {
+				subscription.onRemoved(peer.id);
+			}
+		}
+	}
+
+	/**
+	 * Polls, discards what has expired, and ends what has timed out.
+	 * @param latest the state of the cluster, whose events may not have arrived yet
+	 */
+	public void onTick(ClusterState latest, long now) {
+		this.publisher.expire(now);
+		this.peers.values()
+			.stream()
+			.filter((peer) -> peer.hasLeft() && (hasEnded(peer) || now - peer.leftAt >= END_MARK_GRACE_MS))
+			.toList()
+			.forEach(this::remove);
+		boolean due = now >= this.nextPollAt;
+		if (due) {
+			this.nextPollAt = now + POLL_INTERVAL_MS;
+			if (isComplete(latest)) {
+				this.completeAsOf = now;
+			}
+		}
+		for (Subscription subscription : this.subscriptions.values()) {
+			subscription.poll(due, now);
+			report(subscription);
+		}
+		loop(now);
+		checkFinished(now);
+		askToConfirm();
+	}
+
+	/** Behind an unreachable member, there may be further ones that are not known. */
+	private boolean isComplete(ClusterState latest) {
+		return latest.selfMember().isPresent() && latest.members()
+			.stream()
+			.allMatch((other) -> isReachable(other) && (other.id().equals(latest.self()) || processOf(other).isEmpty()
+					|| this.peers.containsKey(other.id())));
+	}
+
+	/** Publishes nothing further, and sends the remaining messages and the end marks. */
+	public void finish(long now) {
+		if (!this.publisher.isClosed()) {
+			this.publisher.close();
+			this.finishDeadline = now + FINISH_TIMEOUT_MS;
+			loop(now);
+			checkFinished(now);
+			askToConfirm();
+		}
+	}
+
+	private void askToConfirm() {
+		if (this.publisher.isClosed() && !this.finished) {
+			unconfirmed().forEach((peer) -> peer.send(new Finishing()));
+		}
+	}
+
+	private void checkFinished(long now) {
+		if (this.publisher.isClosed() && !this.finished
+				&& (now >= this.finishDeadline || unconfirmed().findAny().isEmpty())) {
+			this.finished = true;
+			this.output.onFinished();
+		}
+	}
+
+	private Stream<Peer> unconfirmed() {
+		return this.peers.values().stream().filter((peer) -> peer.reachable && !peer.finished);
+	}
+
+	/** Returns the size of the messages of a topic that this process retains. */
+	public long retainedBytes(String topic) {
+		return this.publisher.retainedBytes(topic);
+	}
+
+	/** Returns the number of members that are disregarded as too slow for a topic. */
+	public int laggingMembers(String topic) {
+		return this.publisher.laggingReaders(topic);
+	}
+
+	private static OptionalLong processOf(Member member) {
+		String flag = member.metadata().get(FLAG);
+		boolean valid = flag != null && !flag.isEmpty() && flag.length() <= 16
+				&& flag.chars().allMatch(HexFormat::isHexDigit);
+		return valid ? OptionalLong.of(HexFormat.fromHexDigitsToLong(flag)) : OptionalLong.empty();
+	}
+
+	private static boolean isReachable(Member member) {
+		return member.reachable() && member.status() != MemberStatus.DOWN;
+	}
+
+	private static boolean isLeaving(@Nullable MemberStatus status) {
+		return status == MemberStatus.LEAVING || status == MemberStatus.EXITING;
+	}
+
+}
