@@ -10,6 +10,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.topics.ClusterTopics;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 
@@ -58,6 +60,8 @@ public final class ClusterNode implements AutoCloseable {
 
 	private final OwnershipServices ownershipServices;
 
+	private final DefaultClusterTopics topics;
+
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private ClusterNode(Builder from) {
@@ -80,10 +84,14 @@ public final class ClusterNode implements AutoCloseable {
 			thread.setDaemon(true);
 			return thread;
 		});
-		this.messenger = new DefaultMessenger(this.cluster, transport.conversations(), from.messaging,
-				new Codecs(from.codecs), this.executor);
+		Codecs codecs = new Codecs(from.codecs);
+		this.messenger = new DefaultMessenger(this.cluster, transport.conversations(), from.messaging, codecs,
+				this.executor);
 		this.shutdown = new ShutdownSequence(this.cluster, from.settings.shutdownTimeout());
 		this.messagingServices = new MessagingServices(this.cluster, this.messenger, this.shutdown);
+		this.topics = new DefaultClusterTopics(this.cluster, this.messenger, codecs, from.messaging.maxPayloadBytes(),
+				this.executor, () -> !transport.conversations().isEventLoopThread(), () -> null);
+		this.shutdown.add(ShutdownStage.TOPICS, this.topics::finish);
 		this.ownershipServices = new OwnershipServices(this.cluster, this.messenger, from.messaging.maxPayloadBytes(),
 				this.shutdown, (event) -> {
 				});
@@ -115,6 +123,11 @@ public final class ClusterNode implements AutoCloseable {
 		return this.messenger;
 	}
 
+	/** Returns the topics of the cluster. */
+	public ClusterTopics topics() {
+		return this.topics;
+	}
+
 	/** Returns the singletons of the cluster. */
 	public Ownership ownership() {
 		return this.ownershipServices.ownership();
@@ -126,9 +139,10 @@ public final class ClusterNode implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the singletons of this node, waits for its locks, leaves the cluster, waits
-	 * until pending messages are handled, and stops. Each of these steps takes up to
-	 * {@link ClusterSettings#shutdownTimeout()}; if that is 0, the node stops at once.
+	 * Stops the singletons of this node, waits for its locks and the subscribers of its
+	 * topics, leaves the cluster, waits until pending messages are handled, and stops.
+	 * Each of these steps takes up to {@link ClusterSettings#shutdownTimeout()}; if that
+	 * is 0, the node stops at once.
 	 */
 	@Override
 	public void close() {
@@ -159,6 +173,7 @@ public final class ClusterNode implements AutoCloseable {
 
 	private void stop() {
 		this.ownershipServices.close();
+		this.topics.close();
 		this.messagingServices.close();
 		this.messenger.close();
 		this.cluster.close();

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * order. Callers must limit the number of waiting tasks. Once the other executor has
  * stopped, tasks are dropped.
  */
-final class BoundedExecutor implements Executor {
+public final class BoundedExecutor implements Executor {
 
 	/** The number of tasks in a row before the thread is released for other work. */
 	private static final int MAX_RUN_LENGTH = 64;
@@ -24,7 +24,7 @@ final class BoundedExecutor implements Executor {
 
 	private final AtomicInteger running = new AtomicInteger();
 
-	BoundedExecutor(Executor executor, int concurrency) {
+	public BoundedExecutor(Executor executor, int concurrency) {
 		this.executor = executor;
 		this.concurrency = concurrency;
 	}

@@ -74,7 +74,7 @@ final class InboundPeer implements Conversation.Listener {
 		return this.hello.from();
 	}
 
-	/** Whether it carries messages to {@link InternalHandlers}. */
+	/** Whether it carries urgent messages to {@link InternalHandlers}. */
 	boolean isInternal() {
 		return this.internal;
 	}
@@ -114,7 +114,7 @@ final class InboundPeer implements Conversation.Listener {
 	public void onMessages(List<Envelope> messages) {
 		String handler = messages.get(0).handler();
 		if (this.order == null && !handler.isEmpty()) {
-			this.internal = InternalHandlers.contains(handler);
+			this.internal = InternalHandlers.isUrgent(handler);
 			if (this.internal) {
 				this.counter.detach();
 			}

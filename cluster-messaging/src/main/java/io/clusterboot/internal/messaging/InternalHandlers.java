@@ -1,17 +1,21 @@
 package io.clusterboot.internal.messaging;
 
 /**
- * Recognises the handlers of this library by their names. Messages to them are small and
- * urgent: they have conversations of their own, so that they never wait behind messages
- * of the application. No observer is notified of them, and they do not count as traffic.
+ * Recognises the handlers of this library by their names. No observer is notified of
+ * messages to them, and their senders never wait for room. All but those of topics are
+ * small and urgent: they have conversations of their own, so that they never wait behind
+ * messages of the application, and they do not count as traffic.
  */
-final class InternalHandlers {
+public final class InternalHandlers {
 
 	/**
 	 * How long a node that has left waits for these conversations. It has one with each
 	 * member, and would otherwise wait for any member that hangs.
 	 */
 	static final long FINISH_TIMEOUT_MS = 1000;
+
+	/** The handler of topics, which carry the data of the application. */
+	public static final String TOPICS = "clusterboot.topics";
 
 	private static final String PREFIX = "clusterboot.";
 
@@ -20,6 +24,10 @@ final class InternalHandlers {
 
 	static boolean contains(String name) {
 		return name.startsWith(PREFIX);
+	}
+
+	static boolean isUrgent(String name) {
+		return contains(name) && !name.equals(TOPICS);
 	}
 
 }

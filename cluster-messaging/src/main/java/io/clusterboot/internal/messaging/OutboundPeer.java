@@ -138,7 +138,7 @@ final class OutboundPeer implements Conversation.Listener {
 	private void offerWhenThereIsRoom(QueuedMessage message) {
 		long deadline = System.nanoTime() + this.settings.askTimeout().toNanos();
 		boolean mayWait = this.settings.whenFull() == MessagingSettings.WhenFull.BLOCK
-				&& !this.conversations.isEventLoopThread();
+				&& !InternalHandlers.contains(message.envelope.handler()) && !this.conversations.isEventLoopThread();
 		try {
 			if (mayWait && this.queue.offer(message, deadline, () -> this.ending != null)) {
 				return;

@@ -49,7 +49,7 @@ final class PeerRegistry {
 
 	private final Map<NodeId, OutboundPeer> outbound = new ConcurrentHashMap<>();
 
-	/** Carry the messages to {@link InternalHandlers}. */
+	/** Carry the urgent messages to {@link InternalHandlers}. */
 	private final Map<NodeId, OutboundPeer> internal = new ConcurrentHashMap<>();
 
 	/** Outbound peers that still receive messages after they or this node left. */
@@ -62,8 +62,6 @@ final class PeerRegistry {
 	private final Conversations conversations;
 
 	private final MessagingSettings settings;
-
-	private final MessagingSettings internalSettings;
 
 	private final DeadLetters deadLetters;
 
@@ -82,7 +80,6 @@ final class PeerRegistry {
 		this.cluster = cluster;
 		this.conversations = conversations;
 		this.settings = settings;
-		this.internalSettings = settings.toBuilder().whenFull(MessagingSettings.WhenFull.FAIL).build();
 		this.deadLetters = deadLetters;
 		this.exits = new ExitClassifier(cluster.state());
 		this.acceptor = new StreamAcceptor(cluster, settings, handlers, this.counters, this.timer);
@@ -101,7 +98,7 @@ final class PeerRegistry {
 	 * @throws UndeliveredException if there is no such member
 	 */
 	OutboundPeer outbound(NodeId id, String handler) {
-		boolean internal = InternalHandlers.contains(handler);
+		boolean internal = InternalHandlers.isUrgent(handler);
 		Map<NodeId, OutboundPeer> peers = internal ? this.internal : this.outbound;
 		OutboundPeer known = peers.get(id);
 		return (known != null) ? known : add(id, peers, internal);
@@ -132,8 +129,8 @@ final class PeerRegistry {
 	private OutboundPeer create(ClusterState state, NodeId peer, boolean internal) {
 		ConversationHello hello = new ConversationHello(
 				Objects.requireNonNull(state.clusterId(), "this node is in no cluster"), state.self(), peer);
-		return new OutboundPeer(hello, internal ? this.internalSettings : this.settings, this.conversations, this.timer,
-				this.deadLetters, internal ? new TrafficCounter(null) : this.counters.of(peer));
+		return new OutboundPeer(hello, this.settings, this.conversations, this.timer, this.deadLetters,
+				internal ? new TrafficCounter(null) : this.counters.of(peer));
 	}
 
 	private boolean isReachable(NodeId id) {

@@ -15,6 +15,9 @@ public enum ShutdownStage {
 	/** The last locks are released, so that the next leader need not wait for them. */
 	LOCKS,
 
+	/** The subscribers receive the last messages that this node has published. */
+	TOPICS,
+
 	/** The node leaves the cluster. */
 	MEMBERSHIP,
 

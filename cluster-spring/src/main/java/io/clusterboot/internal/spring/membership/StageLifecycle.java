@@ -75,6 +75,7 @@ public final class StageLifecycle implements SmartLifecycle {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
 			case LOCKS -> DEFAULT_PHASE - 1500;
+			case TOPICS -> DEFAULT_PHASE - 1520;
 			case MEMBERSHIP -> DEFAULT_PHASE - 1536;
 			case MESSAGES -> DEFAULT_PHASE - 1537;
 		};

@@ -1,0 +1,146 @@
+package io.clusterboot.internal.topics;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.clusterboot.internal.messaging.BoundedExecutor;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.topics.Topic;
+import io.clusterboot.topics.TopicListener;
+import io.clusterboot.topics.TopicSubscription;
+
+/**
+ * One {@link Topic} of a node. It is subscribed to for as long as it has listeners.
+ *
+ * @param <T> the type of the messages
+ */
+public final class DefaultTopic<T> implements Topic<T> {
+
+	private final TopicCounters counters = new TopicCounters();
+
+	private final String name;
+
+	private final TopicFormat<T> format;
+
+	private final boolean own;
+
+	private final TopicRuntime runtime;
+
+	private final @Nullable TopicObserver observer;
+
+	private final Executor worker;
+
+	private @Nullable Inbox<T> inbox;
+
+	/**
+	 * Creates a topic.
+	 * @param own whether its listeners also receive the messages of this node
+	 */
+	DefaultTopic(String name, TopicFormat<T> format, boolean own, TopicRuntime runtime,
+			@Nullable TopicObserver observer, Executor executor) {
+		this.name = name;
+		this.format = format;
+		this.own = own;
+		this.runtime = runtime;
+		this.observer = observer;
+		this.worker = new BoundedExecutor(executor, 1);
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public void publish(T message) {
+		send(prepare(message));
+	}
+
+	/**
+	 * Encodes a message with the current trace, and checks it.
+	 * @throws UndeliveredException if it cannot be encoded or is too large
+	 */
+	public PreparedMessage prepare(T message) {
+		Objects.requireNonNull(message, "'message' must not be null");
+		byte[] bytes;
+		try {
+			String type = this.format.typeOf(message);
+			byte[] payload = this.format.encode(message);
+			bytes = LogEntry.encode(type,
+					(this.observer != null) ? this.observer.publishing(this.name, type) : Map.of(), payload);
+		}
+		catch (RuntimeException ex) {
+			UndeliveredException failure = new UndeliveredException(Reason.NOT_ENCODABLE,
+					"the message for topic '" + this.name + "' cannot be encoded: " + ex);
+			failure.initCause(ex);
+			throw failure;
+		}
+		if (bytes.length > this.runtime.maxMessageBytes()) {
+			throw new UndeliveredException(Reason.PAYLOAD_TOO_LARGE,
+					"the message for topic '" + this.name + "' has " + bytes.length + " bytes, at most "
+							+ this.runtime.maxMessageBytes() + " are allowed: publish less, or set "
+							+ "clusterboot.messaging.max-payload-size on all nodes, up to 8MB");
+		}
+		return new PreparedMessage(bytes);
+	}
+
+	/**
+	 * Publishes a message that this topic has prepared.
+	 * @throws UndeliveredException if this node is leaving or has left
+	 */
+	public void send(PreparedMessage message) {
+		this.runtime.publish(this.name, message.bytes);
+		this.counters.published.increment();
+	}
+
+	@Override
+	public synchronized TopicSubscription subscribe(TopicListener<? super T> listener) {
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		if (this.inbox != null) {
+			return this.inbox.subscribe(listener, this::unsubscribeIfUnused);
+		}
+		Inbox<T> created = new Inbox<>(this.name, this.format, this.counters, this.observer, this.runtime, this.worker);
+		TopicSubscription subscription = created.subscribe(listener, this::unsubscribeIfUnused);
+		this.inbox = created;
+		this.counters.advanceTo(System.nanoTime());
+		this.runtime.subscribe(this.name, this.own, created);
+		return subscription;
+	}
+
+	private synchronized void unsubscribeIfUnused() {
+		if (this.inbox != null && this.inbox.size() == 0) {
+			this.inbox = null;
+			this.runtime.unsubscribe(this.name);
+		}
+	}
+
+	synchronized List<CompletableFuture<Void>> readiness() {
+		return (this.inbox != null) ? this.inbox.readiness() : List.of();
+	}
+
+	/**
+	 * Returns a value of {@link System#nanoTime()} such that the listeners have handled
+	 * all that members published between the subscription and that time, or were notified
+	 * of a gap. It advances once a second, while this node can reach all members.
+	 */
+	public long currentAsOfNanos() {
+		return this.counters.currentAsOfNanos();
+	}
+
+	public synchronized TopicStatistics statistics() {
+		int subscribers = (this.inbox != null) ? this.inbox.size() : 0;
+		long asOf = currentAsOfNanos();
+		return new TopicStatistics(this.name, subscribers, this.counters.published.sum(), this.counters.received.sum(),
+				this.counters.gaps.sum(), this.counters.skipped.sum(), this.counters.failed.sum(),
+				this.runtime.retainedBytes(this.name), this.runtime.laggingMembers(this.name),
+				(subscribers > 0) ? Duration.ofNanos(System.nanoTime() - asOf) : Duration.ZERO);
+	}
+
+}

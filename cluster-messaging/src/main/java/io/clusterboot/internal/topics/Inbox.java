@@ -1,0 +1,289 @@
+package io.clusterboot.internal.topics;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.topics.protocol.Delivery;
+import io.clusterboot.topics.TopicGapEvent;
+import io.clusterboot.topics.TopicListener;
+import io.clusterboot.topics.TopicSubscription;
+
+/**
+ * The listeners that share one subscription of the protocol. It decodes each message
+ * once, and calls them in turn on a worker thread. The windows of the publishers limit
+ * what waits here.
+ */
+final class Inbox<T> {
+
+	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+
+	private final CompletableFuture<Void> ready = new CompletableFuture<>();
+
+	/** Whether a {@link Delivery.Current} waits, so that further ones do not pile up. */
+	private final AtomicBoolean currentWaits = new AtomicBoolean();
+
+	private final String topic;
+
+	private final TopicFormat<T> format;
+
+	private final TopicCounters counters;
+
+	private final @Nullable TopicObserver observer;
+
+	private final TopicRuntime runtime;
+
+	private final Executor worker;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+	Inbox(String topic, TopicFormat<T> format, TopicCounters counters, @Nullable TopicObserver observer,
+			TopicRuntime runtime, Executor worker) {
+		this.topic = topic;
+		this.format = format;
+		this.counters = counters;
+		this.observer = observer;
+		this.runtime = runtime;
+		this.worker = worker;
+	}
+
+	/**
+	 * Adds a listener.
+	 * @param onClosed called after the listener was removed
+	 */
+	TopicSubscription subscribe(TopicListener<? super T> listener, Runnable onClosed) {
+		Subscriber added = new Subscriber(listener, onClosed);
+		this.subscribers.add(added);
+		// unlike a dependent stage, this leaves nothing behind when it is closed
+		added.settle();
+		return added;
+	}
+
+	int size() {
+		return this.subscribers.size();
+	}
+
+	List<CompletableFuture<Void>> readiness() {
+		return this.subscribers.stream().map(Subscriber::ready).toList();
+	}
+
+	void fail(RuntimeException failure) {
+		this.ready.completeExceptionally(failure);
+		this.subscribers.forEach(Subscriber::settle);
+	}
+
+	/** Queues a delivery. Never blocks. */
+	void add(long subscription, Delivery delivery) {
+		if (!(delivery instanceof Delivery.Current) || this.currentWaits.compareAndSet(false, true)) {
+			this.worker.execute(() -> handle(subscription, delivery));
+		}
+	}
+
+	private void handle(long subscription, Delivery delivery) {
+		if (delivery instanceof Delivery.Messages messages) {
+			try {
+				onMessages(messages.publisher(), messages.messages().duplicate());
+			}
+			finally {
+				this.runtime.onHandled(this.topic, subscription, messages);
+			}
+		}
+		else if (delivery instanceof Delivery.Gap gap) {
+			logGap(gap);
+			onGap(gap.publisher());
+		}
+		else if (delivery instanceof Delivery.Current current) {
+			this.counters.advanceTo(TimeUnit.MILLISECONDS.toNanos(current.asOf()));
+			this.currentWaits.set(false);
+		}
+		else {
+			this.ready.complete(null);
+			this.subscribers.forEach(Subscriber::settle);
+		}
+	}
+
+	private void onMessages(NodeId publisher, ByteBuffer batch) {
+		while (batch.hasRemaining() && !this.subscribers.isEmpty()) {
+			LogEntry entry;
+			try {
+				entry = LogEntry.read(batch);
+			}
+			catch (BufferUnderflowException ex) {
+				onMalformed(publisher, "it is incomplete");
+				return;
+			}
+			onEntry(publisher, entry);
+		}
+	}
+
+	private void onEntry(NodeId publisher, LogEntry entry) {
+		T message;
+		try {
+			message = this.format.decode(entry.type, entry.payload);
+		}
+		catch (Throwable ex) {
+			onMalformed(publisher, "it is not a readable '" + entry.type + "': " + ex.getMessage());
+			return;
+		}
+		if (message == null) {
+			this.counters.skipped.increment();
+			Loggers.MESSAGING.debug("Skipped a message of the unknown type '{}' in topic '{}'", entry.type, this.topic);
+			return;
+		}
+		this.counters.received.increment();
+		if (this.observer == null) {
+			onMessage(publisher, message);
+		}
+		else {
+			observe(this.observer, publisher, entry, message);
+		}
+	}
+
+	/** An observer that fails must not cost the listeners their message. */
+	private void observe(TopicObserver present, NodeId publisher, LogEntry entry, T message) {
+		ObservedDelivery delivery = new ObservedDelivery(publisher, message);
+		try {
+			present.receiving(this.topic, entry.type, publisher, entry.headers, delivery);
+		}
+		catch (Throwable ex) {
+			if (delivery.failure == null) {
+				this.log.log(Level.WARN, "observer", "The observation of a message failed: " + ex, ex);
+			}
+		}
+		if (!delivery.done) {
+			onMessage(publisher, message);
+		}
+	}
+
+	/** Calls all listeners, and returns the first failure. */
+	private @Nullable Throwable onMessage(NodeId publisher, T message) {
+		Throwable first = null;
+		for (Subscriber subscriber : this.subscribers) {
+			try {
+				subscriber.listener.onMessage(message);
+			}
+			catch (Throwable ex) {
+				onListenerFailed(publisher, ex);
+				first = (first != null) ? first : ex;
+			}
+		}
+		return first;
+	}
+
+	private void onMalformed(NodeId publisher, String reason) {
+		this.log.log(Level.WARN, "malformed", "A message of " + publisher.address() + " in topic '" + this.topic
+				+ "' cannot be read, so the listeners are notified of a gap: " + reason);
+		onGap(publisher);
+	}
+
+	private void logGap(Delivery.Gap gap) {
+		String reason = switch (gap.cause()) {
+			case DISCARDED -> "The publisher no longer has them, because this node was too slow or not connected";
+			case REMOVED -> "The publisher is no longer a member, and has not confirmed its last message";
+			case RETURNED -> "The publisher was not in the cluster of this node for some time";
+		};
+		this.log.log((gap.cause() == Delivery.Cause.DISCARDED) ? Level.WARN : Level.INFO, gap.cause().name(),
+				"Messages of " + gap.publisher().address() + " may be missing in topic '" + this.topic + "'. " + reason
+						+ ". The listeners are notified of a gap");
+	}
+
+	private void onGap(NodeId publisher) {
+		this.counters.gaps.increment();
+		TopicGapEvent gap = new TopicGapEvent(this.topic, publisher);
+		for (Subscriber subscriber : this.subscribers) {
+			try {
+				subscriber.listener.onGap(gap);
+			}
+			catch (Throwable ex) {
+				onListenerFailed(publisher, ex);
+			}
+		}
+	}
+
+	private void onListenerFailed(NodeId publisher, Throwable failure) {
+		this.counters.failed.increment();
+		this.log.log(Level.WARN, "listener", "A listener of topic '" + this.topic + "' failed on a message of "
+				+ publisher.address() + ": " + failure, failure);
+	}
+
+	private final class ObservedDelivery implements Runnable {
+
+		private final NodeId publisher;
+
+		private final T message;
+
+		private boolean done;
+
+		private @Nullable Throwable failure;
+
+		private ObservedDelivery(NodeId publisher, T message) {
+			this.publisher = publisher;
+			this.message = message;
+		}
+
+		@Override
+		public void run() {
+			this.done = true;
+			this.failure = onMessage(this.publisher, this.message);
+			if (this.failure != null) {
+				throw (this.failure instanceof RuntimeException unchecked) ? unchecked
+						: new IllegalStateException(this.failure);
+			}
+		}
+
+	}
+
+	private final class Subscriber implements TopicSubscription {
+
+		private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
+		private final TopicListener<? super T> listener;
+
+		private final Runnable onClosed;
+
+		private Subscriber(TopicListener<? super T> listener, Runnable onClosed) {
+			this.listener = listener;
+			this.onClosed = onClosed;
+		}
+
+		@SuppressWarnings("FutureReturnValueIgnored") // the outcome is passed on
+		private void settle() {
+			if (Inbox.this.ready.isDone()) {
+				Inbox.this.ready.whenComplete((done, failure) -> {
+					if (failure != null) {
+						this.settled.completeExceptionally(failure);
+					}
+					else {
+						this.settled.complete(null);
+					}
+				});
+			}
+		}
+
+		@Override
+		public CompletableFuture<Void> ready() {
+			return this.settled.copy();
+		}
+
+		@Override
+		public void close() {
+			if (Inbox.this.subscribers.remove(this)) {
+				this.onClosed.run();
+				this.settled.cancel(false);
+			}
+		}
+
+	}
+
+}

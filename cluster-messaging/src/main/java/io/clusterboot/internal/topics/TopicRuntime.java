@@ -1,0 +1,320 @@
+package io.clusterboot.internal.topics;
+
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.InternalHandlers;
+import io.clusterboot.internal.topics.protocol.Delivery;
+import io.clusterboot.internal.topics.protocol.TopicFrame;
+import io.clusterboot.internal.topics.protocol.TopicLimits;
+import io.clusterboot.internal.topics.protocol.TopicOutput;
+import io.clusterboot.internal.topics.protocol.TopicProtocol;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+
+/**
+ * Passes messages, frames, events and the time to the {@link TopicProtocol}, and performs
+ * its outputs. Each thread calls the protocol itself, under one lock, which also keeps
+ * the frames in order. Nothing blocks or runs code of users under this lock.
+ */
+final class TopicRuntime {
+
+	/** How long a publisher waits for slow subscribers. */
+	private static final long MAX_WAIT_MS = 1000;
+
+	private static final long NANOS_PER_MS = 1_000_000;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	/** Signalled when a publisher may no longer have to wait. */
+	private final Condition progress = this.lock.newCondition();
+
+	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(TopicRuntime::thread);
+
+	private final Map<String, Inbox<?>> inboxes = new HashMap<>();
+
+	private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+	private final Cluster cluster;
+
+	private final Messenger messenger;
+
+	private final BooleanSupplier mayWait;
+
+	private final int maxMessageBytes;
+
+	private final TopicProtocol protocol;
+
+	private final Cluster.Subscription events;
+
+	/** Why this node can neither publish nor receive. */
+	private volatile @Nullable UndeliveredException unusable;
+
+	TopicRuntime(Cluster cluster, Messenger messenger, int maxPayloadBytes, BooleanSupplier mayWait) {
+		int batchBytes = maxPayloadBytes - TopicFrameCodec.OVERHEAD_BYTES;
+		TopicLimits limits = TopicLimits.forBatchesOf(batchBytes);
+		this.cluster = cluster;
+		this.messenger = messenger;
+		this.mayWait = mayWait;
+		this.maxMessageBytes = Math.min(batchBytes, limits.logBytes());
+		this.protocol = new TopicProtocol(cluster.self(), new SecureRandom().nextLong(), limits, new Output(), now());
+		// it stays until the messenger closes, so that late frames are not dead letters
+		messenger
+			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
+		this.events = cluster.subscribe((event) -> run((now) -> this.protocol.onEvent(event, now)));
+		Future<?> unused = this.timer.scheduleWithFixedDelay(this::tick, TopicProtocol.TICK_MS, TopicProtocol.TICK_MS,
+				TimeUnit.MILLISECONDS);
+	}
+
+	private static Thread thread(Runnable task) {
+		Thread thread = new Thread(task, "cluster-topics");
+		thread.setDaemon(true);
+		return thread;
+	}
+
+	private static long now() {
+		return Math.floorDiv(System.nanoTime(), NANOS_PER_MS);
+	}
+
+	private void run(LongConsumer input) {
+		this.lock.lock();
+		try {
+			input.accept(now());
+			this.progress.signalAll();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private <V> V read(Supplier<V> query) {
+		this.lock.lock();
+		try {
+			return query.get();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void tick() {
+		try {
+			run((now) -> this.protocol.onTick(this.cluster.state(), now));
+		}
+		catch (RuntimeException | Error ex) {
+			// the timer would end silently
+			this.log.log(Level.ERROR, "tick", "A task of the topics failed. It is repeated", ex);
+		}
+	}
+
+	private @Nullable Object onFrame(IncomingMessage message) {
+		TopicFrame frame = TopicFrameCodec.decode((byte[]) message.payload());
+		if (frame != null) {
+			run((now) -> this.protocol.onFrame(message.sender(), frame, now));
+		}
+		return null;
+	}
+
+	/** Returns the size of the largest {@link LogEntry}. */
+	int maxMessageBytes() {
+		return this.maxMessageBytes;
+	}
+
+	void publish(String topic, byte[] message) {
+		UndeliveredException failure = this.unusable;
+		if (failure != null) {
+			throw new UndeliveredException(failure.reason(), String.valueOf(failure.getMessage()), false);
+		}
+		List<NodeId> slow = List.of();
+		this.lock.lock();
+		try {
+			if (this.protocol.positionToAwait(topic, message.length).isPresent() && this.mayWait.getAsBoolean()) {
+				slow = awaitRoom(topic, message.length);
+			}
+			if (!this.protocol.publish(topic, message, now())) {
+				throw new UndeliveredException(Reason.STOPPED,
+						"this node is leaving or has left its cluster, so it cannot publish to topic '" + topic + "'",
+						false);
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+		if (!slow.isEmpty()) {
+			this.log.log(Level.WARN, "slow " + topic, "Subscribers are too slow for topic '" + topic + "': "
+					+ slow.stream().map(NodeId::address).toList()
+					+ ". This node no longer waits for them until they catch up, and they are notified of a gap. "
+					+ "Make their listeners faster, or publish less");
+		}
+	}
+
+	/** Waits for slow subscribers, and returns those that it has given up on. */
+	private List<NodeId> awaitRoom(String topic, int bytes) {
+		long remaining = TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
+		OptionalLong position = this.protocol.positionToAwait(topic, bytes);
+		try {
+			while (position.isPresent()) {
+				if (!this.protocol.isAwaited(topic, position.getAsLong())) {
+					// other threads may have used the room
+					position = this.protocol.positionToAwait(topic, bytes);
+				}
+				else if (remaining > 0) {
+					remaining = this.progress.awaitNanos(remaining);
+				}
+				else {
+					return this.protocol.disregard(topic, position.getAsLong());
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return List.of();
+	}
+
+	void subscribe(String topic, boolean own, Inbox<?> inbox) {
+		run((now) -> {
+			this.inboxes.put(topic, inbox);
+			this.protocol.subscribe(topic, own, now);
+		});
+		UndeliveredException failure = this.unusable;
+		if (failure != null) {
+			inbox.fail(failure);
+		}
+	}
+
+	void unsubscribe(String topic) {
+		run((now) -> {
+			this.protocol.unsubscribe(topic, now);
+			this.inboxes.remove(topic);
+		});
+	}
+
+	void onHandled(String topic, long subscription, Delivery.Messages messages) {
+		run((now) -> this.protocol.onHandled(topic, subscription, messages, now));
+	}
+
+	long retainedBytes(String topic) {
+		return read(() -> this.protocol.retainedBytes(topic));
+	}
+
+	int laggingMembers(String topic) {
+		return read(() -> this.protocol.laggingMembers(topic));
+	}
+
+	/** Sends the end marks; completes when this node can leave. */
+	CompletableFuture<Void> finish() {
+		run(this.protocol::finish);
+		return this.finished;
+	}
+
+	void close() {
+		this.events.close();
+		run((now) -> {
+			this.protocol.finish(now);
+			this.timer.shutdownNow();
+		});
+		this.finished.complete(null);
+		fail(new UndeliveredException(Reason.STOPPED, "this node has stopped", false));
+	}
+
+	private void fail(UndeliveredException failure) {
+		this.unusable = failure;
+		read(() -> List.copyOf(this.inboxes.values())).forEach((inbox) -> inbox.fail(failure));
+	}
+
+	private void onAnnounced(@Nullable Throwable failure) {
+		if (failure instanceof InvalidSettingException) {
+			UndeliveredException full = new UndeliveredException(Reason.NOT_CONNECTED,
+					"The metadata of this node leaves no room to announce its topics. It neither publishes nor "
+							+ "receives. Shorten the metadata by 40 bytes",
+					false);
+			Loggers.MESSAGING.error("{}", full.getMessage());
+			fail(full);
+		}
+		else if (failure != null) {
+			Loggers.MESSAGING.debug("The membership ended before topics were announced", failure);
+		}
+	}
+
+	/** Always returns true, because the protocol repeats what was lost. */
+	private boolean onNotSent(UndeliveredException failure) {
+		if (failure.reason() == Reason.PAYLOAD_TOO_LARGE) {
+			this.log.log(Level.WARN, "too large",
+					"A member does not accept the messages of a topic, and is notified of a gap: "
+							+ failure.getMessage());
+		}
+		return true;
+	}
+
+	/** Leaves the lock for what may run code of others. */
+	private void later(Runnable task) {
+		if (!this.timer.isShutdown()) {
+			this.timer.execute(task);
+		}
+	}
+
+	private final class Output implements TopicOutput {
+
+		private final Predicate<UndeliveredException> returned = TopicRuntime.this::onNotSent;
+
+		@Override
+		public void send(NodeId to, TopicFrame frame) {
+			try {
+				TopicRuntime.this.messenger.tell(to, InternalHandlers.TOPICS, TopicFrameCodec.encode(frame), Map.of(),
+						false, this.returned);
+			}
+			catch (UndeliveredException ex) {
+				Loggers.MESSAGING.trace("A frame of a topic was not sent to {}", to, ex);
+			}
+		}
+
+		@Override
+		public void deliver(String topic, long subscription, Delivery delivery) {
+			Objects.requireNonNull(TopicRuntime.this.inboxes.get(topic)).add(subscription, delivery);
+		}
+
+		@Override
+		public void announce(Map<String, String> metadata) {
+			later(() -> {
+				Future<?> unused = TopicRuntime.this.cluster.putMetadata(metadata)
+					.whenComplete((done, failure) -> onAnnounced(failure));
+			});
+		}
+
+		@Override
+		public void onFinished() {
+			later(() -> TopicRuntime.this.finished.complete(null));
+		}
+
+	}
+
+}

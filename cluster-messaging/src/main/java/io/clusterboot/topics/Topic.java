@@ -1,0 +1,35 @@
+package io.clusterboot.topics;
+
+import io.clusterboot.messaging.UndeliveredException;
+
+/**
+ * Passes messages to the subscribers on all members, including this node. Once a
+ * subscription is {@linkplain TopicSubscription#ready() ready}, it receives the messages
+ * of each publishing member once and in order, or it is {@linkplain TopicListener#onGap
+ * notified of a gap}. Safe for use by many threads.
+ *
+ * @param <T> the type of the messages
+ */
+public interface Topic<T> {
+
+	/** Returns the name of the topic. */
+	String name();
+
+	/**
+	 * Publishes a message, without waiting for its subscribers. Only if they are far
+	 * behind, this method waits for up to a second.
+	 * @param message the message; must not be changed during the call
+	 * @throws UndeliveredException if the message cannot be encoded or is too large, or
+	 * if this node is leaving its cluster. No subscriber then receives it
+	 */
+	void publish(T message);
+
+	/**
+	 * Adds a listener. The listeners of a topic on this node are called one after the
+	 * other on a worker thread, with the same object, so a slow one delays the others.
+	 * @param listener receives the messages; exceptions that it throws are logged
+	 * @return the subscription; close it to receive no more messages
+	 */
+	TopicSubscription subscribe(TopicListener<? super T> listener);
+
+}

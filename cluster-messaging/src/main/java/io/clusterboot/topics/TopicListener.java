@@ -1,0 +1,26 @@
+package io.clusterboot.topics;
+
+/**
+ * Receives the messages of a {@link Topic}.
+ *
+ * @param <T> the type of the messages
+ */
+@FunctionalInterface
+public interface TopicListener<T> {
+
+	/**
+	 * Handles a message.
+	 * @param message the message
+	 */
+	void onMessage(T message);
+
+	/**
+	 * Called if messages may have been lost, before later messages of the same publisher.
+	 * Read again from its source whatever you derive from the messages. By default, the
+	 * gap is only logged.
+	 * @param gap the topic and the publisher
+	 */
+	default void onGap(TopicGapEvent gap) {
+	}
+
+}
