@@ -1,6 +1,5 @@
 package io.clusterboot.spring.autoconfigure.messaging;
 
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -18,6 +17,7 @@ import io.clusterboot.internal.spring.messaging.ClusterListenerAnnotationBeanPos
 import io.clusterboot.internal.spring.messaging.ClusterServiceExporter;
 import io.clusterboot.internal.spring.messaging.DefaultClusterRouterFactory;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
+import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.spring.messaging.UndeliveredMessageEventPublisher;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessageCodec;
@@ -153,22 +153,6 @@ public final class ClusterMessagingAutoConfiguration {
 	@Bean
 	static LazyInitializationExcludeFilter clusterListenerLazyInitializationExcludeFilter() {
 		return (name, definition, type) -> !ClusterListenerAnnotationBeanPostProcessor.findListeners(type).isEmpty();
-	}
-
-	/**
-	 * Holds the executor of listeners. It is not a bean of type {@link Executor}, because
-	 * Spring Boot's own executor would then back off.
-	 *
-	 * @param executor runs the listeners
-	 * @param stop stops the executor
-	 */
-	record MessageThreads(Executor executor, Runnable stop) implements AutoCloseable {
-
-		@Override
-		public void close() {
-			this.stop.run();
-		}
-
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,0 +1,7 @@
+/**
+ * Auto-configuration for the invalidation of caches on all members.
+ */
+@NullMarked
+package io.clusterboot.spring.autoconfigure.cache;
+
+import org.jspecify.annotations.NullMarked;
