@@ -3,7 +3,6 @@ package io.clusterboot.internal.spring.messaging;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,7 +14,6 @@ import io.clusterboot.spring.ClusterListener;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
@@ -23,7 +21,6 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.RegisteredBean;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -33,8 +30,6 @@ import org.springframework.util.ReflectionUtils;
  * their payloads.
  */
 final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistrationAotProcessor {
-
-	private final BindingReflectionHintsRegistrar bindingRegistrar = new BindingReflectionHintsRegistrar();
 
 	@Override
 	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
@@ -72,41 +67,12 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 	}
 
 	private void registerPayloads(Signature signature, Predicate<Parameter> isPayload, ReflectionHints hints) {
-		Set<Type> seen = new HashSet<>();
+		PayloadHints payloads = new PayloadHints(hints);
 		Stream
 			.concat(signature.parameters().stream().filter(isPayload).map(signature::typeOf),
 					Stream.of(signature.returnType().valueType()))
 			.flatMap((type) -> GenericTypes.parts(type.resolved()))
-			.forEach((type) -> registerPayload(type, hints, seen));
-	}
-
-	private void registerPayload(Type type, ReflectionHints hints, Set<Type> seen) {
-		if (!seen.add(type)) {
-			return;
-		}
-		this.bindingRegistrar.registerReflectionHints(hints, type);
-		if (type instanceof Class<?> message) {
-			// The codec for generated protobuf messages calls this static method.
-			Method parser = ClassUtils.getMethodIfAvailable(message, "parser");
-			if (parser != null) {
-				hints.registerMethod(parser, ExecutableMode.INVOKE);
-			}
-		}
-		findPermittedSubclasses(type).forEach((subclass) -> registerPayload(subclass, hints, seen));
-	}
-
-	/**
-	 * Returns the subclasses of all sealed types that a payload refers to. Jackson finds
-	 * them by reflection, but the registrar of Spring does not.
-	 */
-	private List<Class<?>> findPermittedSubclasses(Type payload) {
-		ReflectionHints referenced = new ReflectionHints();
-		this.bindingRegistrar.registerReflectionHints(referenced, payload);
-		return referenced.typeHints()
-			.<Class<?>>map((hint) -> ClassUtils.resolveClassName(hint.getType().getName(), null))
-			.filter(Class::isSealed)
-			.flatMap((type) -> Stream.of(type.getPermittedSubclasses()))
-			.toList();
+			.forEach(payloads::register);
 	}
 
 }
