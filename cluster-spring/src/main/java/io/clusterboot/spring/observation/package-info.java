@@ -1,6 +1,5 @@
 /**
- * Micrometer observations of messages between members, and the conventions that name
- * them.
+ * Micrometer observations of messages and topics, and the conventions that name them.
  */
 @NullMarked
 package io.clusterboot.spring.observation;

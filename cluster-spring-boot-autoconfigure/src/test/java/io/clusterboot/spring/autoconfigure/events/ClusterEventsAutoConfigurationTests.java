@@ -1,0 +1,250 @@
+package io.clusterboot.spring.autoconfigure.events;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import com.example.audit.Audited;
+import com.example.invalid.InvalidEvents;
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.events.InvalidEventTypeException;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.TopicObserver;
+import io.clusterboot.internal.topics.TopicStatistics;
+import io.clusterboot.messaging.MessageName;
+import io.clusterboot.spring.ClusterWide;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.javapoet.ClassName;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * Tests for {@link ClusterEventsAutoConfiguration}. Invalid events are local classes or
+ * in another package, so that the search of another test does not find them.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ClusterEventsAutoConfigurationTests {
+
+	private final AnnotationConfigApplicationContext context = EventNodes.create();
+
+	@AfterEach
+	void close() {
+		this.context.close();
+	}
+
+	@Test
+	void anApplicationWithoutSuchEventsSearchesNothingAndOpensNoTopic() {
+		record Listener() {
+
+			@EventListener({ ContextRefreshedEvent.class, String.class, ClusterEvent.class })
+			void on() {
+			}
+
+		}
+		List<String> searched = new ArrayList<>();
+		this.context.setResourceLoader(new PathMatchingResourcePatternResolver() {
+
+			@Override
+			public Resource[] getResources(String pattern) throws IOException {
+				searched.add(pattern);
+				return super.getResources(pattern);
+			}
+
+		});
+		AutoConfigurationPackages.register(this.context, Audited.class.getPackageName());
+		start(Listener.class);
+		this.context.publishEvent("local");
+		assertThat(searched).isEmpty();
+		assertThat(topics()).isEmpty();
+		assertThat(this.context.getBeanNamesForType(TopicObserver.class)).isEmpty();
+	}
+
+	@Test
+	void twoEventsMustNotHaveOneName() {
+		@ClusterWide
+		@MessageName("Changed")
+		record Renamed() {
+		}
+		listenTo(Renamed.class);
+		listenTo(Changed.class);
+		FailureAnalysis analysis = new InvalidEventTypeFailureAnalyzer().analyze(catchThrowable(this::start));
+		assertThat(analysis.getDescription()).contains(Renamed.class.getName(), Changed.class.getName(), "'Changed'");
+		assertThat(analysis.getAction()).contains("@MessageName");
+	}
+
+	@Test
+	void anEventMustNotExtendApplicationEvent() {
+		record Listener() {
+
+			@EventListener
+			void on(InvalidEvents.Legacy event) {
+			}
+
+		}
+		assertThatExceptionOfType(InvalidEventTypeException.class).isThrownBy(() -> start(Listener.class))
+			.withMessageContaining("Legacy extends ApplicationEvent");
+	}
+
+	@Test
+	@Tag("slow")
+	void aTypeThatNoListenerNamesIsCheckedWhenItIsPublished() {
+		@ClusterWide
+		record Box<T>(T content) {
+		}
+		@ClusterWide
+		class Inner {
+
+		}
+		start();
+		assertRefused(new Box<>(1), "has type parameters");
+		assertRefused(new Inner(), "is an inner class");
+		assertRefused(new InvalidEvents.Legacy(), "extends ApplicationEvent");
+	}
+
+	private void assertRefused(Object event, String problem) {
+		assertThatExceptionOfType(InvalidEventTypeException.class).isThrownBy(() -> this.context.publishEvent(event))
+			.withMessageContaining(problem);
+	}
+
+	@Test
+	void anEventThatCannotBeCreatedFromJsonFailsTheStart() {
+		listenTo(InvalidEvents.WithoutCreator.class);
+		assertThatExceptionOfType(InvalidEventTypeException.class).isThrownBy(this::start)
+			.withMessageContaining("WithoutCreator cannot be read from JSON");
+	}
+
+	@Test
+	void anEventFailsTheStartWithoutMessaging() {
+		try (AnnotationConfigApplicationContext other = EventNodes
+			.create(List.of("clusterboot.messaging.enabled=false"), ChangeListener.class)) {
+			assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(other::refresh)
+				.withMessageContainingAll("clusterboot.messaging.enabled", Changed.class.getName());
+		}
+	}
+
+	@Test
+	void eventsStayLocalWithoutACluster() {
+		List<Object> events = new ArrayList<>();
+		try (AnnotationConfigApplicationContext other = EventNodes.create(List.of("clusterboot.enabled=false"))) {
+			other.addApplicationListener(ApplicationListener.forPayload(events::add));
+			other.refresh();
+			other.publishEvent(new Changed("a"));
+		}
+		assertThat(events).containsExactly(new Changed("a"));
+	}
+
+	@Test
+	@Tag("slow")
+	void warnsOfAListenerThatNeedsATransaction(CapturedOutput output) {
+		record Listener() {
+
+			@TransactionalEventListener
+			void skips(Changed event) {
+			}
+
+			@TransactionalEventListener(fallbackExecution = true)
+			void receives(Changed event) {
+			}
+
+			@TransactionalEventListener
+			void local(String event) {
+			}
+
+		}
+		start(Listener.class);
+		assertThat(output.getAll().lines())
+			.filteredOn((line) -> line.contains("Listener skips the @ClusterWide events of other members"))
+			.singleElement()
+			.asString()
+			.contains("Listener.skips");
+	}
+
+	@Test
+	@Tag("slow")
+	void warnsOfAnEventThatOtherMembersCannotFind(CapturedOutput output) {
+		this.context.addApplicationListener(ApplicationListener.forPayload((payload) -> {
+		}));
+		start();
+		assertThat(topics()).isEmpty();
+		this.context.publishEvent(new Changed("a"));
+		this.context.publishEvent(new Changed("b"));
+		assertThat(output)
+			.containsOnlyOnce("Other members cannot receive the @ClusterWide event " + Changed.class.getName());
+	}
+
+	@Test
+	@Tag("slow")
+	void aNativeImageFindsAndConvertsTheEvents() {
+		AutoConfigurationPackages.register(this.context, Audited.class.getPackageName());
+		this.context.register(ChangeListener.class);
+		DefaultGenerationContext generation = new DefaultGenerationContext(
+				new ClassNameGenerator(ClassName.get("com.example", "Application")), new InMemoryGeneratedFiles());
+		new ApplicationContextAotGenerator().processAheadOfTime(this.context, generation);
+		assertThat(generation.getRuntimeHints())
+			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Changed.class, "id"))
+			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Audited.Logout.class, "user"))
+			.matches(RuntimeHintsPredicates.resource().forResource("com/example/audit/Audited$Logout.class"))
+			.matches(RuntimeHintsPredicates.resource().forResource("com/example/audit/Audited$Shared.class"))
+			.matches(RuntimeHintsPredicates.reflection().onType(Audited.Read.class).negate());
+	}
+
+	private void listenTo(Class<?> payload) {
+		ApplicationListener<?> listener = (event) -> {
+		};
+		RootBeanDefinition definition = new RootBeanDefinition();
+		definition.setTargetType(ResolvableType.forClassWithGenerics(ApplicationListener.class,
+				ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, payload)));
+		definition.setInstanceSupplier(() -> listener);
+		this.context.registerBeanDefinition(payload.getName(), definition);
+	}
+
+	private void start(Class<?>... beans) {
+		for (Class<?> bean : beans) {
+			this.context.registerBean(bean);
+		}
+		this.context.refresh();
+	}
+
+	private List<TopicStatistics> topics() {
+		return this.context.getBean(DefaultClusterTopics.class).statistics();
+	}
+
+	@ClusterWide
+	record Changed(String id) {
+	}
+
+	static class ChangeListener {
+
+		@EventListener
+		void on(Changed event) {
+		}
+
+	}
+
+}

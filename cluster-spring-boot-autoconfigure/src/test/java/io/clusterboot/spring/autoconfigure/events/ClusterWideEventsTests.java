@@ -1,0 +1,615 @@
+package io.clusterboot.spring.autoconfigure.events;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import brave.Tracing;
+import com.example.audit.Audited;
+import com.example.audit.Audited.Login;
+import com.example.audit.Audited.Logout;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.topics.ClusterTopics;
+import io.clusterboot.topics.TopicGapEvent;
+import io.clusterboot.topics.TopicSubscription;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler.FirstMatchingCompositeObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;
+import io.micrometer.tracing.brave.bridge.BravePropagator;
+import io.micrometer.tracing.brave.bridge.BraveTracer;
+import io.micrometer.tracing.handler.DefaultTracingObservationHandler;
+import io.micrometer.tracing.handler.PropagatingReceiverTracingObservationHandler;
+import io.micrometer.tracing.handler.PropagatingSenderTracingObservationHandler;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.event.TransactionalEventListenerFactory;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionalEventPublisher;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link ClusterWide @ClusterWide} events between members. Events arrive in
+ * order, so a last one proves that no other is on its way.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ClusterWideEventsTests {
+
+	private static final String END = "end";
+
+	private static final DriverManagerDataSource DATABASE = new DriverManagerDataSource("jdbc:h2:mem:events");
+
+	private static final PlatformTransactionManager TRANSACTIONS = new DataSourceTransactionManager(DATABASE);
+
+	private static final Tracing TRACING = Tracing.newBuilder().build();
+
+	private static final Tracer TRACER = new BraveTracer(TRACING.tracer(),
+			new BraveCurrentTraceContext(TRACING.currentTraceContext()));
+
+	private static AnnotationConfigApplicationContext sender;
+
+	private static AnnotationConfigApplicationContext receiver;
+
+	@BeforeAll
+	static void start() {
+		sender = EventNodes.start(create(Publishers.class));
+		receiver = EventNodes.join(sender, create(Notes.class, Others.class));
+	}
+
+	private static AnnotationConfigApplicationContext create(Class<?>... beans) {
+		AnnotationConfigApplicationContext context = EventNodes.create(beans);
+		context.registerBean(TransactionalEventListenerFactory.class);
+		context.registerBean(ObservationRegistry.class, ClusterWideEventsTests::tracingRegistry);
+		return context;
+	}
+
+	private static ObservationRegistry tracingRegistry() {
+		BravePropagator propagator = new BravePropagator(TRACING);
+		ObservationRegistry registry = ObservationRegistry.create();
+		registry.observationConfig()
+			.observationHandler(new FirstMatchingCompositeObservationHandler(
+					new PropagatingSenderTracingObservationHandler<>(TRACER, propagator),
+					new PropagatingReceiverTracingObservationHandler<>(TRACER, propagator),
+					new DefaultTracingObservationHandler(TRACER)));
+		return registry;
+	}
+
+	@AfterAll
+	static void stop() {
+		receiver.close();
+		sender.close();
+		TRACING.close();
+	}
+
+	@Test
+	void eventsOfAllTypesArriveOnceAndInOrder() {
+		List<String> expected = new ArrayList<>();
+		for (int i = 0; i < 100; i++) {
+			publish("note " + i);
+			sender.publishEvent(new Placed(i));
+			sender.publishEvent(Signal.STOP);
+			sender.publishEvent(new Local());
+			expected.addAll(List.of("note " + i, "Placed[order=" + i + "]", "STOP"));
+		}
+		assertThat(received()).isEqualTo(expected);
+	}
+
+	@Test
+	void aReceivedEventIsNotSentAgainButItsFollowUpIs() throws Exception {
+		BlockingQueue<Object> seen = sender.getBean(Publishers.class).seen;
+		sender.publishEvent(new Question());
+		assertThat(seen.poll(20, TimeUnit.SECONDS)).isEqualTo(new Question());
+		assertThat(seen.poll(20, TimeUnit.SECONDS)).isEqualTo(new Answer());
+		assertThat(seen).isEmpty();
+	}
+
+	@Test
+	void anEventPrecedesThoseThatItsLocalListenersPublish() {
+		publish("cause");
+		assertThat(received()).containsExactly("cause", "effect");
+	}
+
+	@Test
+	void aFailingListenerDoesNotAffectTheOthers(CapturedOutput output) {
+		publish("poison");
+		assertThat(received()).containsExactly("poison");
+		assertThat(output).contains("first listener failed", "second listener failed");
+	}
+
+	@Test
+	void anEventIsSentAfterTheCommitAsItWasPublished() {
+		transaction().executeWithoutResult((status) -> {
+			List<String> lines = new ArrayList<>(List.of("a"));
+			sender.publishEvent(new Cancelled(lines));
+			lines.add("b");
+			transaction(TransactionDefinition.PROPAGATION_NOT_SUPPORTED)
+				.executeWithoutResult((none) -> assertThat(received()).isEmpty());
+		});
+		assertThat(received()).containsExactly("Cancelled[lines=[a]]");
+		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+	}
+
+	@Test
+	void aRollbackDiscardsOnlyTheEventsOfItsOwnTransaction() {
+		transaction().executeWithoutResult((outer) -> {
+			publish("outer");
+			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult((inner) -> publish("new"));
+			publish("outer again");
+			outer.setRollbackOnly();
+		});
+		transaction().executeWithoutResult((outer) -> {
+			publish("before");
+			rollBack(TransactionDefinition.PROPAGATION_REQUIRES_NEW, () -> publish("rolled back"));
+			publish("after");
+		});
+		assertThat(received()).containsExactly("new", "before", "after");
+	}
+
+	@Test
+	void aRollbackToASavepointDiscardsTheEventsSinceThen() {
+		int nested = TransactionDefinition.PROPAGATION_NESTED;
+		transaction().executeWithoutResult((outer) -> {
+			rollBack(nested, () -> publish("first of all"));
+			publish("kept");
+			rollBack(nested, () -> transaction(nested).executeWithoutResult((inner) -> publish("released")));
+			transaction(nested).executeWithoutResult((inner) -> publish("nested"));
+			Object savepoint = outer.createSavepoint();
+			publish("by hand");
+			outer.rollbackToSavepoint(savepoint);
+		});
+		assertThat(received()).containsExactly("kept", "nested");
+	}
+
+	@Test
+	void eventsOfEachPhaseOfTheCommitAreSentInOrder() {
+		transaction().executeWithoutResult((status) -> {
+			publish("body");
+			sender.publishEvent(new Local());
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					publish("before commit");
+				}
+
+				@Override
+				public void beforeCompletion() {
+					publish("before completion");
+				}
+
+				@Override
+				public void afterCommit() {
+					publish("after commit");
+				}
+
+			});
+		});
+		assertThat(received()).containsExactly("body", "before commit", "before completion", "after commit", "listener",
+				"listener in the old transaction", "listener in a new transaction");
+		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+	}
+
+	@Test
+	@SuppressWarnings("serial")
+	void anUnknownOutcomeSendsNothingAndWarns(CapturedOutput output) {
+		TransactionTemplate failing = new TransactionTemplate(new DataSourceTransactionManager(DATABASE) {
+
+			@Override
+			protected void doCommit(DefaultTransactionStatus status) {
+				throw new TransactionSystemException("No answer", new SQLException());
+			}
+
+		});
+		assertThatExceptionOfType(TransactionSystemException.class)
+			.isThrownBy(() -> failing.executeWithoutResult((status) -> publish("unknown")));
+		assertThat(received()).isEmpty();
+		assertThat(output).contains("Events of a transaction were not sent: 1 events");
+	}
+
+	@Test
+	void aReactiveTransactionSendsAfterItsCommitOnly() {
+		TransactionalOperator operator = TransactionalOperator.create(new ReactiveTransactions());
+		TransactionalEventPublisher publisher = new TransactionalEventPublisher(sender);
+		operator.transactional(publisher.publishEvent(new Note("lost")).then(Mono.error(new IllegalStateException())))
+			.onErrorComplete()
+			.block();
+		operator
+			.transactional(publisher.publishEvent(new Note("one"))
+				.then(publisher.publishEvent(new Note("two")))
+				.then(Mono.fromRunnable(() -> publish("outside"))))
+			.block();
+		assertThat(received()).containsExactly("outside", "one", "two");
+	}
+
+	@Test
+	void anEventThatCannotTravelFailsBeforeTheCommit() {
+		assertFailsInTransaction(new Note("x".repeat(9_000_000)), Reason.PAYLOAD_TOO_LARGE);
+		assertFailsInTransaction(new Unreadable(new Placed(1)::toString), Reason.NOT_ENCODABLE);
+		assertThat(received()).isEmpty();
+	}
+
+	private void assertFailsInTransaction(Object event, Reason reason) {
+		assertThatExceptionOfType(UndeliveredException.class)
+			.isThrownBy(() -> transaction().executeWithoutResult((status) -> {
+				publish("earlier");
+				sender.publishEvent(event);
+			}))
+			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(reason));
+	}
+
+	@Test
+	void anUnknownTypeIsSkippedAndAnUnreadableEventIsAGap() {
+		@ClusterWide
+		record Stranger() {
+		}
+		@ClusterWide
+		record Placed(String order) {
+		}
+		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create())) {
+			other.publishEvent(new Stranger());
+			other.publishEvent(new Placed("not a number"));
+			other.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("gap in clusterboot.events");
+		}
+	}
+
+	@Test
+	void theTraceContinuesInEventsAndTopics() throws Exception {
+		BlockingQueue<String> traces = new LinkedBlockingQueue<>();
+		try (TopicSubscription subscription = receiver.getBean(ClusterTopics.class)
+			.topic("prices", String.class)
+			.subscribe((price) -> traces.add(traceId()))) {
+			subscription.ready().get(20, TimeUnit.SECONDS);
+			String trace = Observation.createNotStarted("request", sender.getBean(ObservationRegistry.class))
+				.observe(() -> {
+					transaction().executeWithoutResult((status) -> sender.publishEvent(new Traced()));
+					sender.getBean(ClusterTopics.class).topic("prices", String.class).publish("1");
+					return traceId();
+				});
+			assertThat(received()).containsExactly(trace);
+			assertThat(traces.poll(20, TimeUnit.SECONDS)).isEqualTo(trace);
+		}
+	}
+
+	private static String traceId() {
+		return TRACER.currentSpan().context().traceId();
+	}
+
+	@Test
+	@Tag("slow")
+	void tenThousandEventsOfOneTransactionArrive() {
+		List<String> texts = IntStream.range(0, 10_000).mapToObj(String::valueOf).toList();
+		transaction().executeWithoutResult((status) -> texts.forEach(ClusterWideEventsTests::publish));
+		assertThat(received()).isEqualTo(texts);
+	}
+
+	@Test
+	@Tag("slow")
+	void aLazyApplicationPublishesWhileItStartsAndAfterItHasLeft(CapturedOutput output) {
+		AnnotationConfigApplicationContext other = EventNodes.create(Notes.class, Early.class);
+		other.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+		other.getBeanDefinition("clusterWideEventsTests.Early").setLazyInit(false);
+		try (other) {
+			EventNodes.join(sender, other);
+			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("early");
+			assertThat(received()).isEmpty();
+			Notes local = other.getBean(Notes.class);
+			assertThat(local.untilEnd()).isEmpty();
+			other.getBean(DefaultClusterTopics.class).finish().join();
+			other.publishEvent(new Note("late"));
+			assertThat(local.texts).containsExactly("late");
+			assertThat(output).contains("A @ClusterWide event was not sent. This node has left");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void anAsynchronousMulticasterIsKeptAndRollbacksStillSendNothing() {
+		AnnotationConfigApplicationContext other = EventNodes.create(Threads.class);
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+		multicaster.setTaskExecutor(new SimpleAsyncTaskExecutor("own-"));
+		other.registerBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> multicaster);
+		try (other) {
+			EventNodes.join(sender, other);
+			assertThat(received()).isEmpty();
+			List<String> threads = other.getBean(Threads.class).names;
+			EventNodes.await(() -> !threads.isEmpty());
+			assertThat(threads).singleElement().asString().startsWith("own-");
+			rollBack(TransactionDefinition.PROPAGATION_REQUIRED, () -> other.publishEvent(new Note("lost")));
+			other.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).isEmpty();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void eachContextOfAHierarchySendsAndReceivesOnce() {
+		AnnotationConfigApplicationContext parent = new AnnotationConfigApplicationContext(Notes.class);
+		AnnotationConfigApplicationContext other = EventNodes.create();
+		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
+		other.setParent(parent);
+		child.setParent(other);
+		child.register(Notes.class, ClusterEventsAutoConfiguration.class);
+		try (parent; other; child) {
+			EventNodes.join(sender, other);
+			child.refresh();
+			publish("to all");
+			assertThat(received()).containsExactly("to all");
+			assertThat(parent.getBean(Notes.class).untilEnd()).containsExactly("to all");
+			assertThat(child.getBean(Notes.class).untilEnd()).containsExactly("to all");
+			child.publishEvent(new Note("from the child"));
+			child.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("from the child");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aListenerOfASupertypeReceivesTheEventsOfThePackagesOfTheApplication() {
+		AnnotationConfigApplicationContext other = EventNodes.create(Audit.class);
+		AutoConfigurationPackages.register(other, Audited.class.getPackageName());
+		try (other) {
+			EventNodes.join(sender, other);
+			sender.publishEvent(new Login("ann"));
+			sender.publishEvent(new Logout("bob"));
+			List<Audited> events = other.getBean(Audit.class).events;
+			EventNodes.await(() -> events.size() == 2);
+			assertThat(events).containsExactly(new Login("ann"), new Logout("bob"));
+		}
+	}
+
+	private static void publish(String text) {
+		sender.publishEvent(new Note(text));
+	}
+
+	private static List<String> received() {
+		publish(END);
+		return receiver.getBean(Notes.class).untilEnd();
+	}
+
+	private static TransactionTemplate transaction() {
+		return new TransactionTemplate(TRANSACTIONS);
+	}
+
+	private static TransactionTemplate transaction(int propagation) {
+		return new TransactionTemplate(TRANSACTIONS, new DefaultTransactionDefinition(propagation));
+	}
+
+	private static void rollBack(int propagation, Runnable work) {
+		transaction(propagation).executeWithoutResult((status) -> {
+			work.run();
+			status.setRollbackOnly();
+		});
+	}
+
+	@ClusterWide
+	record Note(String text) {
+	}
+
+	@ClusterWide
+	sealed interface OrderEvent {
+
+	}
+
+	record Placed(int order) implements OrderEvent {
+	}
+
+	record Cancelled(List<String> lines) implements OrderEvent {
+	}
+
+	@ClusterWide
+	enum Signal {
+
+		STOP {
+
+		}
+
+	}
+
+	@ClusterWide
+	record Question() {
+	}
+
+	@ClusterWide
+	record Answer() {
+	}
+
+	@ClusterWide
+	record Traced() {
+	}
+
+	@ClusterWide
+	record Unreadable(Runnable action) {
+	}
+
+	record Local() {
+	}
+
+	static class Notes {
+
+		private final BlockingQueue<String> texts = new LinkedBlockingQueue<>();
+
+		@EventListener
+		void on(Note note) {
+			this.texts.add(note.text());
+		}
+
+		@EventListener
+		void on(TopicGapEvent gap) {
+			this.texts.add("gap in " + gap.topic());
+		}
+
+		List<String> untilEnd() {
+			EventNodes.await(() -> this.texts.contains(END));
+			List<String> all = new ArrayList<>();
+			for (String text = this.texts.remove(); !text.equals(END); text = this.texts.remove()) {
+				all.add(text);
+			}
+			return all;
+		}
+
+	}
+
+	record Others(Notes notes) {
+
+		@EventListener({ OrderEvent.class, Signal.class, Local.class })
+		void on(Object event) {
+			this.notes.texts.add(event.toString());
+		}
+
+		@EventListener(Traced.class)
+		void onTraced() {
+			this.notes.texts.add(traceId());
+		}
+
+		@EventListener
+		Answer on(Question question) {
+			return new Answer();
+		}
+
+		@Order(1)
+		@EventListener(condition = "#note.text == 'poison'")
+		void fail(Note note) {
+			throw new AssertionError("first listener failed");
+		}
+
+		@Order(2)
+		@TransactionalEventListener(condition = "#note.text == 'poison'", fallbackExecution = true)
+		void failWithoutTransaction(Note note) {
+			throw new IllegalStateException("second listener failed");
+		}
+
+	}
+
+	static class Publishers {
+
+		private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+
+		@EventListener({ Question.class, Answer.class })
+		void on(Object event) {
+			this.seen.add(event);
+		}
+
+		@Order(0)
+		@EventListener(condition = "#note.text == 'cause'")
+		Note on(Note note) {
+			return new Note("effect");
+		}
+
+		@Order(0)
+		@TransactionalEventListener(Local.class)
+		void afterCommit() {
+			publish("listener");
+			transaction().executeWithoutResult((status) -> publish("listener in the old transaction"));
+			rollBack(TransactionDefinition.PROPAGATION_REQUIRES_NEW, () -> publish("listener rolled back"));
+			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+				.executeWithoutResult((status) -> publish("listener in a new transaction"));
+		}
+
+	}
+
+	record Early(ApplicationEventPublisher publisher) implements InitializingBean {
+
+		@Override
+		public void afterPropertiesSet() {
+			this.publisher.publishEvent(new Note("early"));
+			this.publisher.publishEvent(new Note(END));
+		}
+
+	}
+
+	static class Threads {
+
+		private final List<String> names = new CopyOnWriteArrayList<>();
+
+		@EventListener(Note.class)
+		void on() {
+			this.names.add(Thread.currentThread().getName());
+		}
+
+	}
+
+	static class Audit {
+
+		private final List<Audited> events = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void on(Audited event) {
+			this.events.add(event);
+		}
+
+	}
+
+	/** Reactive transactions without a resource. */
+	@SuppressWarnings("serial")
+	static class ReactiveTransactions extends AbstractReactiveTransactionManager {
+
+		@Override
+		protected Object doGetTransaction(
+				org.springframework.transaction.reactive.TransactionSynchronizationManager manager) {
+			return new Object();
+		}
+
+		@Override
+		protected Mono<Void> doBegin(org.springframework.transaction.reactive.TransactionSynchronizationManager manager,
+				Object transaction, TransactionDefinition definition) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doCommit(
+				org.springframework.transaction.reactive.TransactionSynchronizationManager manager,
+				GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doRollback(
+				org.springframework.transaction.reactive.TransactionSynchronizationManager manager,
+				GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+	}
+
+}

@@ -1,0 +1,176 @@
+package io.clusterboot.internal.spring.events;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.topics.PreparedMessage;
+import org.slf4j.event.Level;
+import reactor.core.publisher.Mono;
+
+import org.springframework.core.Ordered;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Holds events back until the transaction in which they were published commits. Only an
+ * application with {@code spring-tx} loads this class.
+ * <p>
+ * It sends in {@code afterCompletion}, because an {@code afterCommit} callback that is
+ * registered during that phase never runs. It does so before the transactional listeners
+ * run, whose events must not overtake those of the transaction.
+ */
+final class AfterCommit {
+
+	private final Consumer<PreparedMessage> sender;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+	AfterCommit(Consumer<PreparedMessage> sender) {
+		this.sender = sender;
+	}
+
+	/**
+	 * Sends an event after the current transaction, or at once without one.
+	 * @param source the source of the application event, which is the only access to a
+	 * reactive transaction
+	 */
+	void send(PreparedMessage event, Object source) {
+		if (source instanceof TransactionContext reactive && reactive.isActualTransactionActive()
+				&& reactive.getSynchronizations() != null) {
+			ReactiveEvent.register(this, event, reactive);
+		}
+		else if (TransactionSynchronizationManager.isSynchronizationActive()
+				&& TransactionSynchronizationManager.isActualTransactionActive()) {
+			pendingEvents().events.add(event);
+		}
+		else {
+			this.sender.accept(event);
+		}
+	}
+
+	private PendingEvents pendingEvents() {
+		if (TransactionSynchronizationManager.getResource(this) instanceof PendingEvents pending) {
+			return pending;
+		}
+		PendingEvents pending = new PendingEvents();
+		TransactionSynchronizationManager.registerSynchronization(pending);
+		pending.resume();
+		return pending;
+	}
+
+	/**
+	 * Sends or discards the events of a transaction.
+	 * @param committed whether Spring called {@code afterCommit}. It does so, and then
+	 * reports an unknown outcome, for a transactional method that a listener calls after
+	 * the commit
+	 */
+	private void complete(List<PreparedMessage> events, int status, boolean committed) {
+		if (status == TransactionSynchronization.STATUS_COMMITTED
+				|| (status == TransactionSynchronization.STATUS_UNKNOWN && committed)) {
+			events.forEach(this.sender);
+		}
+		else if (status == TransactionSynchronization.STATUS_UNKNOWN && !events.isEmpty()) {
+			this.log.log(Level.WARN, "unknown outcome", "Events of a transaction were not sent: " + events.size()
+					+ " events. Its outcome is unknown. If the database has committed it, other members missed them");
+		}
+	}
+
+	/** The events of the transaction of a thread. */
+	private final class PendingEvents implements TransactionSynchronization {
+
+		private final List<PreparedMessage> events = new ArrayList<>();
+
+		private final Map<Object, Integer> eventsBeforeSavepoint = new IdentityHashMap<>();
+
+		private boolean committed;
+
+		@Override
+		public int getOrder() {
+			return Ordered.HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void suspend() {
+			if (TransactionSynchronizationManager.getResource(AfterCommit.this) == this) {
+				TransactionSynchronizationManager.unbindResource(AfterCommit.this);
+			}
+		}
+
+		/** Of the instances of one transaction, the last one takes further events. */
+		@Override
+		public void resume() {
+			TransactionSynchronizationManager.unbindResourceIfPossible(AfterCommit.this);
+			TransactionSynchronizationManager.bindResource(AfterCommit.this, this);
+		}
+
+		@Override
+		public void savepoint(Object savepoint) {
+			this.eventsBeforeSavepoint.put(savepoint, this.events.size());
+		}
+
+		/** An unknown savepoint is older than the first event. */
+		@Override
+		public void savepointRollback(Object savepoint) {
+			int kept = Math.min(this.eventsBeforeSavepoint.getOrDefault(savepoint, 0), this.events.size());
+			this.events.subList(kept, this.events.size()).clear();
+		}
+
+		/**
+		 * JTA may complete the transaction on another thread. An event that is published
+		 * after this call, as by a flush of JPA, begins another instance.
+		 */
+		@Override
+		public void beforeCompletion() {
+			suspend();
+		}
+
+		@Override
+		public void afterCommit() {
+			this.committed = true;
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			suspend();
+			complete(this.events, status, this.committed);
+		}
+
+	}
+
+	/** An event of a reactive transaction. Separate, as Reactor is optional. */
+	private static final class ReactiveEvent
+			implements org.springframework.transaction.reactive.TransactionSynchronization, Ordered {
+
+		private final AfterCommit owner;
+
+		private final PreparedMessage event;
+
+		private ReactiveEvent(AfterCommit owner, PreparedMessage event) {
+			this.owner = owner;
+			this.event = event;
+		}
+
+		static void register(AfterCommit owner, PreparedMessage event, TransactionContext transaction) {
+			new org.springframework.transaction.reactive.TransactionSynchronizationManager(transaction)
+				.registerSynchronization(new ReactiveEvent(owner, event));
+		}
+
+		@Override
+		public int getOrder() {
+			return Ordered.HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public Mono<Void> afterCompletion(int status) {
+			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, false));
+		}
+
+	}
+
+}

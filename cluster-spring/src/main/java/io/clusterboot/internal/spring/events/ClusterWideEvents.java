@@ -1,0 +1,273 @@
+package io.clusterboot.internal.spring.events;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.DefaultTopic;
+import io.clusterboot.internal.topics.PreparedMessage;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.topics.TopicSubscription;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.GenericApplicationListener;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Connects an application context, its ancestors and its descendants to the topic of
+ * {@link ClusterWide @ClusterWide} events. It opens the topic when it finds or sees the
+ * first such event.
+ * <p>
+ * It is the first listener, and runs on the thread of the publisher. So it sees the
+ * transaction, and an event precedes those that its local listeners publish.
+ */
+public final class ClusterWideEvents implements GenericApplicationListener, SmartInitializingSingleton, DisposableBean {
+
+	private static final String TOPIC = "clusterboot.events";
+
+	private static final String MESSAGING_ENABLED = "clusterboot.messaging.enabled";
+
+	private final ApplicationContext context;
+
+	private final List<String> packages;
+
+	private final Set<ListenerSignature> signatures = new CopyOnWriteArraySet<>();
+
+	private final ListenerContexts listeners = new ListenerContexts();
+
+	private volatile @Nullable Channel channel;
+
+	private @Nullable TopicSubscription subscription;
+
+	/** Read at the start, because a context that closes no longer hands out beans. */
+	private volatile @Nullable Engine engine;
+
+	/** Whether the types that listeners receive are known. */
+	private volatile boolean started;
+
+	/**
+	 * Creates the connection.
+	 * @param context the context of the cluster
+	 * @param packages the packages of the application
+	 */
+	public ClusterWideEvents(ApplicationContext context, List<String> packages) {
+		this.context = context;
+		this.packages = packages;
+	}
+
+	/**
+	 * Runs after Spring has registered the listener methods, and before the node joins.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.engine = findEngine();
+		for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
+			if (ListenerContexts.hasMulticaster(each)) {
+				listenIn(each);
+				this.listeners.add(each);
+			}
+		}
+		this.started = true;
+	}
+
+	/** Subscribes if the listeners of a context receive events, and returns whether. */
+	private boolean listenIn(ApplicationContext context) {
+		if (!(context instanceof AbstractApplicationContext known)) {
+			return false;
+		}
+		List<ListenerSignature> declared = ListenerSignature.in(known, this.packages);
+		if (!EventTypeFinder.mayReceiveEvents(declared)) {
+			return false;
+		}
+		this.signatures.addAll(declared);
+		List<Class<?>> types = new EventTypeFinder(context, this.packages).find(declared);
+		types.forEach((type) -> channelFor(type).types.add(type));
+		List<ListenerSignature> receivers = declared.stream()
+			.filter((signature) -> types.stream().anyMatch(signature::accepts))
+			.toList();
+		receivers.stream().filter(ListenerSignature::needsTransaction).forEach(ClusterWideEvents::warnOfTransaction);
+		if (!receivers.isEmpty()) {
+			subscribe(channelFor(types.get(0)));
+		}
+		return !receivers.isEmpty();
+	}
+
+	private static void warnOfTransaction(ListenerSignature signature) {
+		Loggers.MESSAGING.warn("Listener skips the @ClusterWide events of other members: {}. They arrive after their "
+				+ "commit, without a transaction. To receive them, use @EventListener or set fallbackExecution = true",
+				signature.listener());
+	}
+
+	private synchronized void subscribe(Channel channel) {
+		if (this.subscription == null) {
+			this.subscription = channel.topic.subscribe(this.listeners);
+		}
+	}
+
+	@Override
+	public boolean supportsEventType(ResolvableType eventType) {
+		Class<?> type = eventType.toClass();
+		return PayloadApplicationEvent.class.isAssignableFrom(type) || type == ContextRefreshedEvent.class
+				|| type == ContextClosedEvent.class || EventTypeFinder.isClusterWide(type);
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof ContextRefreshedEvent refreshed) {
+			ApplicationContext descendant = refreshed.getApplicationContext();
+			if (descendant != this.context && listenIn(descendant)) {
+				this.listeners.add(descendant);
+			}
+		}
+		else if (event instanceof ContextClosedEvent closed) {
+			// This context receives events until the node has left.
+			if (closed.getApplicationContext() != this.context) {
+				this.listeners.remove(closed.getApplicationContext());
+			}
+		}
+		else if (!(event instanceof ReceivedEvent)) {
+			forward((event instanceof PayloadApplicationEvent<?> holder) ? holder.getPayload() : event,
+					event.getSource());
+		}
+	}
+
+	private void forward(Object event, Object source) {
+		Class<?> type = EventTypes.of(event);
+		if (!EventTypeFinder.isClusterWide(type)) {
+			return;
+		}
+		Channel channel = channelFor(type);
+		if (channel.types.add(type) && this.started) {
+			this.signatures.stream()
+				.filter((signature) -> signature.accepts(type))
+				.findFirst()
+				.ifPresent((signature) -> warnOfUnknownType(type, signature));
+		}
+		channel.forward(event, source);
+	}
+
+	/** Other replicas have the same listener, and have not found the type either. */
+	private static void warnOfUnknownType(Class<?> type, ListenerSignature signature) {
+		Loggers.MESSAGING.warn("Other members cannot receive the @ClusterWide event {} in {}. The type is not in the "
+				+ "packages of the application, and no listener names it. Name it in a listener, or add its package "
+				+ "with @AutoConfigurationPackage", type.getName(), signature.listener());
+	}
+
+	/** Returns the channel, which a type needs. Beans are created outside of the lock. */
+	private Channel channelFor(Class<?> type) {
+		Channel open = this.channel;
+		if (open != null) {
+			return open;
+		}
+		Engine engine = this.started ? this.engine : findEngine();
+		if (engine == null) {
+			throw withoutTopics(type);
+		}
+		synchronized (this) {
+			open = this.channel;
+			if (open == null) {
+				open = new Channel(engine);
+				this.channel = open;
+			}
+			return open;
+		}
+	}
+
+	private @Nullable Engine findEngine() {
+		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
+		return (topics != null) ? new Engine(topics, this.context.getBean(Codecs.class)) : null;
+	}
+
+	private RuntimeException withoutTopics(Class<?> type) {
+		if (!this.context.getEnvironment().getProperty(MESSAGING_ENABLED, Boolean.class, true)) {
+			return new InvalidSettingException(MESSAGING_ENABLED, "is false, so the @ClusterWide event "
+					+ type.getName() + " cannot reach other members. Enable messaging, or remove the annotation");
+		}
+		return new InvalidEventTypeException(type, "needs the ClusterTopics bean of the auto-configuration",
+				"Do not exclude or replace this bean and its transport, or remove the annotation");
+	}
+
+	@Override
+	public synchronized void destroy() {
+		if (this.subscription != null) {
+			this.subscription.close();
+		}
+	}
+
+	private record Engine(DefaultClusterTopics topics, Codecs codecs) {
+	}
+
+	/** The open topic. */
+	private static final class Channel {
+
+		private static final boolean TRANSACTIONS_PRESENT = ClassUtils
+			.isPresent("org.springframework.transaction.TransactionStatus", Channel.class.getClassLoader());
+
+		private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+		private final EventTypes types;
+
+		private final DefaultTopic<Object> topic;
+
+		private final @Nullable AfterCommit afterCommit;
+
+		Channel(Engine engine) {
+			this.types = new EventTypes(engine.codecs());
+			this.topic = engine.topics().toOthers(TOPIC, this.types);
+			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this::send) : null;
+		}
+
+		/** Encodes at once, so that a failure rolls the transaction back. */
+		void forward(Object event, Object source) {
+			PreparedMessage message = this.topic.prepare(event);
+			if (this.afterCommit != null) {
+				this.afterCommit.send(message, source);
+			}
+			else {
+				send(message);
+			}
+		}
+
+		private void send(PreparedMessage message) {
+			try {
+				this.topic.send(message);
+			}
+			catch (UndeliveredException ex) {
+				if (ex.reason() != UndeliveredException.Reason.STOPPED) {
+					throw ex;
+				}
+				this.log.log(Level.WARN, "stopped", "A @ClusterWide event was not sent. This node has left the "
+						+ "cluster, so only its own listeners receive the event");
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.clusterboot.internal.spring.events;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.spring.ClusterWide;
+
+import org.springframework.boot.context.TypeExcludeFilter;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.io.Resource;
+import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
+import org.springframework.core.type.classreading.ClassFormatException;
+import org.springframework.core.type.classreading.MetadataReader;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.core.type.filter.TypeFilter;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the {@link ClusterWide @ClusterWide} types of an application: in the signatures
+ * of its listeners, and in its packages. While a context starts, it still has the
+ * metadata that its component scan has read, so a search only lists the files again.
+ */
+final class EventTypeFinder {
+
+	private static final ClassValue<Boolean> CLUSTER_WIDE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return AnnotationUtils.findAnnotation(type, ClusterWide.class) != null;
+		}
+
+	};
+
+	private final ApplicationContext context;
+
+	private final List<String> packages;
+
+	EventTypeFinder(ApplicationContext context, List<String> packages) {
+		this.context = context;
+		this.packages = packages;
+	}
+
+	static boolean isClusterWide(Class<?> type) {
+		return CLUSTER_WIDE.get(type);
+	}
+
+	/**
+	 * Returns whether the signatures show that the application has such events, or leave
+	 * it open. Otherwise it receives none, and its start needs no search.
+	 */
+	static boolean mayReceiveEvents(List<ListenerSignature> signatures) {
+		return declaredTypes(signatures).anyMatch(
+				(type) -> isClusterWide(type) || (isOpen(type) && !ApplicationEvent.class.isAssignableFrom(type)));
+	}
+
+	/** Returns the classes of which events can exist. */
+	List<Class<?>> find(List<ListenerSignature> signatures) {
+		try {
+			MetadataReaderFactory readers = new CachingMetadataReaderFactory(this.context);
+			List<MetadataReader> classes = readPackages(readers);
+			Set<Class<?>> types = new LinkedHashSet<>();
+			declaredTypes(signatures).filter(EventTypeFinder::isClusterWide).forEach(types::add);
+			types.addAll(load(classes, readers,
+					(reader, factory) -> reader.getAnnotationMetadata().isAnnotated(ClusterWide.class.getName())));
+			for (Class<?> supertype : types.stream().filter(EventTypeFinder::isOpen).toList()) {
+				types.addAll(load(classes, readers, new AssignableTypeFilter(supertype)));
+			}
+			return types.stream().filter((type) -> type.isEnum() || !Modifier.isAbstract(type.getModifiers())).toList();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Could not search " + this.packages + " for @ClusterWide events", ex);
+		}
+	}
+
+	private List<MetadataReader> readPackages(MetadataReaderFactory readers) throws IOException {
+		List<MetadataReader> classes = new ArrayList<>();
+		for (String name : this.packages) {
+			String pattern = "classpath*:" + ClassUtils.convertClassNameToResourcePath(name) + "/**/*.class";
+			for (Resource file : this.context.getResources(pattern)) {
+				try {
+					classes.add(readers.getMetadataReader(file));
+				}
+				catch (ClassFormatException ex) {
+					// The component scan decides whether such a file fails the start.
+					Loggers.MESSAGING.debug("Skipped {} in the search for @ClusterWide events", file, ex);
+				}
+			}
+		}
+		return classes;
+	}
+
+	/** Like the component scan, this skips the nested classes of tests. */
+	private List<Class<?>> load(List<MetadataReader> classes, MetadataReaderFactory readers, TypeFilter filter)
+			throws IOException {
+		TypeExcludeFilter excluded = new TypeExcludeFilter();
+		excluded.setBeanFactory(this.context.getAutowireCapableBeanFactory());
+		List<Class<?>> types = new ArrayList<>();
+		for (MetadataReader reader : classes) {
+			if (reader.getClassMetadata().isIndependent() && filter.match(reader, readers)
+					&& !excluded.match(reader, readers)) {
+				String name = reader.getClassMetadata().getClassName();
+				withPermitted(ClassUtils.resolveClassName(name, this.context.getClassLoader())).forEach(types::add);
+			}
+		}
+		return types;
+	}
+
+	private static Stream<Class<?>> declaredTypes(List<ListenerSignature> signatures) {
+		return signatures.stream()
+			.<Class<?>>map(ListenerSignature::type)
+			.distinct()
+			.flatMap(EventTypeFinder::withPermitted);
+	}
+
+	private static Stream<Class<?>> withPermitted(Class<?> type) {
+		if (!type.isSealed() || type.isEnum()) {
+			return Stream.of(type);
+		}
+		return Stream.concat(Stream.of(type),
+				Stream.of(type.getPermittedSubclasses()).flatMap(EventTypeFinder::withPermitted));
+	}
+
+	/** Returns whether a type can have subtypes that it does not name. */
+	private static boolean isOpen(Class<?> type) {
+		return !Modifier.isFinal(type.getModifiers()) && !type.isSealed() && !type.isEnum();
+	}
+
+}

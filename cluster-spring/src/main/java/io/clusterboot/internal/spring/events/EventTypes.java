@@ -1,0 +1,147 @@
+package io.clusterboot.internal.spring.events;
+
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.messaging.JsonCodec;
+import io.clusterboot.internal.topics.TopicFormat;
+import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.messaging.MessageNames;
+import io.clusterboot.spring.ClusterWide;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+
+import org.springframework.context.ApplicationEvent;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The {@link ClusterWide @ClusterWide} types that this member knows, by their names on
+ * the wire. A received name is only looked up here, so it never loads a class.
+ */
+final class EventTypes implements TopicFormat<Object> {
+
+	private static final int MAX_NAME_LENGTH = 255;
+
+	private final Codecs codecs;
+
+	private final Map<String, Class<?>> byName = new ConcurrentHashMap<>();
+
+	/** The types of which this member has decoded an event that it encoded. */
+	private final Set<Class<?>> proven = ConcurrentHashMap.newKeySet();
+
+	EventTypes(Codecs codecs) {
+		this.codecs = codecs;
+	}
+
+	/** An enum constant with a body has a class of its own. */
+	static Class<?> of(Object event) {
+		return (event instanceof Enum<?> constant) ? constant.getDeclaringClass() : event.getClass();
+	}
+
+	/**
+	 * Adds a type.
+	 * @return whether it is new
+	 * @throws InvalidEventTypeException if other members could not receive its events
+	 */
+	boolean add(Class<?> type) {
+		String name = MessageNames.of(type);
+		if (this.byName.get(name) == type) {
+			return false;
+		}
+		checkDeclaration(type, name);
+		checkCodec(type);
+		Class<?> other = this.byName.putIfAbsent(name, type);
+		if (other != null && other != type) {
+			throw new InvalidEventTypeException(type,
+					"has the same name on the wire as %s: '%s'".formatted(other.getName(), name),
+					"Give one of them another name with @MessageName");
+		}
+		return other == null;
+	}
+
+	private static void checkDeclaration(Class<?> type, String name) {
+		if (ApplicationEvent.class.isAssignableFrom(type)) {
+			throw new InvalidEventTypeException(type, "extends ApplicationEvent, whose source cannot be sent",
+					"Publish a record or another plain object");
+		}
+		if (type.getTypeParameters().length > 0) {
+			throw new InvalidEventTypeException(type, "has type parameters, whose values other members cannot know",
+					"Declare an event for each type argument, or use a sealed type for its content");
+		}
+		if (ClassUtils.isLambdaClass(type)
+				|| (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers()))) {
+			throw new InvalidEventTypeException(type, "is an inner class, which other members cannot create",
+					"Use a record, or a static or top-level class");
+		}
+		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+			throw new InvalidEventTypeException(type, "has a name of " + name.length() + " characters",
+					"Use @MessageName with 1 to " + MAX_NAME_LENGTH + " characters");
+		}
+	}
+
+	private void checkCodec(Class<?> type) {
+		MessageCodec codec = this.codecs.find(type)
+			.orElseThrow(() -> new InvalidEventTypeException(type, "has no codec",
+					"Add spring-boot-starter-jackson, or declare a MessageCodec bean that supports the type"));
+		if (codec instanceof JsonCodec) {
+			Json.checkDefinition(type, codec);
+		}
+	}
+
+	@Override
+	public String typeOf(Object event) {
+		return MessageNames.of(of(event));
+	}
+
+	/**
+	 * Also decodes the first event of each type, so that a property that cannot be read
+	 * fails the publisher instead of causing a gap on all other members.
+	 */
+	@Override
+	public byte[] encode(Object event) {
+		Class<?> type = of(event);
+		MessageCodec codec = this.codecs.of(type);
+		byte[] payload = codec.encode(event);
+		if (!this.proven.contains(type)) {
+			codec.decode(payload, type);
+			this.proven.add(type);
+		}
+		return payload;
+	}
+
+	@Override
+	public @Nullable Object decode(String name, byte[] payload) {
+		Class<?> type = this.byName.get(name);
+		return (type != null) ? this.codecs.of(type).decode(payload, type) : null;
+	}
+
+	/** Separate, as Jackson is optional. */
+	private static final class Json {
+
+		/**
+		 * Jackson inspects the class and looks for its constructor before it reaches the
+		 * end of this text, and so calls no constructor with arguments that we made up.
+		 */
+		private static final String INCOMPLETE_OBJECT = "{\"@\":0,";
+
+		static void checkDefinition(Class<?> type, MessageCodec codec) {
+			try {
+				codec.decode(INCOMPLETE_OBJECT.getBytes(StandardCharsets.UTF_8), type);
+			}
+			catch (InvalidDefinitionException ex) {
+				throw new InvalidEventTypeException(type, "cannot be read from JSON: " + ex.getOriginalMessage(),
+						"Use a record, or mark a constructor with @JsonCreator. For Kotlin, add jackson-module-kotlin",
+						ex);
+			}
+			catch (RuntimeException expected) {
+				// The text is at fault, not the class.
+			}
+		}
+
+	}
+
+}

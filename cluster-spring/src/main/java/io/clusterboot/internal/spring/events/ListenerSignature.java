@@ -1,0 +1,93 @@
+package io.clusterboot.internal.spring.events;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * A type of events that a listener declares.
+ *
+ * @param listener the name of the listener, for the log
+ * @param type the class of the payload, if the event has one
+ * @param needsTransaction whether the listener skips events outside of transactions
+ */
+record ListenerSignature(String listener, Class<?> type, boolean needsTransaction) {
+
+	/** Returns the signatures in a context whose singletons exist. It creates no bean. */
+	static List<ListenerSignature> in(AbstractApplicationContext context, List<String> packages) {
+		List<ListenerSignature> signatures = new ArrayList<>(ofBeans(context.getBeanFactory(), packages));
+		for (ApplicationListener<?> listener : List.copyOf(context.getApplicationListeners())) {
+			if (listener instanceof ApplicationListenerMethodAdapter adapter) {
+				signatures.addAll(of((Method) SpringMethod.TARGET_METHOD.invoke(adapter)));
+			}
+			else {
+				Class<?> type = AopProxyUtils.ultimateTargetClass(listener);
+				ofClass(type, ResolvableType.forClass(type), packages).forEach(signatures::add);
+			}
+		}
+		return signatures;
+	}
+
+	/** Returns the signatures of the beans that implement the listener interface. */
+	static List<ListenerSignature> ofBeans(ConfigurableListableBeanFactory beans, List<String> packages) {
+		return Stream.of(beans.getBeanNamesForType(ApplicationListener.class, true, false))
+			.filter(beans::containsBeanDefinition)
+			.map((name) -> beans.getMergedBeanDefinition(name).getResolvableType())
+			.flatMap((type) -> ofClass(type.toClass(), type, packages))
+			.toList();
+	}
+
+	/**
+	 * Many listeners of frameworks declare all events, and select a few at runtime. Such
+	 * a declaration counts only for a class of the application, and for
+	 * {@link ApplicationListener#forPayload}.
+	 */
+	private static Stream<ListenerSignature> ofClass(Class<?> listener, ResolvableType declaration,
+			List<String> packages) {
+		String name = listener.getName();
+		Class<?> type = payloadOf(declaration.as(ApplicationListener.class).getGeneric());
+		boolean counts = type != Object.class || name.startsWith(ApplicationListener.class.getName() + "$")
+				|| packages.stream().anyMatch((prefix) -> name.startsWith(prefix + "."));
+		return counts ? Stream.of(new ListenerSignature(name, type, false)) : Stream.empty();
+	}
+
+	/** Returns the signatures of a method, which are none if it is not a listener. */
+	static List<ListenerSignature> of(Method method) {
+		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+		if (annotation == null) {
+			return List.of();
+		}
+		// The second parameter of a suspending function is its continuation.
+		Stream<ResolvableType> types = (annotation.classes().length > 0)
+				? Stream.of(annotation.classes()).map(ResolvableType::forClass)
+				: Stream.of(method.getGenericParameterTypes()).limit(1).map(ResolvableType::forType);
+		String name = method.getDeclaringClass().getName() + "." + method.getName();
+		return types.map((type) -> new ListenerSignature(name, payloadOf(type), !annotation.defaultExecution()))
+			.toList();
+	}
+
+	private static Class<?> payloadOf(ResolvableType event) {
+		Class<?> type = event.toClass();
+		if (type == PayloadApplicationEvent.class) {
+			return event.getGeneric().toClass();
+		}
+		return type.isAssignableFrom(ApplicationEvent.class) ? Object.class : type;
+	}
+
+	boolean accepts(Class<?> event) {
+		return this.type.isAssignableFrom(event);
+	}
+
+}
