@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +54,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	/** How much later than expected the answer to a heartbeat may arrive. */
 	private static final long CONFIRMATION_DELAY_MS = 500;
 
-	private final ClusterSettings settings;
+	private volatile ClusterSettings settings;
 
 	private final Transport transport;
 
@@ -176,6 +177,19 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 			this.joining = true;
 			this.loop.offer(new Input.Start(System.currentTimeMillis(), now() - this.boundAt));
 			this.contactPoints.start(this.settings.name(), address);
+		}
+	}
+
+	/**
+	 * Adds entries to the metadata with which this node joins, so that no member knows
+	 * the node without them. It has no effect once the port is bound.
+	 * @throws InvalidSettingException if the metadata would be too large
+	 */
+	public synchronized void putInitialMetadata(Map<String, String> entries) {
+		if (this.bound == null) {
+			Map<String, String> metadata = new TreeMap<>(this.settings.metadata());
+			metadata.putAll(entries);
+			this.settings = this.settings.toBuilder().metadata(metadata).build();
 		}
 	}
 

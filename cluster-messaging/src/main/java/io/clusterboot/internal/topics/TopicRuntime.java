@@ -18,6 +18,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -85,7 +86,11 @@ final class TopicRuntime {
 		this.messenger = messenger;
 		this.mayWait = mayWait;
 		this.maxMessageBytes = Math.min(batchBytes, limits.logBytes());
-		this.protocol = new TopicProtocol(cluster.self(), new SecureRandom().nextLong(), limits, new Output(), now());
+		long process = new SecureRandom().nextLong();
+		if (cluster instanceof ClusterRuntime node) {
+			node.putInitialMetadata(TopicProtocol.flagOf(process));
+		}
+		this.protocol = new TopicProtocol(cluster.self(), process, limits, new Output(), now());
 		// it stays until the messenger closes, so that late frames are not dead letters
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());

@@ -242,7 +242,7 @@ public final class TopicProtocol {
 	private void onOwnMember(Member own, long now) {
 		if (!own.id().equals(this.announcedAs)) {
 			this.announcedAs = own.id();
-			this.output.announce(Map.of(FLAG, Long.toHexString(this.self.process)));
+			this.output.announce(flagOf(this.self.process));
 		}
 		if (isLeaving(own.status())) {
 			finish(now);
@@ -374,6 +374,11 @@ public final class TopicProtocol {
 	/** Returns the number of members that are disregarded as too slow for a topic. */
 	public int laggingMembers(String topic) {
 		return this.publisher.laggingReaders(topic);
+	}
+
+	/** Returns the metadata of a process that uses topics. */
+	public static Map<String, String> flagOf(long process) {
+		return Map.of(FLAG, Long.toHexString(process));
 	}
 
 	private static OptionalLong processOf(Member member) {
