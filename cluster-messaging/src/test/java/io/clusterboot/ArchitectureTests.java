@@ -26,7 +26,9 @@ class ArchitectureTests {
 	private static final Map<String, List<String>> USES = Map.of("messaging", List.of(), "internal.messaging",
 			List.of("internal.transport", "messaging"), "internal.serving", List.of(), "routing",
 			List.of("internal.serving", "messaging"), "internal.load", List.of(), "internal.history",
-			List.of("internal.runtime", "messaging"), "grpc", List.of("internal.serving", "internal.transport"));
+			List.of("internal.runtime", "messaging"), "grpc", List.of("internal.serving", "internal.transport"),
+			"topics", List.of("messaging"), "internal.topics.protocol", List.of(), "internal.topics",
+			List.of("internal.messaging", "internal.runtime", "internal.topics.protocol", "messaging", "topics"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -1,0 +1,112 @@
+package io.clusterboot.simulator.topics;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.topics.protocol.TopicFrame;
+import io.clusterboot.internal.topics.protocol.TopicLimits;
+import io.clusterboot.internal.topics.protocol.TopicProtocol;
+import io.clusterboot.simulator.cluster.SimulatedCluster;
+import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulationListener;
+
+/**
+ * Lets all processes of a simulated cluster publish and subscribe. Frames keep their
+ * order, and are lost in a cut. An unreliable network also loses, repeats and overtakes
+ * them at random.
+ */
+final class TopicSimulation implements SimulationListener {
+
+	static final List<String> TOPICS = List.of("first", "second");
+
+	final SimulatedCluster cluster;
+
+	final TopicLimits limits;
+
+	/** All processes that ever ran. */
+	final List<TopicProcess> processes = new ArrayList<>();
+
+	/** The process behind each incarnation. */
+	final Map<NodeId, TopicProcess> incarnations = new HashMap<>();
+
+	boolean publishing = true;
+
+	boolean unreliable;
+
+	private final SplittableRandom random;
+
+	private final Map<SimulatedNode, TopicProcess> latest = new HashMap<>();
+
+	private final Map<List<Integer>, Long> lastArrival = new HashMap<>();
+
+	TopicSimulation(SimulatedCluster cluster, TopicLimits limits) {
+		this.cluster = cluster;
+		this.limits = limits;
+		this.random = new SplittableRandom(~cluster.setup().seed());
+		cluster.listen(this);
+	}
+
+	/** Starts a node. Every other process opens its topics only after the start. */
+	void start(SimulatedNode node) {
+		if (!node.isRunning()) {
+			int number = this.processes.size();
+			Map<String, String> metadata = (number % 2 == 1) ? TopicProtocol.flagOf(number) : Map.of();
+			node.configure(node.settings().toBuilder().metadata(metadata).build());
+			node.start();
+		}
+	}
+
+	TopicProcess process(SimulatedNode node) {
+		return this.latest.get(node);
+	}
+
+	List<TopicProcess> running() {
+		return this.processes.stream().filter(TopicProcess::isRunning).toList();
+	}
+
+	@Override
+	public void onStarted(SimulatedNode node) {
+		TopicProcess started = new TopicProcess(node, this, this.random.split(), this.processes.size());
+		this.processes.add(started);
+		this.latest.put(node, started);
+	}
+
+	@Override
+	public void onResumed(SimulatedNode node) {
+		process(node).onResumed();
+	}
+
+	@Override
+	public void onStatePublished(SimulatedNode node, ClusterState before, ClusterState after) {
+		this.incarnations.put(after.self(), process(node));
+		process(node).onState(after);
+	}
+
+	void send(SimulatedNode from, NodeId to, TopicFrame frame) {
+		int fate = this.unreliable ? this.random.nextInt(50) : -1;
+		if (fate == 0 || fate == 1) {
+			transmit(from, to, frame, this.cluster.now() + this.random.nextInt(40_000));
+		}
+		if (fate != 1 && fate != 2) {
+			transmit(from, to, frame,
+					this.lastArrival.merge(List.of(from.index(), SimulatedCluster.indexOf(to.address())),
+							this.cluster.now() + this.random.nextInt(3), Math::max));
+		}
+	}
+
+	private void transmit(SimulatedNode from, NodeId to, TopicFrame frame, long arrival) {
+		NodeId sender = from.id();
+		SimulatedNode target = this.cluster.node(SimulatedCluster.indexOf(to.address()));
+		this.cluster.at(arrival, () -> {
+			if (target.isRunning() && target.id().equals(to) && !this.cluster.network().isCut(from, target)) {
+				process(target).onFrame(sender, frame);
+			}
+		});
+	}
+
+}

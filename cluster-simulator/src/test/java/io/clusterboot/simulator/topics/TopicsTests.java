@@ -1,0 +1,181 @@
+package io.clusterboot.simulator.topics;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.clusterboot.internal.topics.protocol.TopicLimits;
+import io.clusterboot.simulator.cluster.Setup;
+import io.clusterboot.simulator.cluster.SimulatedCluster;
+import io.clusterboot.simulator.cluster.SimulatedNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the protocol of topics on the real membership. {@link CheckingListener} checks the
+ * invariants throughout.
+ */
+class TopicsTests {
+
+	private static final TopicLimits USUAL = TopicLimits.forBatchesOf(1 << 20);
+
+	/** A log holds about 15 s of messages. */
+	private static final TopicLimits TINY = new TopicLimits(1024, 1536, 32, 128);
+
+	private SimulatedCluster cluster;
+
+	private TopicSimulation topics;
+
+	@Test
+	void aRollingRestartCausesNoGap() {
+		forSeeds(2, USUAL, (seed) -> {
+			for (SimulatedNode node : this.cluster.nodes()) {
+				node.leave();
+				this.cluster.runUntil("left", 2000, () -> !node.isRunning());
+				this.cluster.runFor(seed % 3 * 400);
+				this.topics.start(node);
+				this.cluster.runUntil("joined", 20_000, this.cluster::agreedOnAll);
+				this.cluster.runFor(1000);
+			}
+			settle();
+			this.topics.processes.forEach((process) -> assertThat(gapsOf(process)).as("%s", process).isZero());
+		});
+	}
+
+	@Test
+	void aShortCutIsReplayedWithoutAGap() {
+		forSeeds(1, USUAL, (seed) -> {
+			cutOff(this.cluster.node(3));
+			long cutAt = this.cluster.now();
+			this.cluster.runFor(3000);
+			assertThat(listeners()).allMatch((listener) -> listener.currentAsOf <= cutAt);
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps == 0);
+		});
+	}
+
+	@Test
+	void aCrashCausesOneGap() {
+		forSeeds(1, USUAL, (seed) -> {
+			this.cluster.node(3).crash();
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps == 1);
+		});
+	}
+
+	@Test
+	void aMemberThatCrashesBeforeItsFlagArrivesCausesAGap() {
+		forSeeds(1, USUAL, (seed) -> {
+			SimulatedNode node = this.cluster.node(3);
+			node.leave();
+			this.cluster.runFor(5000);
+			this.topics.start(node);
+			this.cluster.runUntil("admitted", 10_000, () -> this.cluster.node(0).state().member(node.id()).isPresent());
+			assertThat(this.cluster.node(0).state().member(node.id()).orElseThrow().metadata()).isEmpty();
+			node.crash();
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps == 1);
+		});
+	}
+
+	@Test
+	void aBlockedListenerDelaysNoOtherTopicAndGetsAGap() {
+		forSeeds(1, TINY, (seed) -> {
+			TopicProcess blocked = this.topics.process(this.cluster.node(3));
+			blocked.blockListener("first", 40_000);
+			this.cluster.runFor(39_000);
+			assertThat(blocked.listeners.get("first").currentAsOf).isLessThan(this.cluster.now() - 30_000);
+			assertThat(blocked.listeners.get("second").currentAsOf).isGreaterThan(this.cluster.now() - 1200);
+			settle();
+			assertThat(blocked.listeners.get("first").gaps).isPositive();
+			assertThat(gapsOf(blocked)).isEqualTo(blocked.listeners.get("first").gaps);
+		});
+	}
+
+	@Test
+	void nothingIsLostSilentlyUnderRandomFaults() {
+		forSeeds(3, TINY, this::injectRandomFaults);
+	}
+
+	@Test
+	@Tag("slow")
+	void nothingIsLostSilentlyUnderManyRandomFaults() {
+		forSeeds(30, TINY, this::injectRandomFaults);
+	}
+
+	private void injectRandomFaults(long seed) {
+		SplittableRandom random = new SplittableRandom(seed);
+		this.topics.unreliable = seed % 2 == 0;
+		for (int i = 0; i < 15; i++) {
+			SimulatedNode node = this.cluster.node(random.nextInt(4));
+			String topic = TopicSimulation.TOPICS.get(random.nextInt(2));
+			switch (random.nextInt(10)) {
+				case 0 -> node.crash();
+				case 1 -> node.leave();
+				case 2 -> node.pause();
+				case 3 -> cutOff(node);
+				case 4 -> this.cluster.network().cut(List.of(node), this.cluster.without(node).subList(0, 1));
+				case 5 -> this.topics.process(node).blockListener(topic, random.nextInt(30_000));
+				case 6 -> this.topics.process(node).resubscribe(topic);
+				default -> repair();
+			}
+			this.cluster.runFor(random.nextInt(random.nextBoolean() ? 300 : 25_000));
+		}
+		repair();
+		this.cluster.runFor(10_000);
+		repair();
+		this.cluster.runFor(60_000);
+		settle();
+	}
+
+	private void repair() {
+		this.cluster.network().heal();
+		this.cluster.nodes().stream().filter(SimulatedNode::isPaused).forEach(SimulatedNode::resume);
+		this.cluster.nodes().forEach(this.topics::start);
+	}
+
+	private void cutOff(SimulatedNode node) {
+		this.cluster.network().cutBothWays(List.of(node), this.cluster.without(node));
+	}
+
+	/** Ends the faults and the publishing, and checks that all have caught up. */
+	private void settle() {
+		this.cluster.network().heal();
+		this.topics.unreliable = false;
+		this.topics.publishing = false;
+		this.cluster.runUntil("agreed", 120_000,
+				() -> this.cluster.agreedOn(this.cluster.nodes().stream().filter(SimulatedNode::isRunning).toList()));
+		this.cluster.runFor(5000);
+		listeners().forEach(CheckingListener::assertComplete);
+		assertThat(listeners()).allMatch((listener) -> listener.currentAsOf > this.cluster.now() - 1200);
+	}
+
+	private List<CheckingListener> listeners() {
+		return this.topics.running().stream().flatMap((process) -> process.listeners.values().stream()).toList();
+	}
+
+	private static int gapsOf(TopicProcess process) {
+		return process.listeners.values().stream().mapToInt((listener) -> listener.gaps).sum();
+	}
+
+	private void forSeeds(int count, TopicLimits limits, LongConsumer test) {
+		for (long seed = 1; seed <= Integer.getInteger("topics.seeds", count); seed++) {
+			this.cluster = new SimulatedCluster(Setup.of(seed, 4, 3, UnaryOperator.identity()));
+			this.topics = new TopicSimulation(this.cluster, limits);
+			try {
+				this.cluster.nodes().forEach(this.topics::start);
+				this.cluster.runFor(8000 + seed * 171 % 1000);
+				assertThat(listeners()).allMatch(CheckingListener::isReady);
+				test.accept(seed);
+			}
+			catch (AssertionError | RuntimeException ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+	}
+
+}
