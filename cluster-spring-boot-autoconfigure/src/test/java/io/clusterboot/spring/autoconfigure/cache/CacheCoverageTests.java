@@ -1,0 +1,224 @@
+package io.clusterboot.spring.autoconfigure.cache;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import javax.cache.configuration.MutableConfiguration;
+import javax.cache.integration.CacheLoader;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.support.CompositeCacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.javapoet.ClassName;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the start fails if a cache cannot be covered. The applications have no
+ * cluster, which is what the start checks last.
+ */
+class CacheCoverageTests {
+
+	private static final String COVERED = "clusterboot.messaging.enabled=false";
+
+	private final ApplicationContextRunner plain = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(ClusterCacheAutoConfiguration.class))
+		.withPropertyValues("clusterboot.cache.names=prices");
+
+	private final ApplicationContextRunner caching = this.plain.withUserConfiguration(Caching.class);
+
+	private ApplicationContextRunner with(Supplier<CacheManager> manager) {
+		return this.caching.withBean("local", CacheManager.class, manager, (bean) -> bean.setPrimary(true));
+	}
+
+	private static void assertFails(ApplicationContextRunner runner, String... reason) {
+		runner.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
+			.isInstanceOf(InvalidSettingException.class)
+			.hasMessageStartingWith("clusterboot.cache.")
+			.hasMessageContainingAll(reason));
+	}
+
+	@Test
+	void withoutNamesOrWithoutAClusterTheManagerIsLeftAlone() {
+		for (String property : List.of("clusterboot.cache.names=", "clusterboot.enabled=false")) {
+			with(ConcurrentMapCacheManager::new).withPropertyValues(property)
+				.run((context) -> assertThat(context.getBean(CacheManager.class))
+					.isExactlyInstanceOf(ConcurrentMapCacheManager.class));
+		}
+	}
+
+	@Test
+	void rejectsInvalidProperties() {
+		assertFails(this.plain.withPropertyValues("clusterboot.cache.max-staleness=1999ms"), "between 2s and 24h");
+		assertFails(this.plain.withPropertyValues("clusterboot.cache.max-staleness=999999d"), "between 2s and 24h");
+		assertFails(this.plain.withPropertyValues("clusterboot.cache.names=*"), "patterns");
+	}
+
+	@Test
+	void rejectsAnApplicationThatDoesNotCache() {
+		assertFails(this.plain, "@EnableCaching");
+		assertFails(this.caching.withBean(CachingConfigurer.class, () -> new CachingConfigurer() {
+
+			@Override
+			public CacheResolver cacheResolver() {
+				return (operation) -> List.of();
+			}
+
+		}), "no bean of type CacheManager");
+	}
+
+	@Test
+	void rejectsAnUnknownName() {
+		assertFails(with(() -> new CaffeineCacheManager("price")), "no cache manager has a cache 'prices'", "[price]");
+	}
+
+	@Test
+	@SuppressWarnings("unchecked")
+	void rejectsCachesThatLoadOrWriteByThemselves() {
+		assertFails(with(() -> {
+			CaffeineCacheManager manager = new CaffeineCacheManager();
+			manager.setAsyncCacheLoader((key, executor) -> new CompletableFuture<>());
+			return manager;
+		}), "'prices' of the cache manager 'local' is a LoadingCache");
+		assertFails(
+				with(() -> CacheMembers.jcache(
+						new MutableConfiguration<>().setReadThrough(true)
+							.setCacheLoaderFactory(() -> (CacheLoader<Object, Object>) Proxy.newProxyInstance(
+									getClass().getClassLoader(), new Class<?>[] { CacheLoader.class },
+									(self, method, args) -> null)))),
+				"read-through");
+	}
+
+	@Test
+	void rejectsWeakKeys() {
+		assertFails(with(() -> {
+			CaffeineCacheManager manager = new CaffeineCacheManager();
+			manager.setCaffeine(Caffeine.newBuilder().weakKeys());
+			return manager;
+		}), "Remove weakKeys");
+	}
+
+	@Test
+	void rejectsAnUnknownProviderUnlessCachingIsSwitchedOff() {
+		assertFails(with(() -> new CompositeCacheManager(new NoOpCacheManager())), "NoOpCache", "are supported");
+		assertFails(with(NoOpCacheManager::new), COVERED);
+	}
+
+	@Test
+	void rejectsAManagerThatCannotBeProxiedEvenIfAnotherHasTheCache() {
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(FinalManager.class), "FinalManager is final");
+		assertFails(with(FinalMethodManager::new), "has the final method getCache");
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(Configurer.class), "CachingConfigurer", "@Bean");
+	}
+
+	@Test
+	void rejectsAManagerThatDoesNotKeepItsCaches() {
+		assertFails(with(ForgetfulManager::new), "another object each time");
+	}
+
+	@Test
+	void acceptsAFinalManagerOfOtherCaches() {
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(FinalManager.class, () -> {
+			FinalManager manager = new FinalManager();
+			manager.setCacheNames(List.of("other"));
+			return manager;
+		}), COVERED);
+	}
+
+	@Test
+	void generatesTheProxyAndTheHintsOfKeysAheadOfTime() {
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			TestPropertyValues.of("clusterboot.cache.names=prices").applyTo(context);
+			context.register(ClusterCacheAutoConfiguration.class, CaffeineCacheManager.class, Quotes.class);
+			DefaultGenerationContext generation = new DefaultGenerationContext(
+					new ClassNameGenerator(ClassName.get("com.example", "Shop")), new InMemoryGeneratedFiles());
+			RuntimeHints hints = generation.getRuntimeHints();
+			context.refreshForAotProcessing(hints);
+			context.getBean(CacheKeysAotProcessor.class)
+				.processAheadOfTime(context.getBeanFactory())
+				.applyTo(generation, null);
+			assertThat(hints.reflection().typeHints()).map((hint) -> hint.getType().getName())
+				.anyMatch((name) -> name.startsWith(CaffeineCacheManager.class.getName() + "$$"));
+			assertThat(hints).matches(RuntimeHintsPredicates.reflection().onFieldAccess(SimpleKey.class, "params"))
+				.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Symbol.class, "name"));
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableCaching
+	static class Caching {
+
+	}
+
+	static final class FinalManager extends ConcurrentMapCacheManager {
+
+	}
+
+	static class FinalMethodManager extends ConcurrentMapCacheManager {
+
+		@Override
+		public final Cache getCache(String name) {
+			return super.getCache(name);
+		}
+
+	}
+
+	static class ForgetfulManager extends ConcurrentMapCacheManager {
+
+		@Override
+		public Cache getCache(String name) {
+			return new ConcurrentMapCache(name);
+		}
+
+	}
+
+	static class Configurer implements CachingConfigurer {
+
+		@Override
+		public CacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
+		}
+
+	}
+
+	record Symbol(String name) {
+
+	}
+
+	static class Quotes {
+
+		@Cacheable("prices")
+		String quote(Symbol symbol) {
+			return symbol.name();
+		}
+
+	}
+
+}

@@ -1,0 +1,142 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.support.NoOpCacheManager;
+
+/**
+ * Fails the start unless each cache in {@code clusterboot.cache.names} is covered, and
+ * then connects the caches to the other members.
+ */
+public final class CacheCoverageCheck implements SmartInitializingSingleton {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ClusterCaches caches;
+
+	public CacheCoverageCheck(ConfigurableListableBeanFactory beans, CacheManagerPostProcessor postProcessor) {
+		this.beans = beans;
+		this.caches = postProcessor.caches();
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (this.caches.names().isEmpty()) {
+			return;
+		}
+		if (this.beans.getBeanNamesForType(CacheAspectSupport.class).length == 0) {
+			throw invalid("caching is not enabled. Add @EnableCaching to a configuration class");
+		}
+		List<Manager> managers = findManagers();
+		if (managers.isEmpty()) {
+			throw invalid("the application has no bean of type CacheManager. Add spring-boot-starter-cache");
+		}
+		this.caches.names().forEach((name) -> check(name, managers));
+		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
+		if (topics == null) {
+			throw invalid("evictions travel as messages, which are not available. Remove "
+					+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
+		}
+		this.caches.connect(topics);
+	}
+
+	/** Returns the managers, first those that a cache most likely belongs to. */
+	private List<Manager> findManagers() {
+		List<Manager> managers = new ArrayList<>();
+		BeanFactoryUtils.beansOfTypeIncludingAncestors(this.beans, CacheManager.class)
+			.forEach((name, manager) -> managers.add(new Manager("the cache manager '" + name + "'", manager)));
+		Stream<@Nullable CacheResolver> ofAspects = this.beans.getBeanProvider(CacheAspectSupport.class)
+			.stream()
+			.map(CacheAspectSupport::getCacheResolver);
+		Stream.concat(ofAspects, this.beans.getBeanProvider(CacheResolver.class).stream()).forEach((resolver) -> {
+			if (resolver instanceof AbstractCacheResolver simple
+					&& managers.stream().noneMatch((manager) -> manager.bean() == simple.getCacheManager())) {
+				managers.add(new Manager("the cache manager of a CachingConfigurer or CacheResolver",
+						simple.getCacheManager()));
+			}
+		});
+		CacheManager primary = this.beans.getBeanProvider(CacheManager.class).getIfUnique();
+		managers.sort(Comparator.comparing(Manager::isRemote).thenComparing((manager) -> manager.bean() != primary));
+		return managers;
+	}
+
+	/**
+	 * Asks as few managers as possible, because most of them create a cache that they are
+	 * asked for. A proxy covers such a cache whenever the application asks for it.
+	 */
+	private void check(String name, List<Manager> managers) {
+		boolean found = false;
+		for (Manager manager : managers) {
+			if (manager.bean().getCacheNames().contains(name) || !(manager.isRemote() || manager.isProxy())) {
+				found |= check(name, manager);
+			}
+		}
+		if (!found && managers.stream().noneMatch((manager) -> check(name, manager))) {
+			List<String> known = managers.stream()
+				.flatMap((manager) -> manager.bean().getCacheNames().stream())
+				.distinct()
+				.sorted()
+				.toList();
+			throw invalid("no cache manager has a cache '" + name + "'. The caches are " + known
+					+ ". Correct the name, or add the cache, for example to spring.cache.cache-names");
+		}
+	}
+
+	/** Returns whether the manager has the cache, and throws if it is not covered. */
+	private boolean check(String name, Manager manager) {
+		Cache cache = manager.bean().getCache(name);
+		if (cache == null) {
+			return false;
+		}
+		Cache target = Transactions.targetOf(cache);
+		CoveredCache local = Objects.requireNonNull(this.caches.find(name)).local();
+		if (target instanceof CacheView || manager.bean() instanceof NoOpCacheManager
+				|| (!local.hasTarget(target) && local.isWrappedBy(target))) {
+			return true;
+		}
+		Class<?> type = AopUtils.getTargetClass(manager.bean());
+		String reason = CacheManagerPostProcessor.findObstacle(type)
+			.filter((obstacle) -> CacheProviders.findObstacle(target).isEmpty())
+			.map((obstacle) -> "needs a proxy of its manager, but " + type.getName() + " " + obstacle
+					+ ". Remove the modifier, or in Kotlin add 'open'")
+			.or(() -> CacheProviders.findObstacle(target))
+			.orElse(manager.isProxy() ? CacheManagerInterceptor.UNSTABLE
+					: "needs a proxy of its manager. Declare the manager with @Bean in this application context, "
+							+ "and use only that bean");
+		throw invalid("the cache '" + name + "' of " + manager.description() + " " + reason);
+	}
+
+	private static InvalidSettingException invalid(String reason) {
+		return new InvalidSettingException(ClusterCaches.PROPERTY, reason);
+	}
+
+	private record Manager(String description, CacheManager bean) {
+
+		boolean isRemote() {
+			return CacheProviders.isRemote(this.bean.getClass());
+		}
+
+		boolean isProxy() {
+			return CacheManagerPostProcessor.isProxy(this.bean);
+		}
+
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+/**
+ * Makes a cache manager return a {@link CacheView} for each shared cache.
+ */
+final class CacheManagerInterceptor implements MethodInterceptor {
+
+	static final String UNSTABLE = "is another object each time. Let the manager keep its caches";
+
+	private final CacheManager manager;
+
+	private final ClusterCaches caches;
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	CacheManagerInterceptor(CacheManager manager, ClusterCaches caches) {
+		this.manager = manager;
+		this.caches = caches;
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		String method = invocation.getMethod().getName();
+		@Nullable Object[] arguments = invocation.getArguments();
+		if (arguments.length == 1 && method.equals("getCache") && arguments[0] instanceof String name) {
+			return getCache(name);
+		}
+		if (arguments.length == 0 && method.equals("resetCaches")) {
+			resetCaches();
+			return null;
+		}
+		return invocation.proceed();
+	}
+
+	private @Nullable Cache getCache(String name) {
+		Cache cache = this.manager.getCache(name);
+		SharedCache shared = this.caches.find(name);
+		if (cache == null || shared == null) {
+			return cache;
+		}
+		if (shared.local().hasTarget(cache)) {
+			return new CacheView(shared, cache);
+		}
+		Cache target = Transactions.targetOf(cache);
+		if (!shared.local().hasTarget(target) && !cover(name, target, shared.local())) {
+			return cache;
+		}
+		return Transactions.replaceTarget(cache, new CacheView(shared, target));
+	}
+
+	/** Returns whether the cache has become a target. */
+	private boolean cover(String name, Cache cache, CoveredCache local) {
+		if (cache instanceof CacheView) {
+			// This manager delegates to another bean
+			return false;
+		}
+		Optional<String> obstacle = CacheProviders.findObstacle(cache)
+			.or(() -> isStable(name, cache) ? Optional.empty() : Optional.of(UNSTABLE));
+		if (obstacle.isEmpty()) {
+			local.addTarget(cache);
+			return true;
+		}
+		if (this.caches.isConnected() && !local.isWrappedBy(cache) && this.reported.add(name)) {
+			// Until then, the start fails
+			Loggers.MESSAGING.warn("Evictions do not reach all members: cache '{}' of {}. It {}.", name,
+					this.manager.getClass().getName(), obstacle.get());
+		}
+		return false;
+	}
+
+	/**
+	 * Returns whether the manager keeps its caches, to which the references of targets
+	 * are weak. After the start, a difference is due to a concurrent reset.
+	 */
+	private boolean isStable(String name, Cache target) {
+		Cache again = this.manager.getCache(name);
+		return (again != null && Transactions.targetOf(again) == target) || this.caches.isConnected();
+	}
+
+	/** Managers reset the provider's caches directly, and may forget their names. */
+	private void resetCaches() {
+		List<String> names = this.manager.getCacheNames().stream().filter(this.caches.names()::contains).toList();
+		try {
+			this.manager.resetCaches();
+		}
+		finally {
+			for (String name : names) {
+				Cache cache = getCache(name);
+				if (cache != null) {
+					cache.invalidate();
+				}
+			}
+		}
+	}
+
+}

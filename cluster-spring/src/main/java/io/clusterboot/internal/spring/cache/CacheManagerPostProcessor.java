@@ -1,0 +1,117 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.aopalliance.aop.Advice;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.cache.CacheManager;
+import org.springframework.core.NativeDetector;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Proxies each {@link CacheManager} by its class, so that it can still be injected as
+ * such. It runs first, so that the decorators of other post-processors wrap the views.
+ */
+public final class CacheManagerPostProcessor implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ClusterCaches caches;
+
+	public CacheManagerPostProcessor(ConfigurableListableBeanFactory beans, Collection<String> names,
+			Duration maxStaleness) {
+		this.beans = beans;
+		this.caches = new ClusterCaches(names, maxStaleness);
+	}
+
+	ClusterCaches caches() {
+		return this.caches;
+	}
+
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE;
+	}
+
+	/** Generates the class of the proxy ahead of time. */
+	@Override
+	public Class<?> determineBeanType(Class<?> type, String beanName) {
+		if (!CacheManager.class.isAssignableFrom(type) || !needsProxy(type)) {
+			return type;
+		}
+		ProxyFactory factory = proxyFactory(type);
+		factory.setTargetClass(type);
+		return factory.getProxyClass(this.beans.getBeanClassLoader());
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (!(bean instanceof CacheManager manager) || !needsProxy(bean.getClass())) {
+			return bean;
+		}
+		// A native image has a proxy only for the type that the bean declares
+		Class<?> declared = (NativeDetector.inNativeImage() && this.beans.containsBeanDefinition(beanName))
+				? this.beans.getMergedBeanDefinition(beanName).getResolvableType().toClass() : bean.getClass();
+		ProxyFactory factory = proxyFactory(declared.isInterface() ? declared : bean.getClass());
+		factory.setTarget(manager);
+		factory.addAdvisor(new EveryMethod(new CacheManagerInterceptor(manager, this.caches)));
+		return factory.getProxy(this.beans.getBeanClassLoader());
+	}
+
+	static boolean isProxy(CacheManager manager) {
+		return manager instanceof Advised advised
+				&& Stream.of(advised.getAdvisors()).anyMatch(EveryMethod.class::isInstance);
+	}
+
+	private boolean needsProxy(Class<?> type) {
+		return !this.caches.names().isEmpty() && !CacheProviders.isRemote(type) && findObstacle(type).isEmpty();
+	}
+
+	private static ProxyFactory proxyFactory(Class<?> type) {
+		ProxyFactory factory = new ProxyFactory();
+		factory.setProxyTargetClass(!type.isInterface() && !Proxy.isProxyClass(type));
+		factory.setInterfaces(ClassUtils.getAllInterfacesForClass(type));
+		return factory;
+	}
+
+	/** Returns why a class cannot be proxied, as the end of a sentence about it. */
+	static Optional<String> findObstacle(Class<?> type) {
+		if (Proxy.isProxyClass(type)) {
+			return Optional.empty();
+		}
+		Class<?> userClass = ClassUtils.getUserClass(type);
+		if (Modifier.isFinal(userClass.getModifiers()) || userClass.isSealed()) {
+			return Optional.of("is final");
+		}
+		// Such a method would run on the empty fields of the proxy
+		return Stream.of(userClass.getMethods())
+			.filter((method) -> method.getDeclaringClass() != Object.class)
+			.filter((method) -> Modifier.isFinal(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
+			.map(Method::getName)
+			.findFirst()
+			.map((method) -> "has the final method " + method);
+	}
+
+	/** Without a pointcut, a call of the proxy does not look up its method. */
+	private record EveryMethod(Advice advice) implements Advisor {
+
+		@Override
+		public Advice getAdvice() {
+			return this.advice;
+		}
+
+	}
+
+}

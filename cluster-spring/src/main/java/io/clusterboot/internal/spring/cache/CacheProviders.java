@@ -1,0 +1,139 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import javax.cache.configuration.CompleteConfiguration;
+import javax.cache.configuration.Configuration;
+
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Decides which caches can be covered: those whose values are in this process, arrive
+ * only through Spring's {@link Cache}, and are found by an equal key.
+ */
+final class CacheProviders {
+
+	private static final List<String> LOCAL_JCACHE_PACKAGES = List.of("com.github.benmanes.caffeine.", "org.ehcache.");
+
+	private static final List<String> REMOTE_PACKAGES = List.of("org.springframework.data.", "com.hazelcast.",
+			"org.redisson.", "org.infinispan.");
+
+	private static final String SUPPORTED = "Caffeine, the simple cache manager, and JCache with Caffeine or Ehcache "
+			+ "are supported. A cache that the members share, such as Redis, needs no invalidation: remove its name";
+
+	private CacheProviders() {
+	}
+
+	static boolean isRemote(Class<?> manager) {
+		return REMOTE_PACKAGES.stream().anyMatch(manager.getName()::startsWith);
+	}
+
+	/** Returns why a cache cannot be covered, as the end of a sentence about it. */
+	static Optional<String> findObstacle(Cache cache) {
+		if (cache instanceof ConcurrentMapCache simple) {
+			return checkKeys(simple.getNativeCache());
+		}
+		if (isA(cache, "org.springframework.cache.caffeine.CaffeineCache")) {
+			return Caffeines.findObstacle(cache);
+		}
+		if (isA(cache, "org.springframework.cache.jcache.JCacheCache")) {
+			return JCaches.findObstacle(cache.getNativeCache());
+		}
+		return Optional.of("is a " + cache.getClass().getName() + ". " + SUPPORTED);
+	}
+
+	private static boolean isA(Cache cache, String className) {
+		for (Class<?> type = cache.getClass(); type != null; type = type.getSuperclass()) {
+			if (type.getName().equals(className)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Caffeine does not tell whether its keys are weak, but a lookup shows it. */
+	private static Optional<String> checkKeys(Map<Object, Object> entries) {
+		KeyProbe probe = new KeyProbe();
+		try {
+			if (!entries.containsKey(probe) && probe.hashed) {
+				return Optional.empty();
+			}
+			return Optional.of("does not compare its keys with equals, so the key of another member would evict "
+					+ "nothing. Remove weakKeys, or use a ConcurrentHashMap");
+		}
+		catch (RuntimeException ex) {
+			return Optional.of("keeps its values in a " + entries.getClass().getName() + ", which rejects a lookup ("
+					+ ex + "). " + SUPPORTED);
+		}
+	}
+
+	private static final class KeyProbe {
+
+		private boolean hashed;
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return this == other;
+		}
+
+		@Override
+		public int hashCode() {
+			this.hashed = true;
+			return 0;
+		}
+
+	}
+
+	private static final class Caffeines {
+
+		static Optional<String> findObstacle(Cache cache) {
+			var caffeine = ((CaffeineCache) cache).getNativeCache();
+			if (caffeine instanceof LoadingCache) {
+				return Optional.of("is a LoadingCache, whose loads can outlive an eviction. "
+						+ "Remove the CacheLoader, and load with @Cacheable(sync = true)");
+			}
+			return checkKeys(caffeine.asMap());
+		}
+
+	}
+
+	private static final class JCaches {
+
+		@SuppressWarnings("unchecked")
+		static Optional<String> findObstacle(Object cache) {
+			if (LOCAL_JCACHE_PACKAGES.stream().noneMatch(cache.getClass().getName()::startsWith)) {
+				return Optional.of("is a " + cache.getClass().getName() + ". " + SUPPORTED);
+			}
+			Object configuration = ((javax.cache.Cache<Object, Object>) cache).getConfiguration(Configuration.class);
+			boolean through = (configuration instanceof CompleteConfiguration<?, ?> complete)
+					? complete.isReadThrough() || complete.isWriteThrough()
+					: !isOff(configuration, "isReadThrough") || !isOff(configuration, "isWriteThrough");
+			if (through) {
+				return Optional.of("is read-through or write-through. Its loads can outlive an eviction, and each "
+						+ "member would pass an eviction to the writer. Remove the CacheLoader and the CacheWriter");
+			}
+			return Optional.empty();
+		}
+
+		/** Ehcache has these methods, but not always in a CompleteConfiguration. */
+		private static boolean isOff(Object configuration, String getter) {
+			Method method = ReflectionUtils.findMethod(configuration.getClass(), getter);
+			if (method == null) {
+				return false;
+			}
+			ReflectionUtils.makeAccessible(method);
+			return Boolean.FALSE.equals(ReflectionUtils.invokeMethod(method, configuration));
+		}
+
+	}
+
+}

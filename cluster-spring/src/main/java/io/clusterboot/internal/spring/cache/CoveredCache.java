@@ -1,0 +1,263 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * The caches of one name on this member, its <em>targets</em>, and the two rules that
+ * bound the staleness of their values. It sends nothing.
+ * <ol>
+ * <li>Each invalidation has the next <em>version</em>. A caller takes the version before
+ * it reads the database, and its value is stored only if the key has no later
+ * invalidation. Keys share a fixed number of slots for their versions, so a collision
+ * costs a load.
+ * <li>An invalidation that this member has missed is later than both the time as of which
+ * it is current and the last clearing. A read first clears the targets if both are too
+ * long ago. No timer could do that, because it may run after the read when a frozen
+ * process resumes.
+ * </ol>
+ */
+final class CoveredCache {
+
+	/** The result of a {@link #replace replacement} that stored nothing. */
+	static final long NOT_STORED = -1;
+
+	/** With 1000 evictions a second, one in 80 loads of 50 ms is not stored. */
+	private static final int SLOTS = 4096;
+
+	private final String name;
+
+	private final long maxStalenessNanos;
+
+	private final LongSupplier currentAsOfNanos;
+
+	/** A manager may replace a cache, which the application may still hold. */
+	private final List<WeakReference<Cache>> targets = new CopyOnWriteArrayList<>();
+
+	/** Makes the check and the store atomic. No load runs under it. */
+	private final Lock versionLock = new ReentrantLock();
+
+	private final long[] evictedAt = new long[SLOTS];
+
+	private long clearedAt;
+
+	private volatile long version;
+
+	/** Readers wait here while one of them clears the targets. */
+	private final Lock trustLock = new ReentrantLock();
+
+	private volatile long trustedUntilNanos;
+
+	private boolean mustClear;
+
+	private boolean behind;
+
+	CoveredCache(String name, long maxStalenessNanos, LongSupplier currentAsOfNanos) {
+		this.name = name;
+		this.maxStalenessNanos = maxStalenessNanos;
+		this.currentAsOfNanos = currentAsOfNanos;
+		this.trustedUntilNanos = System.nanoTime();
+	}
+
+	boolean hasTarget(Cache cache) {
+		for (WeakReference<Cache> target : this.targets) {
+			if (target.refersTo(cache)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Returns whether a cache is a target or wraps one. */
+	boolean isWrappedBy(Cache cache) {
+		return this.targets.stream()
+			.map(WeakReference::get)
+			.anyMatch((target) -> target != null && target.getNativeCache() == cache.getNativeCache());
+	}
+
+	synchronized void addTarget(Cache cache) {
+		if (!hasTarget(cache)) {
+			this.targets.removeIf((target) -> target.refersTo(null));
+			this.targets.add(new WeakReference<>(cache));
+		}
+	}
+
+	long version() {
+		return this.version;
+	}
+
+	/** Precedes each read. */
+	void enforceBound() {
+		if (System.nanoTime() - this.trustedUntilNanos >= 0) {
+			renewTrust();
+		}
+	}
+
+	private void renewTrust() {
+		this.trustLock.lock();
+		try {
+			long now = System.nanoTime();
+			if (now - this.trustedUntilNanos < 0) {
+				return;
+			}
+			long asOf = this.currentAsOfNanos.getAsLong();
+			boolean current = now - asOf < this.maxStalenessNanos;
+			report(current, now - asOf);
+			if (current && !this.mustClear) {
+				this.trustedUntilNanos = asOf + this.maxStalenessNanos;
+				return;
+			}
+			clear();
+			this.mustClear = false;
+			this.trustedUntilNanos = now + this.maxStalenessNanos;
+		}
+		finally {
+			this.trustLock.unlock();
+		}
+	}
+
+	private void report(boolean current, long lagNanos) {
+		if (!current && !this.behind) {
+			Loggers.MESSAGING.info(
+					"Cache is cleared every {} ms: '{}'. This node may have missed evictions for {} ms, because a "
+							+ "member is unreachable or this node is in no cluster. Expect more loads meanwhile.",
+					this.maxStalenessNanos / 1_000_000, this.name, lagNanos / 1_000_000);
+		}
+		else if (current && this.behind) {
+			Loggers.MESSAGING.info("Cache keeps its values again: '{}'. This node receives all evictions.", this.name);
+		}
+		this.behind = !current;
+	}
+
+	/** Makes the next read clear the targets, or fail. */
+	private void distrust() {
+		this.trustLock.lock();
+		try {
+			this.mustClear = true;
+			this.trustedUntilNanos = System.nanoTime();
+		}
+		finally {
+			this.trustLock.unlock();
+		}
+	}
+
+	/** Returns whether a key has no invalidation after a version. */
+	boolean isUnchanged(Object key, long since) {
+		this.versionLock.lock();
+		try {
+			return this.clearedAt <= since && this.evictedAt[slotOf(key)] <= since;
+		}
+		finally {
+			this.versionLock.unlock();
+		}
+	}
+
+	/** Runs a store if the key has no invalidation after a version, and says so. */
+	boolean storeIfUnchanged(Object key, long since, Runnable store) {
+		this.versionLock.lock();
+		try {
+			boolean unchanged = isUnchanged(key, since);
+			if (unchanged) {
+				store.run();
+			}
+			return unchanged;
+		}
+		finally {
+			this.versionLock.unlock();
+		}
+	}
+
+	/**
+	 * Evicts a key, and puts a value into one target if that eviction is the only
+	 * invalidation after a version. Otherwise, it is unknown which of two writes the
+	 * database holds.
+	 * @return the version of the stored value, or {@link #NOT_STORED}
+	 */
+	long replace(Cache target, Object key, @Nullable Object value, long since) {
+		long stored = NOT_STORED;
+		this.versionLock.lock();
+		try {
+			boolean unchanged = isUnchanged(key, since);
+			long evicted = markEvicted(key);
+			if (unchanged) {
+				target.put(key, value);
+				stored = evicted;
+			}
+			return stored;
+		}
+		finally {
+			this.versionLock.unlock();
+			Cache spared = (stored != NOT_STORED) ? target : null;
+			forEachTarget((other) -> {
+				if (other != spared) {
+					other.evict(key);
+				}
+			});
+		}
+	}
+
+	void evict(Object key) {
+		markEvicted(key);
+		forEachTarget((target) -> target.evict(key));
+	}
+
+	private long markEvicted(Object key) {
+		this.versionLock.lock();
+		try {
+			long next = nextVersion();
+			this.evictedAt[slotOf(key)] = next;
+			return next;
+		}
+		finally {
+			this.versionLock.unlock();
+		}
+	}
+
+	void clear() {
+		this.versionLock.lock();
+		try {
+			this.clearedAt = nextVersion();
+		}
+		finally {
+			this.versionLock.unlock();
+		}
+		forEachTarget(Cache::clear);
+	}
+
+	private long nextVersion() {
+		long next = this.version + 1;
+		this.version = next;
+		return next;
+	}
+
+	private void forEachTarget(Consumer<Cache> invalidation) {
+		try {
+			for (WeakReference<Cache> reference : this.targets) {
+				Cache target = reference.get();
+				if (target != null) {
+					invalidation.accept(target);
+				}
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			distrust();
+			throw ex;
+		}
+	}
+
+	private static int slotOf(Object key) {
+		int hash = key.hashCode();
+		return (hash ^ (hash >>> 12) ^ (hash >>> 24)) & (SLOTS - 1);
+	}
+
+}

@@ -1,0 +1,207 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.Cache.ValueRetrievalException;
+import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.support.AbstractValueAdaptingCache;
+import org.springframework.cache.support.SimpleValueWrapper;
+
+/**
+ * Stores loaded values, which no other member is notified of, and lets concurrent callers
+ * of {@code @Cacheable(sync = true)} share one load. The providers' own methods for that
+ * are of no use: an eviction waits for their load, and a clearing overlooks it.
+ */
+final class Loads {
+
+	private final CoveredCache cache;
+
+	private final KeyCodec keys;
+
+	private final Map<Entry, Load> running = new ConcurrentHashMap<>();
+
+	/** Saves a second lookup, which would count as a miss, unless a load has ended. */
+	private final AtomicLong ended = new AtomicLong();
+
+	Loads(CoveredCache cache, KeyCodec keys) {
+		this.cache = cache;
+		this.keys = keys;
+	}
+
+	void put(Cache target, Object key, @Nullable Object value, long since) {
+		this.keys.learn(key);
+		this.cache.storeIfUnchanged(key, since, () -> target.put(key, value));
+	}
+
+	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, long since) {
+		this.keys.learn(key);
+		AtomicReference<@Nullable ValueWrapper> present = new AtomicReference<>();
+		boolean unchanged = this.cache.storeIfUnchanged(key, since, () -> present.set(target.putIfAbsent(key, value)));
+		return unchanged ? present.get() : target.get(key);
+	}
+
+	@Nullable Object get(Cache target, Object key, Callable<?> loader) {
+		while (true) {
+			this.cache.enforceBound();
+			long endedBefore = this.ended.get();
+			ValueWrapper value = target.get(key);
+			if (value != null) {
+				return value.get();
+			}
+			Entry entry = new Entry(target, key);
+			Load own = new Load(this.cache.version(), Thread.currentThread(), new CompletableFuture<>());
+			Load load = joinOrBegin(entry, own);
+			if (load == own) {
+				return run(entry, own, loader, endedBefore);
+			}
+			// After a failure, the next caller tries its own loader
+			value = load.result().exceptionally((failure) -> null).join();
+			if (value != null) {
+				return value.get();
+			}
+		}
+	}
+
+	private @Nullable Object run(Entry entry, Load load, Callable<?> loader, long endedBefore) {
+		ValueWrapper value = null;
+		try {
+			value = (this.ended.get() != endedBefore) ? entry.target().get(entry.key()) : null;
+			if (value == null) {
+				value = new SimpleValueWrapper(call(entry.key(), loader));
+				put(entry.target(), entry.key(), value.get(), load.since());
+			}
+			return value.get();
+		}
+		finally {
+			end(entry, load);
+			load.result().complete(value);
+		}
+	}
+
+	private static @Nullable Object call(Object key, Callable<?> loader) {
+		try {
+			return loader.call();
+		}
+		catch (Exception ex) {
+			throw new ValueRetrievalException(key, loader, ex);
+		}
+	}
+
+	CompletableFuture<?> retrieve(Cache target, Object key, Supplier<? extends CompletableFuture<?>> loader) {
+		this.cache.enforceBound();
+		long endedBefore = this.ended.get();
+		CompletableFuture<?> present = target.retrieve(key);
+		if (present != null) {
+			return present.thenApply(Loads::unwrap);
+		}
+		Entry entry = new Entry(target, key);
+		Load own = new Load(this.cache.version(), null, new CompletableFuture<>());
+		Load load = joinOrBegin(entry, own);
+		if (load == own) {
+			start(entry, own, loader, endedBefore);
+		}
+		return load.result()
+			.thenCompose((value) -> (value != null) ? CompletableFuture.completedFuture(value.get())
+					: retrieve(target, key, loader).thenApply(Object.class::cast));
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // the load's result receives a failure
+	private void start(Entry entry, Load load, Supplier<? extends CompletableFuture<?>> loader, long endedBefore) {
+		try {
+			CompletableFuture<?> present = (this.ended.get() != endedBefore) ? entry.target().retrieve(entry.key())
+					: null;
+			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)
+					: loader.get().whenComplete((value, failure) -> {
+						if (failure == null && (value != null || allowsNull(entry.target()))) {
+							put(entry.target(), entry.key(), value, load.since());
+						}
+					});
+			loaded.whenComplete((value, failure) -> {
+				end(entry, load);
+				if (failure != null) {
+					load.result().completeExceptionally(failure);
+				}
+				else {
+					load.result().complete(new SimpleValueWrapper(value));
+				}
+			});
+		}
+		catch (RuntimeException | Error ex) {
+			end(entry, load);
+			load.result().complete(null);
+			throw ex;
+		}
+	}
+
+	private static boolean allowsNull(Cache target) {
+		return target instanceof AbstractValueAdaptingCache adapting && adapting.isAllowNullValues();
+	}
+
+	private static @Nullable Object unwrap(@Nullable Object value) {
+		return (value instanceof ValueWrapper wrapper) ? wrapper.get() : value;
+	}
+
+	/**
+	 * Returns the load to wait for. One that began before an invalidation would return a
+	 * stale value, and one of this thread would never end.
+	 */
+	private Load joinOrBegin(Entry entry, Load own) {
+		while (true) {
+			Load other = this.running.putIfAbsent(entry, own);
+			if (other == null) {
+				return own;
+			}
+			if (other.thread() != Thread.currentThread() && this.cache.isUnchanged(entry.key(), other.since())) {
+				return other;
+			}
+			if (this.running.replace(entry, other, own)) {
+				return own;
+			}
+		}
+	}
+
+	private void end(Entry entry, Load load) {
+		this.ended.incrementAndGet();
+		this.running.remove(entry, load);
+	}
+
+	/** The hash is kept, so that a loader that changes its key leaves no entry behind. */
+	private record Entry(Cache target, Object key, int hash) {
+
+		Entry(Cache target, Object key) {
+			this(target, key, key.hashCode());
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Entry entry && this.target == entry.target && this.key.equals(entry.key);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.hash;
+		}
+
+	}
+
+	/**
+	 * A running load.
+	 *
+	 * @param since the version of the cache at its start
+	 * @param thread the thread that it blocks; null if it is asynchronous
+	 * @param result its value; null if those that wait have to try again
+	 */
+	private record Load(long since, @Nullable Thread thread, CompletableFuture<@Nullable ValueWrapper> result) {
+
+	}
+
+}
