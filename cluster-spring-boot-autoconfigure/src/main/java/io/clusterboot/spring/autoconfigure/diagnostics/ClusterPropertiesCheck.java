@@ -13,6 +13,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
@@ -146,7 +147,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
-			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes) {
+			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
+			ClusterCacheProperties cache) {
 
 		private record Switch(boolean enabled) {
 
