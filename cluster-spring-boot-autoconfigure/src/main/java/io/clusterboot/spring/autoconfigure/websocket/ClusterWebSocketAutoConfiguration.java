@@ -1,15 +1,47 @@
 package io.clusterboot.spring.autoconfigure.websocket;
 
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.websocket.BrokerBridge;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-
-import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for STOMP messages that reach all
- * members.
+ * {@link EnableAutoConfiguration Auto-configuration} that carries STOMP messages to the
+ * browsers of all members.
  */
-@AutoConfiguration(after = ClusterTopicsAutoConfiguration.class)
+@AutoConfiguration
+@ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(ClusterWebSocketProperties.class)
 public final class ClusterWebSocketAutoConfiguration {
+
+	/**
+	 * Has no condition on the destinations or on a broker. Ahead-of-time processing would
+	 * evaluate it at build time, and the property would then be ignored.
+	 */
+	@Bean
+	@ConditionalOnMissingBean(name = "clusterWebSocketBridge")
+	SmartInitializingSingleton clusterWebSocketBridge(ClusterWebSocketProperties properties,
+			ApplicationContext context) {
+		return () -> {
+			if (!properties.destinations().isEmpty()) {
+				BrokerBridge.connect(properties.destinations(), topics(context), context);
+			}
+		};
+	}
+
+	private static DefaultClusterTopics topics(ApplicationContext context) {
+		return context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable(() -> {
+			throw new InvalidSettingException(BrokerBridge.PROPERTY, "needs the topics of the cluster. They are absent "
+					+ "with clusterboot.messaging.enabled=false, and if the application declares its own ClusterTopics");
+		});
+	}
 
 }

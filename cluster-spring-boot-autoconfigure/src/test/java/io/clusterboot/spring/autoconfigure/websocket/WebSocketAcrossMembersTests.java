@@ -1,0 +1,203 @@
+package io.clusterboot.spring.autoconfigure.websocket;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageDeliveryException;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.stomp.StompHeaderAccessor;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.util.MimeTypeUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests STOMP messages between two members. Ann has a browser on each of them, and Bob
+ * has one on the second.
+ */
+class WebSocketAcrossMembersTests {
+
+	private static final String DESTINATIONS = "clusterboot.websocket.destinations=/topic/**,/queue/**,/user/**";
+
+	private static ConfigurableApplicationContext first;
+
+	private static ConfigurableApplicationContext second;
+
+	private final List<Browser> browsers = new ArrayList<>();
+
+	private final SimpMessagingTemplate template = first.getBean(SimpMessagingTemplate.class);
+
+	private Browser annHere;
+
+	private Browser annThere;
+
+	private Browser bobThere;
+
+	@BeforeAll
+	static void start() throws Exception {
+		first = Chat.start(Chat.class, null, DESTINATIONS + ",/local/first");
+		second = Chat.start(Chat.class, first, DESTINATIONS + ",/local/second");
+		Chat.awaitReady(List.of(first, second));
+	}
+
+	@AfterAll
+	static void stop() {
+		second.close();
+		first.close();
+	}
+
+	@BeforeEach
+	void connect() throws Exception {
+		this.annHere = browser(first, "ann");
+		this.annThere = browser(second, "ann");
+		this.bobThere = browser(second, "bob");
+	}
+
+	@AfterEach
+	void disconnect() throws Exception {
+		for (Browser browser : this.browsers) {
+			browser.close();
+		}
+	}
+
+	@Test
+	void messageReachesEachBrowserOnceAndDoesNotReturn() throws Exception {
+		this.template.convertAndSend("/topic/news", "hello");
+		assertThat(this.bobThere.nextBody()).isEqualTo("hello");
+		this.bobThere.send("/topic/news", "end");
+		assertThat(this.annHere.readUntil("end")).containsExactly("hello");
+		assertThat(this.annThere.readUntil("end")).containsExactly("hello");
+	}
+
+	@Test
+	void repliesAndDirectMessagesOfABrowserKeepTheirOrder() throws Exception {
+		List<String> texts = IntStream.range(0, 200).mapToObj(String::valueOf).toList();
+		for (String text : texts) {
+			this.annHere.send((text.hashCode() % 2 == 0) ? "/app/all" : "/topic/news", text);
+		}
+		assertReceived(texts, texts, texts);
+	}
+
+	@Test
+	void membersReceiveOnlyWhatTheInterceptorsLetPass() throws Exception {
+		for (String text : List.of("denied", "filtered", "rude")) {
+			this.annHere.send("/topic/news", text);
+			this.annHere.send("/user/bob/queue/mail", text);
+		}
+		assertReceived(List.of("censored"), List.of("censored"), List.of("censored", "censored"));
+	}
+
+	@Test
+	void interceptorsSeeAMessageOnlyOnTheMemberThatSendsIt() throws Exception {
+		int before = second.getBean(Chat.class).intercepted.get();
+		this.template.convertAndSend("/topic/news", "hello");
+		assertThat(this.bobThere.nextBody()).isEqualTo("hello");
+		assertThat(second.getBean(Chat.class).intercepted).hasValue(before);
+	}
+
+	@Test
+	void destinationIsSharedOnlyIfBothMembersListIt() throws Exception {
+		this.template.convertAndSend("/local/first", "1");
+		this.template.convertAndSend("/local/second", "2");
+		assertReceived(List.of("1", "2"), List.of(), List.of());
+	}
+
+	@Test
+	void userReceivesOneCopyOnEachConnection() throws Exception {
+		this.template.convertAndSendToUser("ann", "/queue/mail", "template");
+		this.annHere.send("/app/me", "reply");
+		assertReceived(List.of("template", "reply"), List.of("template", "reply"), List.of());
+	}
+
+	@Test
+	void userOfAnotherMemberReceivesMessages() throws Exception {
+		assertThat(first.getBean(SimpUserRegistry.class).getUser("bob")).isNull();
+		this.template.convertAndSendToUser("bob", "/queue/mail", "template");
+		assertThat(StompHeaderAccessor.wrap(this.bobThere.nextFrame()).getDestination()).isEqualTo("/user/queue/mail");
+		this.annHere.send("/user/bob/queue/mail", "direct");
+		assertReceived(List.of(), List.of(), List.of("direct"));
+	}
+
+	@Test
+	void messageForOneSessionStaysOnItsMember() throws Exception {
+		this.annHere.send("/app/here", "reply");
+		this.annHere.send("/user/ann/queue/mail", "to itself");
+		assertReceived(List.of("reply", "to itself"), List.of(), List.of());
+	}
+
+	@Test
+	void messageForASessionThatThisMemberLacksReachesNoOtherSession() throws Exception {
+		for (String user : List.of("bob", this.bobThere.sessionId())) {
+			SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
+			headers.setSessionId(this.bobThere.sessionId());
+			this.template.convertAndSendToUser(user, "/queue/mail", "late", headers.getMessageHeaders());
+		}
+		assertReceived(List.of(), List.of(), List.of());
+	}
+
+	@Test
+	void bytesAndHeadersArriveUnchanged() throws Exception {
+		byte[] body = { 0, -1, -2, 10, 10, 0 };
+		Map<String, Object> sent = Map.of("note", "a\n\nsubscription:x", "subscription", "other");
+		this.template.convertAndSend("/topic/news", body, sent);
+		Message<byte[]> frame = this.bobThere.nextFrame();
+		StompHeaderAccessor headers = StompHeaderAccessor.wrap(frame);
+		assertThat(frame.getPayload()).isEqualTo(body);
+		assertThat(headers.getContentType()).isEqualTo(MimeTypeUtils.APPLICATION_OCTET_STREAM);
+		assertThat(headers.getNativeHeader("note")).containsExactly("a\n\nsubscription:x");
+		assertThat(headers.getNativeHeader("subscription")).containsExactly("/topic/news");
+		assertThat(headers.getMessageId()).startsWith(this.bobThere.sessionId());
+		assertThat(StompHeaderAccessor.wrap(this.annThere.nextFrame()).getMessageId())
+			.startsWith(this.annThere.sessionId());
+	}
+
+	@Test
+	void oversizedMessageFailsForItsSender() throws Exception {
+		assertThatExceptionOfType(MessageDeliveryException.class)
+			.isThrownBy(() -> this.template.convertAndSend("/topic/news", "x".repeat(640 * 1024)))
+			.havingCause()
+			.isInstanceOfSatisfying(UndeliveredException.class,
+					(ex) -> assertThat(ex.reason()).isEqualTo(Reason.PAYLOAD_TOO_LARGE));
+		assertReceived(List.of(), List.of(), List.of());
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void oversizedMessageOfABrowserIsDroppedWithAWarning(CapturedOutput output) throws Exception {
+		this.annHere.send("/topic/news", "x".repeat(65 * 1024));
+		assertReceived(List.of(), List.of(), List.of());
+		assertThat(output).contains("Dropped a WebSocket message: /topic/news");
+	}
+
+	private void assertReceived(List<String> annHere, List<String> annThere, List<String> bobThere) throws Exception {
+		this.annHere.send("/topic/news", "end");
+		assertThat(this.annHere.readUntil("end")).as("Ann on the first member").isEqualTo(annHere);
+		assertThat(this.annThere.readUntil("end")).as("Ann on the second member").isEqualTo(annThere);
+		assertThat(this.bobThere.readUntil("end")).as("Bob on the second member").isEqualTo(bobThere);
+	}
+
+	private Browser browser(ApplicationContext node, String user) throws Exception {
+		Browser browser = new Browser(node, user, "/topic/news", "/user/queue/mail", "/local/*");
+		this.browsers.add(browser);
+		return browser;
+	}
+
+}

@@ -1,0 +1,212 @@
+package io.clusterboot.internal.spring.websocket;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.DefaultTopic;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.topics.TopicGapEvent;
+import io.clusterboot.topics.TopicListener;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
+import org.springframework.messaging.simp.broker.DefaultSubscriptionRegistry;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.simp.user.DefaultUserDestinationResolver;
+import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
+import org.springframework.messaging.simp.user.UserDestinationResult;
+import org.springframework.messaging.support.ExecutorChannelInterceptor;
+import org.springframework.messaging.support.ExecutorSubscribableChannel;
+import org.springframework.messaging.support.NativeMessageHeaderAccessor;
+import org.springframework.util.AntPathMatcher;
+import org.springframework.util.DigestUtils;
+import org.springframework.util.PathMatcher;
+import org.springframework.util.StringUtils;
+
+/**
+ * Connects the simple broker of this member with those of the other members through a
+ * topic.
+ * <p>
+ * A message is published just before the broker or the handler of user destinations
+ * handles it. It has then passed the interceptors of the application, and is in the order
+ * that Spring keeps for local browsers. The other members pass it directly to these two
+ * handlers. It enters no channel there, so it is not published again, not intercepted
+ * twice, and not reordered by an executor.
+ */
+public final class BrokerBridge implements ExecutorChannelInterceptor, TopicListener<Message<?>> {
+
+	/** The property that lists the destinations. */
+	public static final String PROPERTY = "clusterboot.websocket.destinations";
+
+	private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+	private final SimpleBrokerMessageHandler broker;
+
+	private final UserDestinationMessageHandler users;
+
+	private final SharedDestinations destinations;
+
+	private final DefaultTopic<Message<?>> topic;
+
+	private final ApplicationEventPublisher events;
+
+	private BrokerBridge(List<String> patterns, DefaultClusterTopics topics, ApplicationContext context) {
+		this.broker = simpleBroker(context);
+		this.users = context.getBean(UserDestinationMessageHandler.class);
+		this.destinations = new SharedDestinations(patterns, matcher(this.broker), this.broker.getDestinationPrefixes(),
+				userPrefix(this.users));
+		this.topic = topics.toOthers(topicName(context.getEnvironment().getProperty("spring.application.name")),
+				new BrokerMessageFormat());
+		this.events = context;
+	}
+
+	/**
+	 * Connects the broker of an application. Call this when all singletons exist, so that
+	 * the bridge is the last interceptor.
+	 * @param patterns the patterns of the destinations that reach all members
+	 * @param topics the topics of the node
+	 * @param context the application
+	 * @throws InvalidSettingException if the patterns cannot take effect
+	 */
+	public static void connect(List<String> patterns, DefaultClusterTopics topics, ApplicationContext context) {
+		BrokerBridge bridge = new BrokerBridge(patterns, topics, context);
+		// Browsers that send to the broker directly do not use the broker channel.
+		for (MessageChannel channel : List.of(bridge.broker.getBrokerChannel(),
+				bridge.broker.getClientInboundChannel())) {
+			if (!(channel instanceof ExecutorSubscribableChannel interceptable)) {
+				throw new InvalidSettingException(PROPERTY,
+						"needs the channels that @EnableWebSocketMessageBroker creates, but found " + channel);
+			}
+			interceptable.addInterceptor(bridge);
+		}
+		bridge.topic.subscribe(bridge);
+	}
+
+	private static SimpleBrokerMessageHandler simpleBroker(ApplicationContext context) {
+		List<AbstractBrokerMessageHandler> brokers = context.getBeanProvider(AbstractBrokerMessageHandler.class)
+			.stream()
+			.toList();
+		if (brokers.isEmpty()) {
+			throw new InvalidSettingException(PROPERTY, "needs a message broker. Add spring-boot-starter-websocket "
+					+ "and @EnableWebSocketMessageBroker, or remove the property");
+		}
+		if (brokers.size() == 1 && brokers.get(0) instanceof SimpleBrokerMessageHandler simple) {
+			return simple;
+		}
+		throw new InvalidSettingException(PROPERTY, "works only with the simple broker alone. A broker relay already "
+				+ "carries messages between the members. Use enableSimpleBroker instead, or remove the property");
+	}
+
+	private static PathMatcher matcher(SimpleBrokerMessageHandler broker) {
+		return (broker.getSubscriptionRegistry() instanceof DefaultSubscriptionRegistry registry)
+				? registry.getPathMatcher() : new AntPathMatcher();
+	}
+
+	private static String userPrefix(UserDestinationMessageHandler users) {
+		if (users.getUserDestinationResolver() instanceof DefaultUserDestinationResolver resolver) {
+			return resolver.getDestinationPrefix();
+		}
+		throw new InvalidSettingException(PROPERTY, "cannot recognize the user destinations of "
+				+ users.getUserDestinationResolver().getClass().getName() + ". Extend DefaultUserDestinationResolver");
+	}
+
+	static String topicName(@Nullable String application) {
+		String name = StringUtils.hasText(application) ? application : "application";
+		return "clusterboot.websocket." + (PLAIN_NAME.matcher(name).matches() ? name
+				: DigestUtils.md5DigestAsHex(name.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	@Override
+	public @Nullable Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
+		if (!isForOtherMembers(message, handler)) {
+			return message;
+		}
+		try {
+			this.topic.publish(message);
+		}
+		catch (UndeliveredException ex) {
+			String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+			if (ex.reason() == Reason.STOPPED) {
+				this.log.log(Level.INFO, "left", "WebSocket message reaches only the browsers of this node: "
+						+ destination + ". The node has left the cluster");
+				return message;
+			}
+			if (channel instanceof ExecutorSubscribableChannel direct && direct.getExecutor() == null) {
+				throw ex;
+			}
+			// This is a thread of the executor, so an exception would not reach the
+			// sender.
+			this.log.log(Level.WARN, "dropped", "Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
+			return null;
+		}
+		return message;
+	}
+
+	private boolean isForOtherMembers(Message<?> message, MessageHandler handler) {
+		MessageHeaders headers = message.getHeaders();
+		String destination = SimpMessageHeaderAccessor.getDestination(headers);
+		if (destination == null || SimpMessageHeaderAccessor.getMessageType(headers) != SimpMessageType.MESSAGE
+				|| isResolvedCopy(headers)) {
+			return false;
+		}
+		// Each handler of a channel receives each message, so only one of them counts.
+		if (this.destinations.isOfUser(destination)) {
+			return handler instanceof UserDestinationMessageHandler && this.destinations.contains(destination)
+					&& !isForOneSession(message);
+		}
+		return handler instanceof SimpleBrokerMessageHandler && this.destinations.contains(destination);
+	}
+
+	/** Each member copies a message for a user to the sessions that it has. */
+	private static boolean isResolvedCopy(MessageHeaders headers) {
+		return NativeMessageHeaderAccessor.getFirstNativeHeader(SimpMessageHeaderAccessor.ORIGINAL_DESTINATION,
+				headers) != null;
+	}
+
+	/**
+	 * A session id names the recipient, even if that session has ended. Only with the
+	 * headers of a browser's frame, which include the session's attributes, it names the
+	 * sender, which may address another user.
+	 */
+	private boolean isForOneSession(Message<?> message) {
+		// Throws for a destination without a user name, which is thus never published.
+		UserDestinationResult resolved = this.users.getUserDestinationResolver().resolveDestination(message);
+		String session = SimpMessageHeaderAccessor.getSessionId(message.getHeaders());
+		return session != null && (SimpMessageHeaderAccessor.getSessionAttributes(message.getHeaders()) == null
+				|| (resolved != null && resolved.getSessionIds().equals(Set.of(session))));
+	}
+
+	@Override
+	public void onMessage(Message<?> message) {
+		String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+		if (destination != null && this.destinations.contains(destination)) {
+			// Both, as on a channel: the prefixes of a broker may include that of users.
+			this.broker.handleMessage(message);
+			this.users.handleMessage(message);
+		}
+	}
+
+	@Override
+	public void onGap(TopicGapEvent gap) {
+		this.events.publishEvent(gap);
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Carries STOMP messages between the simple brokers of the members.
+ * {@link io.clusterboot.internal.spring.websocket.BrokerBridge} sends and receives them,
+ * {@code SharedDestinations} selects them, and {@code BrokerMessageFormat} encodes them.
+ */
+@NullMarked
+package io.clusterboot.internal.spring.websocket;
+
+import org.jspecify.annotations.NullMarked;
