@@ -1,0 +1,7 @@
+/**
+ * A chat between the browsers of all nodes, with a topic and server-sent events.
+ */
+@NullMarked
+package io.clusterboot.sample.chat;
+
+import org.jspecify.annotations.NullMarked;
