@@ -18,6 +18,7 @@ import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
+import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -148,7 +149,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
 			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
-			ClusterCacheProperties cache) {
+			ClusterCacheProperties cache,
+			ClusterWebSocketProperties websocket) {
 
 		private record Switch(boolean enabled) {
 
