@@ -7,17 +7,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.config.Config;
-import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.clusterboot.benchmarks.local.LoopbackHazelcast;
 
 /**
  * A member of a Hazelcast cluster with TCP/IP discovery.
  */
 final class HazelcastNode implements Node {
-
-	private static final String HOST = "127.0.0.1";
 
 	private final Set<Integer> members = ConcurrentHashMap.newKeySet();
 
@@ -26,19 +24,11 @@ final class HazelcastNode implements Node {
 	private final HazelcastInstance instance;
 
 	HazelcastNode(int port, int seedPort, Profile profile) {
-		Config config = new Config("node-" + port);
-		config.setProperty("hazelcast.phone.home.enabled", "false");
-		config.setProperty("hazelcast.logging.type", "slf4j");
+		Config config = LoopbackHazelcast.config(port, seedPort);
 		if (profile == Profile.TUNED) {
 			config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
 			config.setProperty("hazelcast.max.no.heartbeat.seconds", "4");
 		}
-		config.getNetworkConfig().setPort(port).setPortAutoIncrement(false);
-		config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(HOST);
-		JoinConfig join = config.getNetworkConfig().getJoin();
-		join.getAutoDetectionConfig().setEnabled(false);
-		join.getMulticastConfig().setEnabled(false);
-		join.getTcpIpConfig().setEnabled(true).addMember(HOST + ":" + seedPort);
 		config.addListenerConfig(new ListenerConfig(new MembershipListener() {
 
 			@Override

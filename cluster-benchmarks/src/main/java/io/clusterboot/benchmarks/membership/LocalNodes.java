@@ -1,9 +1,5 @@
 package io.clusterboot.benchmarks.membership;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+
+import io.clusterboot.benchmarks.local.FreePorts;
 
 /**
  * The nodes that run in this JVM, by port. The first one is the seed node. Not
@@ -38,7 +36,7 @@ final class LocalNodes implements AutoCloseable {
 	LocalNodes(MeasuredSystem system, Profile profile, int size) {
 		this.system = system;
 		this.profile = profile;
-		this.ports = freePorts(size);
+		this.ports = FreePorts.find(size);
 	}
 
 	/**
@@ -148,30 +146,6 @@ final class LocalNodes implements AutoCloseable {
 	@Override
 	public void close() {
 		this.nodes.values().parallelStream().forEach(Node::close);
-	}
-
-	/**
-	 * Finds free ports on loopback.
-	 * @param count the number of ports
-	 * @return the distinct ports
-	 */
-	static List<Integer> freePorts(int count) {
-		List<ServerSocket> sockets = new ArrayList<>();
-		List<Integer> ports = new ArrayList<>();
-		try {
-			for (int i = 0; i < count; i++) {
-				ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-				sockets.add(socket);
-				ports.add(socket.getLocalPort());
-			}
-			for (ServerSocket socket : sockets) {
-				socket.close();
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return ports;
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.clusterboot.benchmarks.local.FreePorts;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -137,7 +138,7 @@ final class MembershipRun {
 	}
 
 	private void lose(LocalNodes running, Measure measure) throws IOException, InterruptedException {
-		int port = LocalNodes.freePorts(1).get(0);
+		int port = FreePorts.one();
 		try (ChildProcess target = ChildProcess.ofThisProgram("node", "--system", this.system.toString(), "--profile",
 				this.profile.toString(), "--port", Integer.toString(port), "--seed-port",
 				Integer.toString(running.seedPort()))) {

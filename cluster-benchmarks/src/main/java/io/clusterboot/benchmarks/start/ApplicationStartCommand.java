@@ -2,7 +2,6 @@ package io.clusterboot.benchmarks.start;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.clusterboot.benchmarks.local.FreePorts;
+import io.clusterboot.benchmarks.statistics.MedianRange;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -90,7 +91,7 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 	}
 
 	private void measure(Jars jars) throws IOException, InterruptedException {
-		int seedPort = freePort();
+		int seedPort = FreePorts.one();
 		try (StartedApplication seed = StartedApplication.start(javaOptions(jars, Variant.seed), jars.of(Variant.seed),
 				List.of("--server.port=0", "--clusterboot.port=" + seedPort))) {
 			seed.memoryUsage();
@@ -159,12 +160,6 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
 		out.println(this.mapper.writeValueAsString(line));
 		out.flush();
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0)) {
-			return socket.getLocalPort();
-		}
 	}
 
 	private static void delete(Path directory) throws IOException {

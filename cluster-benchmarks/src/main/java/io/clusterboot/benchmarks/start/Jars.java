@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.clusterboot.benchmarks.local.ReportingProcess;
 import io.clusterboot.benchmarks.start.Variant.Build;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
 		Map<Build, Path> extracted = new EnumMap<>(Build.class);
 		for (Map.Entry<Build, Path> entry : this.byBuild.entrySet()) {
 			Path target = directory.resolve(entry.getKey().name());
-			run(List.of(StartedApplication.JAVA, "-Djarmode=tools", "-jar", entry.getValue().toString(), "extract",
+			run(List.of(ReportingProcess.JAVA, "-Djarmode=tools", "-jar", entry.getValue().toString(), "extract",
 					"--destination", target.toString()));
 			extracted.put(entry.getKey(), target.resolve(entry.getValue().getFileName()));
 		}
@@ -86,7 +87,7 @@ record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
 	Jars withClassCaches() throws IOException, InterruptedException {
 		String option = SUPPORTS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
 		for (Path jar : this.byBuild.values()) {
-			run(List.of(StartedApplication.JAVA, option + classCache(jar), "-Dspring.context.exit=onRefresh", "-jar",
+			run(List.of(ReportingProcess.JAVA, option + classCache(jar), "-Dspring.context.exit=onRefresh", "-jar",
 					jar.toString()));
 		}
 		return new Jars(this.byBuild, true);

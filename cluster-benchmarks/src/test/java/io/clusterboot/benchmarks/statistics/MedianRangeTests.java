@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.start;
+package io.clusterboot.benchmarks.statistics;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.start;
+package io.clusterboot.benchmarks.statistics;
 
 import java.util.Arrays;
 import java.util.List;
@@ -11,14 +11,14 @@ import java.util.List;
  * middle ones
  * @param max the maximum
  */
-record MedianRange(long min, long median, long max) {
+public record MedianRange(long min, long median, long max) {
 
 	/**
 	 * Computes the range of values.
 	 * @param figures the values, at least one
 	 * @return the range
 	 */
-	static MedianRange of(List<Long> figures) {
+	public static MedianRange of(List<Long> figures) {
 		long[] sorted = figures.stream().mapToLong(Long::longValue).toArray();
 		Arrays.sort(sorted);
 		int last = sorted.length - 1;
