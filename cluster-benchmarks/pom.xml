@@ -17,6 +17,7 @@
 		<jfreechart.version>1.5.6</jfreechart.version>
 		<jgroups.version>5.5.7.Final</jgroups.version>
 		<jmh.version>1.37</jmh.version>
+		<jnats.version>2.26.4</jnats.version>
 		<pekko.version>1.7.0</pekko.version>
 	</properties>
 
@@ -33,7 +34,7 @@
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-ownership</artifactId>
 		</dependency>
-		<!-- For the witness of the takeover command. -->
+		<!-- For the witness of the takeover command, and the application of the cache-hit command. -->
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
@@ -41,6 +42,10 @@
 		<dependency>
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>caffeine</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.hazelcast</groupId>
@@ -58,6 +63,18 @@
 		<dependency>
 			<groupId>io.grpc</groupId>
 			<artifactId>grpc-stub</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.nats</groupId>
+			<artifactId>jnats</artifactId>
+			<version>${jnats.version}</version>
+			<exclusions>
+				<!-- Needed for authentication only. -->
+				<exclusion>
+					<groupId>org.bouncycastle</groupId>
+					<artifactId>bcprov-lts8on</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<!-- Needed for compilation only. ScaleCube runs with its own class path, see the folder scalecube. -->
 		<dependency>
@@ -120,6 +137,10 @@
 			<groupId>org.postgresql</groupId>
 			<artifactId>postgresql</artifactId>
 			<scope>runtime</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-context-support</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.integration</groupId>

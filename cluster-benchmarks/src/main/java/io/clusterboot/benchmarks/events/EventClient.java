@@ -1,0 +1,28 @@
+package io.clusterboot.benchmarks.events;
+
+import java.util.function.Consumer;
+
+/**
+ * The access of a process to the topic of a system. A process either publishes or
+ * subscribes, and keeps its client until it ends.
+ */
+interface EventClient {
+
+	String HOST = "127.0.0.1";
+
+	/**
+	 * Does not contain "sub", which has slowed down the client of NATS (nats.java 344).
+	 */
+	String TOPIC = "events";
+
+	/** Publishes a message without waiting for the subscribers. */
+	void publish(byte[] message);
+
+	/** Sends the messages that the client would otherwise hold back. */
+	default void flush() {
+	}
+
+	/** Adds a listener, which receives one message at a time. */
+	void subscribe(Consumer<byte[]> listener);
+
+}
