@@ -1,6 +1,7 @@
 package io.clusterboot.sample.page;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -20,6 +22,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.sample.SampleApplication;
@@ -65,6 +69,9 @@ class ClusterPageTests {
 
 	@MockitoBean
 	private ClusterJobs jobs;
+
+	@MockitoBean
+	private DefaultClusterTopics topics;
 
 	@LocalServerPort
 	private int port;
@@ -117,6 +124,28 @@ class ClusterPageTests {
 		assertThat(page.locator("#owners tbody tr").first()).containsText("127.0.0.1:7003");
 		assertThat(page.locator("#owners tbody tr").last()).containsText("lock");
 		assertThat(page.locator("#no-owners")).isHidden();
+	}
+
+	@Test
+	void showsTopicsOnlyIfThereAreSome() {
+		this.cluster.publish();
+		Page page = open();
+		page.waitForResponse("**/topics", () -> assertThat(nodes(page)).hasCount(3));
+		assertThat(page.locator("#topic-card")).isHidden();
+		String markup = "<img src=x onerror=alert(1)>";
+		given(this.topics.statistics())
+			.willReturn(List.of(topic(markup, 0, 900), topic("prices", 2, 42_000), topic("x".repeat(200), 0, 0)));
+		Locator rows = page.locator("#topics tbody tr");
+		assertThat(rows.first().locator("> *"))
+			.hasText(new String[] { markup, "1,000", "2,000", "3", "4", "5", "65,536", "0", "0 s" });
+		assertThat(page.locator("#topics .bad")).hasText(new String[] { "2", "42 s" });
+		assertThat(new AxeBuilder(page).include("#topic-card").analyze().getViolations()).isEmpty();
+		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-topics.png")).setFullPage(true));
+	}
+
+	private static TopicStatistics topic(String name, int laggingMembers, long behindMillis) {
+		return new TopicStatistics(name, 1, 1000, 2000, 3, 4, 5, 65_536, laggingMembers,
+				Duration.ofMillis(behindMillis));
 	}
 
 	@Test
@@ -249,10 +278,12 @@ class ClusterPageTests {
 
 	@Test
 	void fitsANarrowScreen() {
+		given(this.topics.statistics()).willReturn(List.of(topic("x".repeat(200), 0, 0)));
 		this.cluster.publish();
 		Page page = chromium.open(new NewContextOptions().setViewportSize(390, 844));
 		page.navigate("http://localhost:" + this.port + "/actuator/cluster/dashboard");
 		assertThat(nodes(page)).hasCount(3);
+		assertThat(page.locator("#topics")).isVisible();
 		Object overflow = page.evaluate("() => document.documentElement.scrollWidth - innerWidth");
 		assertThat((Integer) overflow).isLessThanOrEqualTo(0);
 	}

@@ -24,6 +24,7 @@ import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
@@ -72,6 +73,8 @@ public class ClusterEndpoint {
 
 	private @Nullable ClusterJobs jobs;
 
+	private @Nullable DefaultClusterTopics topics;
+
 	/**
 	 * Create a new endpoint.
 	 * @param cluster the cluster
@@ -98,6 +101,11 @@ public class ClusterEndpoint {
 	@Autowired(required = false)
 	void setClusterJobs(ClusterJobs jobs) {
 		this.jobs = jobs;
+	}
+
+	@Autowired(required = false)
+	void setClusterTopics(DefaultClusterTopics topics) {
+		this.topics = topics;
 	}
 
 	/**
@@ -211,6 +219,11 @@ public class ClusterEndpoint {
 
 	TrafficDescriptor traffic() {
 		return TrafficDescriptor.of((this.messenger != null) ? this.messenger.traffic() : List.of());
+	}
+
+	TopicDescriptor.Overview describeTopics() {
+		return new TopicDescriptor.Overview((this.topics != null)
+				? this.topics.statistics().stream().map(TopicDescriptor::of).toList() : List.of());
 	}
 
 	JobDescriptor.Overview describeJobs() {

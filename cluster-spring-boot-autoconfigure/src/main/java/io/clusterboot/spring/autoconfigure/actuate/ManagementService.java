@@ -26,7 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
  * of the web endpoint.
  */
 @RegisterReflectionForBinding({ ManagementService.Response.class, ClusterDescriptor.class, HistoryDescriptor.class,
-		ExplanationDescriptor.class, TrafficDescriptor.class, JobDescriptor.Overview.class, Problem.class })
+		ExplanationDescriptor.class, TrafficDescriptor.class, TopicDescriptor.Overview.class,
+		JobDescriptor.Overview.class, Problem.class })
 final class ManagementService {
 
 	private static final int MAX_THREADS = 4;

@@ -26,6 +26,7 @@ sealed interface Query {
 			case 1 -> Optional.of(switch (path[0]) {
 				case "history" -> new History();
 				case "traffic" -> new Traffic();
+				case "topics" -> new Topics();
 				case "jobs" -> new Jobs();
 				default -> new MemberAt(path[0]);
 			});
@@ -65,6 +66,16 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.traffic();
+		}
+
+	}
+
+	/** The topics of this node. */
+	record Topics() implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.describeTopics();
 		}
 
 	}

@@ -1,4 +1,4 @@
-import { EventList, absentVoters, drawDetails, drawMembers, drawOwners, drawVotes } from "./panels.js";
+import { EventList, absentVoters, drawDetails, drawMembers, drawOwners, drawTopics, drawVotes } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
@@ -8,6 +8,7 @@ import { drawTraffic, withRates } from "./traffic.js";
 const CLUSTER_INTERVAL_MILLIS = 1_000;
 const TRAFFIC_INTERVAL_MILLIS = 1_000;
 const HISTORY_INTERVAL_MILLIS = 2_000;
+const TOPICS_INTERVAL_MILLIS = 2_000;
 const JOBS_INTERVAL_MILLIS = 1_000;
 /** The answer grows with the number of jobs, so the page asks less often. */
 const INTERVAL_PER_JOB_MILLIS = 2;
@@ -47,6 +48,14 @@ async function refreshJobs() {
 	jobList.draw(answer?.jobs);
 	clearTimeout(jobsTimer);
 	jobsTimer = setTimeout(refreshJobs, JOBS_INTERVAL_MILLIS + jobList.size * INTERVAL_PER_JOB_MILLIS);
+}
+
+async function refreshTopics() {
+	const answer = await read("topics").catch(() => null);
+	if (answer) {
+		drawTopics(byId("topic-card"), byId("topics").tBodies[0], answer.topics);
+	}
+	setTimeout(refreshTopics, TOPICS_INTERVAL_MILLIS);
 }
 
 async function refreshTraffic() {
@@ -187,4 +196,5 @@ byId("why").addEventListener("submit", async (event) => {
 refreshHistory();
 refreshCluster();
 refreshJobs();
+refreshTopics();
 refreshTraffic();

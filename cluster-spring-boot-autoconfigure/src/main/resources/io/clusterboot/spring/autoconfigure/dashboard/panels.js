@@ -1,5 +1,5 @@
 /**
- * Shows the details of a member, the history, the votes and the table of members.
+ * Shows the details of a member, the history, the votes, the topics and the table of members.
  */
 
 import { COMMANDS_ALLOWED, moveSingleton } from "./commands.js";
@@ -10,6 +10,8 @@ const COLOUR_OF_ENTRY = {
 	"ended": "LEAVING", "primary-gained": "UP", "primary-lost": "DOWN",
 };
 const ABSENCE = { "refuses": "refuses connections", "silent": "does not answer", "votes-elsewhere": "is in another group" };
+/** A subscriber in a healthy cluster is up to about one second behind. */
+const FAR_BEHIND_SECONDS = 5;
 export const TIME_FORMAT = new Intl.DateTimeFormat([], { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
 	second: "2-digit", hourCycle: "h23" });
 
@@ -93,6 +95,16 @@ export function drawOwners(body, hint, { singletons, locks, keysWait }) {
 	hint.textContent = keysWait ? "Singletons and locks wait for the missing seed nodes."
 		: singletons ? "No member runs a singleton or holds a lock." : "Unknown while there is no leader.";
 	hint.hidden = rows.length > 0;
+}
+
+/** Shows the totals of each topic, and nothing if this node has opened none. */
+export function drawTopics(card, body, topics) {
+	const number = (value, isBad, unit = "") => element("td", isBad ? "number bad" : "number", value.toLocaleString("en") + unit);
+	card.hidden = topics.length === 0;
+	drawItems(body, topics.map(({ behindMillis, ...topic }) => ({ ...topic, behind: Math.floor(behindMillis / 1_000) })),
+		(topic) => row(topic.name, number(topic.published), number(topic.received), number(topic.gaps), number(topic.skipped),
+			number(topic.failed), number(topic.retainedBytes), number(topic.laggingMembers, topic.laggingMembers > 0),
+			number(topic.behind, topic.behind >= FAR_BEHIND_SECONDS, " s")));
 }
 
 export function row(header, ...cells) {

@@ -181,6 +181,7 @@ class ClusterEndpointWebTests {
 		http((mvc) -> {
 			assertThat(mvc.get().uri("/actuator/cluster/history")).bodyJson().isStrictlyEqualTo("{ \"entries\": [] }");
 			assertThat(mvc.get().uri("/actuator/cluster/traffic")).bodyJson().isStrictlyEqualTo("{ \"peers\": [] }");
+			assertThat(mvc.get().uri("/actuator/cluster/topics")).bodyJson().isStrictlyEqualTo("{ \"topics\": [] }");
 			assertThat(mvc.get().uri("/actuator/cluster/127.0.0.1:7946/why")).bodyJson().isStrictlyEqualTo("""
 					{ "address": "127.0.0.1:7946", "member": true, "history": [],
 					  "answer": "127.0.0.1:7946 is a member, with status UP" }""");

@@ -30,6 +30,7 @@ class ManagementServiceTests {
 			''                      | 200 | members
 			history                 | 200 | entries
 			traffic                 | 200 | peers
+			topics                  | 200 | topics
 			jobs                    | 200 | jobs
 			jobs/report             | 404 |
 			127.0.0.1:7947          | 200 | upNumber
