@@ -80,6 +80,17 @@ groups:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           runbook: docs/reference/troubleshooting.md#clustercertificateexpires
 
+      # Outside the primary group a node is always behind, and other alerts report that.
+      - alert: ClusterTopicBehind
+        expr: >
+          (clusterboot_topic_behind_seconds > 30 and on (namespace, instance) clusterboot_primary == 1)
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.name }} is {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
+          runbook: docs/reference/troubleshooting.md#clustertopicbehind
+
   # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
   # A node that has been outside the primary group for a minute does not count, because its view is outdated.
   - name: clusterboot-jobs

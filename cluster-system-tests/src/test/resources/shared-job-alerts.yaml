@@ -34,3 +34,25 @@ tests:
           - { labels: '{alertname="ClusterMembersUnreachable", job="pods", name="billing"}', value: 1 }
           - { labels: '{alertname="ClusterJoinsRejected", job="pods", name="shop"}', value: 1 }
           - { labels: '{alertname="ClusterJoinsRejected", job="pods", name="billing"}', value: 1 }
+
+  - name: a topic that stays behind has an alert, unless its node is outside the primary group
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_node{job="pods", namespace="prod", instance="b", name="billing", status="UP", cluster_id="2", leader="none"}
+        values: 1x9
+      - series: clusterboot_primary{job="pods", namespace="prod", instance="a"}
+        values: 1x9
+      - series: clusterboot_primary{job="pods", namespace="prod", instance="b"}
+        values: 0x9
+      - series: clusterboot_topic_behind_seconds{job="pods", namespace="prod", instance="a", topic="blocked"}
+        values: 0+60x9
+      - series: clusterboot_topic_behind_seconds{job="pods", namespace="prod", instance="a", topic="healthy"}
+        values: 1x4 45 1x3
+      - series: clusterboot_topic_behind_seconds{job="pods", namespace="prod", instance="b", topic="cut-off"}
+        values: 0+60x9
+    promql_expr_test:
+      - expr: count by (name, instance, topic) (max_over_time(ALERTS{alertname="ClusterTopicBehind", alertstate="firing"}[9m]))
+        eval_time: 9m
+        exp_samples: [ { labels: '{name="shop", instance="a", topic="blocked"}', value: 1 } ]

@@ -126,8 +126,9 @@ class AlertsIT {
 		awaitJobAlert("ClusterJobFailed", TroubledJobs.FAILING);
 		awaitJobAlert("ClusterJobWithoutMember", "import");
 		awaitJobAlert("ClusterJobOverdue", "stuck");
-		// On loopback no keys wait, and no firewall blocks one direction. The test with
-		// promtool provokes these.
+		// On loopback no keys wait, no firewall blocks one direction, and no listener of
+		// the sample blocks. The tests with promtool provoke these.
+		onProvoked("ClusterTopicBehind");
 		onProvoked("ClusterKeysWait");
 		onProvoked("ClusterMembersUncallable");
 		assertThat(Pattern.compile("alert: (\\w+)")
