@@ -172,10 +172,15 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 	}
 
 	@Override
-	public synchronized void close() {
-		this.finishing = true;
-		if (this.runtime != null) {
-			this.runtime.close();
+	public void close() {
+		TopicRuntime present;
+		synchronized (this) {
+			this.finishing = true;
+			present = this.runtime;
+		}
+		// it completes futures of the application
+		if (present != null) {
+			present.close();
 		}
 	}
 

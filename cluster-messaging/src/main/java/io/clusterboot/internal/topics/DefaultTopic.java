@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,22 @@ public final class DefaultTopic<T> implements Topic<T> {
 		this.counters.published.increment();
 	}
 
+	/**
+	 * Announces that messages may follow, as after the commit of a transaction. Until the
+	 * reservation ends, a node that leaves does not claim to have sent its last message.
+	 * @return an action that ends the reservation; further calls of it have no effect
+	 * @throws UndeliveredException if this node is leaving or has left
+	 */
+	public Runnable reserve() {
+		this.runtime.reserve(this.name);
+		AtomicBoolean open = new AtomicBoolean(true);
+		return () -> {
+			if (open.getAndSet(false)) {
+				this.runtime.release();
+			}
+		};
+	}
+
 	@Override
 	public synchronized TopicSubscription subscribe(TopicListener<? super T> listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
@@ -128,7 +145,8 @@ public final class DefaultTopic<T> implements Topic<T> {
 	/**
 	 * Returns a value of {@link System#nanoTime()} such that the listeners have handled
 	 * all that members published between the subscription and that time, or were notified
-	 * of a gap. It advances once a second, while this node can reach all members.
+	 * of a gap. It advances once a second, while this node can reach all members. A
+	 * member counts from the time at which this node knows that it uses topics.
 	 */
 	public long currentAsOfNanos() {
 		return this.counters.currentAsOfNanos();

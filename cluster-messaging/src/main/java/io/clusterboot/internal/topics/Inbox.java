@@ -191,7 +191,7 @@ final class Inbox<T> {
 		String reason = switch (gap.cause()) {
 			case DISCARDED -> "The publisher no longer has them, because this node was too slow or not connected";
 			case REMOVED -> "The publisher is no longer a member, and has not confirmed its last message";
-			case RETURNED -> "The publisher was not in the cluster of this node for some time";
+			case RETURNED -> "The two nodes were not in the same cluster for some time";
 		};
 		this.log.log((gap.cause() == Delivery.Cause.DISCARDED) ? Level.WARN : Level.INFO, gap.cause().name(),
 				"Messages of " + gap.publisher().address() + " may be missing in topic '" + this.topic + "'. " + reason

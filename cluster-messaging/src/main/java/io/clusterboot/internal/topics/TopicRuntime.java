@@ -18,6 +18,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -90,11 +92,12 @@ final class TopicRuntime {
 		if (cluster instanceof ClusterRuntime node) {
 			node.putInitialMetadata(TopicProtocol.flagOf(process));
 		}
-		this.protocol = new TopicProtocol(cluster.self(), process, limits, new Output(), now());
+		this.protocol = new TopicProtocol(cluster.state(), process, limits, new Output(), now());
+		run(this.protocol::start);
 		// it stays until the messenger closes, so that late frames are not dead letters
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
-		this.events = cluster.subscribe((event) -> run((now) -> this.protocol.onEvent(event, now)));
+		this.events = cluster.subscribe(this::onEvent);
 		Future<?> unused = this.timer.scheduleWithFixedDelay(this::tick, TopicProtocol.TICK_MS, TopicProtocol.TICK_MS,
 				TimeUnit.MILLISECONDS);
 	}
@@ -128,6 +131,15 @@ final class TopicRuntime {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	private void onEvent(ClusterEvent event) {
+		run((now) -> {
+			this.protocol.onEvent(event, now);
+			if (event instanceof MembershipEndedEvent && this.protocol.hasLeft()) {
+				later(() -> fail(new UndeliveredException(Reason.STOPPED, "this node has left its cluster", false)));
+			}
+		});
 	}
 
 	private void tick() {
@@ -165,9 +177,7 @@ final class TopicRuntime {
 				slow = awaitRoom(topic, message.length);
 			}
 			if (!this.protocol.publish(topic, message, now())) {
-				throw new UndeliveredException(Reason.STOPPED,
-						"this node is leaving or has left its cluster, so it cannot publish to topic '" + topic + "'",
-						false);
+				throw leaving(topic);
 			}
 		}
 		finally {
@@ -179,6 +189,21 @@ final class TopicRuntime {
 					+ ". This node no longer waits for them until they catch up, and they are notified of a gap. "
 					+ "Make their listeners faster, or publish less");
 		}
+	}
+
+	private static UndeliveredException leaving(String topic) {
+		return new UndeliveredException(Reason.STOPPED,
+				"this node is leaving or has left its cluster, so it cannot publish to topic '" + topic + "'", false);
+	}
+
+	void reserve(String topic) {
+		if (!read(this.protocol::reserve)) {
+			throw leaving(topic);
+		}
+	}
+
+	void release() {
+		run(this.protocol::release);
 	}
 
 	/** Waits for slow subscribers, and returns those that it has given up on. */

@@ -97,6 +97,20 @@ class ClusterTopicsTests {
 	}
 
 	@Test
+	void aMessageThatIsPublishedRightBeforeTheLeaveArrives() throws Exception {
+		Recorder<String> remote = subscribe(this.there.topic("prices", String.class));
+		Nodes.await("the other flag is known", () -> hasFlag(0, 1));
+		Topic<String> prices = this.here.topic("prices", String.class);
+		prices.publish("only");
+		assertThat(this.here.finish()).succeedsWithin(PATIENT);
+		assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(PATIENT);
+		assertThat(remote.take(1)).containsExactly("only");
+		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(PATIENT)
+			.withThrowableThat()
+			.withMessageContaining("has left");
+	}
+
+	@Test
 	void aMemberWithoutTopicsHasNoFlagAndReceivesNothing() throws Exception {
 		DefaultTopic<String> prices = (DefaultTopic<String>) this.here.topic("prices", String.class);
 		Recorder<String> local = subscribe(prices);

@@ -1,6 +1,7 @@
 package io.clusterboot.simulator.topics;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class CheckingListener {
 
 	private static final long NEVER = Long.MAX_VALUE;
 
-	int gaps;
+	final List<Delivery.Cause> causes = new ArrayList<>();
 
 	/** The virtual time as of which it is current. */
 	long currentAsOf;
@@ -40,6 +41,10 @@ final class CheckingListener {
 		this.owner = owner;
 		this.simulation = simulation;
 		onState(owner.state());
+	}
+
+	int gaps() {
+		return this.causes.size();
 	}
 
 	boolean isReady() {
@@ -67,7 +72,7 @@ final class CheckingListener {
 			}
 		}
 		else if (delivery instanceof Delivery.Gap gap) {
-			this.gaps++;
+			this.causes.add(gap.cause());
 			Progress progress = progress(this.simulation.incarnations.getOrDefault(gap.publisher(), this.owner));
 			progress.gapAt = now();
 		}

@@ -73,7 +73,8 @@ final class TopicProcess implements TopicOutput {
 
 	private void start() {
 		this.state = ClusterState.outside("simulation", this.node.id(), 0, List.of());
-		this.protocol = new TopicProtocol(this.node.id(), this.number, this.simulation.limits, this, now());
+		this.protocol = new TopicProtocol(this.state, this.number, this.simulation.limits, this, now());
+		this.protocol.start(now());
 		for (String topic : TopicSimulation.TOPICS) {
 			subscribe(topic);
 			publish(topic);
@@ -93,6 +94,15 @@ final class TopicProcess implements TopicOutput {
 		});
 	}
 
+	/** Begins a transaction that publishes after a time. */
+	void commitAfter(String topic, long millis) {
+		assertThat(this.protocol.reserve()).isTrue();
+		after(millis, () -> {
+			publishOne(topic);
+			this.protocol.release(now());
+		});
+	}
+
 	void blockListener(String topic, long millis) {
 		this.busyUntil.merge(topic, this.simulation.cluster.now() + millis, Math::max);
 	}
@@ -105,15 +115,18 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	private void publish(String topic) {
-		List<Long> times = this.published.get(topic);
 		int burst = (this.random.nextInt(20) == 0) ? 40 : 1;
 		for (int i = 0; i < burst && this.simulation.publishing; i++) {
-			byte[] message = ByteBuffer.allocate(Integer.BYTES).putInt(times.size()).array();
-			if (this.protocol.publish(topic, message, now())) {
-				times.add(this.simulation.cluster.now());
-			}
+			publishOne(topic);
 		}
 		after(this.random.nextInt(400), () -> publish(topic));
+	}
+
+	private void publishOne(String topic) {
+		List<Long> times = this.published.get(topic);
+		if (this.protocol.publish(topic, ByteBuffer.allocate(Integer.BYTES).putInt(times.size()).array(), now())) {
+			times.add(this.simulation.cluster.now());
+		}
 	}
 
 	long now() {

@@ -5,6 +5,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
+import io.clusterboot.internal.topics.protocol.Delivery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,55 @@ class TopicsTests {
 	}
 
 	@Test
+	void aMemberThatLeavesWaitsForItsTransactionsButNotForSlowListeners() {
+		forSeeds(1, USUAL, (seed) -> {
+			SimulatedNode node = this.cluster.node(3);
+			this.topics.process(this.cluster.node(0)).blockListener("first", 20_000);
+			this.cluster.runFor(10_000);
+			this.topics.publishing = false;
+			List<Long> published = this.topics.process(node).published.get("first");
+			int before = published.size();
+			this.topics.process(node).commitAfter("first", 1000);
+			node.leave();
+			this.cluster.runUntil("left", 2000, () -> !node.isRunning());
+			assertThat(published).hasSize(before + 1);
+			this.cluster.runFor(10_000);
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 0);
+		});
+	}
+
+	@Test
+	void aTransactionThatOutlastsTheLeaveCausesAGap() {
+		forSeeds(1, USUAL, (seed) -> {
+			SimulatedNode node = this.cluster.node(3);
+			this.topics.process(node).commitAfter("first", 60_000);
+			node.leave();
+			this.cluster.runUntil("left", 6000, () -> !node.isRunning());
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 1);
+		});
+	}
+
+	@Test
+	void aMemberThatRejoinsGetsAGapAlthoughAllPublishersWereReplaced() {
+		forSeeds(1, USUAL, (seed) -> {
+			SimulatedNode away = this.cluster.node(3);
+			away.pause();
+			this.cluster.runUntil("removed", 60_000, () -> this.cluster.agreedOn(this.cluster.without(away)));
+			for (SimulatedNode node : this.cluster.without(away)) {
+				node.leave();
+				this.cluster.runUntil("left", 10_000, () -> !node.isRunning());
+				this.topics.start(node);
+				this.cluster.runUntil("joined", 60_000, () -> this.cluster.agreedOn(this.cluster.without(away)));
+			}
+			away.resume();
+			settle();
+			assertThat(this.topics.process(away).listeners.get("first").causes).contains(Delivery.Cause.RETURNED);
+		});
+	}
+
+	@Test
 	void aShortCutIsReplayedWithoutAGap() {
 		forSeeds(1, USUAL, (seed) -> {
 			cutOff(this.cluster.node(3));
@@ -54,7 +104,7 @@ class TopicsTests {
 			this.cluster.runFor(3000);
 			assertThat(listeners()).allMatch((listener) -> listener.currentAsOf <= cutAt);
 			settle();
-			assertThat(listeners()).allMatch((listener) -> listener.gaps == 0);
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 0);
 		});
 	}
 
@@ -63,7 +113,7 @@ class TopicsTests {
 		forSeeds(1, USUAL, (seed) -> {
 			this.cluster.node(3).crash();
 			settle();
-			assertThat(listeners()).allMatch((listener) -> listener.gaps == 1);
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 1);
 		});
 	}
 
@@ -78,7 +128,7 @@ class TopicsTests {
 			assertThat(this.cluster.node(0).state().member(node.id()).orElseThrow().metadata()).isEmpty();
 			node.crash();
 			settle();
-			assertThat(listeners()).allMatch((listener) -> listener.gaps == 1);
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 1);
 		});
 	}
 
@@ -91,8 +141,8 @@ class TopicsTests {
 			assertThat(blocked.listeners.get("first").currentAsOf).isLessThan(this.cluster.now() - 30_000);
 			assertThat(blocked.listeners.get("second").currentAsOf).isGreaterThan(this.cluster.now() - 1200);
 			settle();
-			assertThat(blocked.listeners.get("first").gaps).isPositive();
-			assertThat(gapsOf(blocked)).isEqualTo(blocked.listeners.get("first").gaps);
+			assertThat(blocked.listeners.get("first").gaps()).isPositive();
+			assertThat(gapsOf(blocked)).isEqualTo(blocked.listeners.get("first").gaps());
 		});
 	}
 
@@ -159,7 +209,7 @@ class TopicsTests {
 	}
 
 	private static int gapsOf(TopicProcess process) {
-		return process.listeners.values().stream().mapToInt((listener) -> listener.gaps).sum();
+		return process.listeners.values().stream().mapToInt((listener) -> listener.gaps()).sum();
 	}
 
 	private void forSeeds(int count, TopicLimits limits, LongConsumer test) {

@@ -84,10 +84,6 @@ final class Cursor {
 	}
 
 	void onBatch(Batch batch) {
-		// a publisher that keeps to its window sends less
-		if (this.unhandledBytes >= 2L * this.windowBytes) {
-			return;
-		}
 		skipTo(batch.oldest());
 		long end = batch.position() + batch.messages().remaining();
 		if (batch.position() <= this.received && this.received < end) {
@@ -100,7 +96,7 @@ final class Cursor {
 		checkGoal();
 	}
 
-	void onStatus(Status status, long now) {
+	void onStatus(Status status, boolean hasRoom, long now) {
 		this.confirmed = true;
 		// gaps must not pile up in front of a listener that is blocked
 		if (this.unhandledBytes == 0) {
@@ -110,7 +106,7 @@ final class Cursor {
 		if (status.last()) {
 			this.last = status.end();
 		}
-		if (this.received < status.sent() && this.unhandledBytes < this.windowBytes) {
+		if (this.received < status.sent() && hasRoom) {
 			this.peer.send(new Resend(this.topic, this.subscription, this.received));
 		}
 		// the earlier goal stays, or a cursor that is always slightly behind reaches none

@@ -51,8 +51,8 @@ public sealed interface Delivery {
 		REMOVED,
 
 		/**
-		 * The publisher is a member again. Meanwhile, it may have been in a group with
-		 * members that no longer exist.
+		 * The publisher or this node is a member again. Meanwhile, the other side may
+		 * have had members that no longer exist.
 		 */
 		RETURNED
 

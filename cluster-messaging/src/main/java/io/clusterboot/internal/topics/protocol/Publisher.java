@@ -153,11 +153,15 @@ final class Publisher {
 		this.feeds.values().removeIf((feed) -> feed.log.end() == 0 && feed.readers.isEmpty());
 	}
 
-	/** Sends the end marks. */
+	/** Sends the remaining messages and the end marks. */
 	void close() {
 		this.closed = true;
-		this.feeds.values()
-			.forEach((feed) -> feed.readers.values().forEach((reader) -> reader.sendStatus(TopicFrame.UNASKED, true)));
+		for (Feed feed : this.feeds.values()) {
+			for (Reader reader : feed.readers.values()) {
+				reader.sendStatus(TopicFrame.UNASKED, true);
+				reader.push(true);
+			}
+		}
 	}
 
 	boolean isClosed() {

@@ -70,10 +70,12 @@ final class Reader {
 		}
 	}
 
-	/** Sends what the window allows, and after the last message the end mark. */
+	/**
+	 * Sends what the window allows. A process that leaves cannot wait for listeners, so
+	 * it sends all messages, and then the end mark.
+	 */
 	void push(boolean last) {
-		while (Math.max(this.sent, oldest()) < this.log.end() && this.unacknowledgedBytes < this.windowBytes
-				&& this.unacknowledged.size() < TopicLimits.WINDOW_BATCHES) {
+		while (Math.max(this.sent, oldest()) < this.log.end() && ((last && !this.lagging) || hasRoom())) {
 			long position = Math.max(this.sent, oldest());
 			ByteBuffer messages = this.log.read(position);
 			this.sent = position + messages.remaining();
@@ -84,6 +86,10 @@ final class Reader {
 				sendStatus(TopicFrame.UNASKED, true);
 			}
 		}
+	}
+
+	private boolean hasRoom() {
+		return this.unacknowledgedBytes < this.windowBytes && this.unacknowledged.size() < TopicLimits.WINDOW_BATCHES;
 	}
 
 	void sendStatus(long polledAt, boolean last) {

@@ -27,7 +27,7 @@ final class Subscription {
 
 	private final String topic;
 
-	private final int windowBytes;
+	private final TopicLimits limits;
 
 	private final TopicOutput output;
 
@@ -35,14 +35,17 @@ final class Subscription {
 
 	private final Map<Long, Cursor> former = new LinkedHashMap<>();
 
+	/** Windows do not bound this, because it includes the messages of former members. */
+	private long unhandledBytes;
+
 	private boolean ready;
 
 	private long currentAsOf;
 
-	Subscription(String topic, long number, int windowBytes, TopicOutput output, long now) {
+	Subscription(String topic, long number, TopicLimits limits, TopicOutput output, long now) {
 		this.topic = topic;
 		this.number = number;
-		this.windowBytes = windowBytes;
+		this.limits = limits;
 		this.output = output;
 		this.currentAsOf = now;
 	}
@@ -50,7 +53,7 @@ final class Subscription {
 	void onAppeared(Peer peer, long now) {
 		Cursor cursor = this.former.remove(peer.process);
 		if (cursor == null) {
-			cursor = new Cursor(this.topic, this.number, peer, this.windowBytes, this::deliver);
+			cursor = new Cursor(this.topic, this.number, peer, this.limits.windowBytes(), this::deliver);
 		}
 		else {
 			deliver(new Delivery.Gap(peer.id, Cause.RETURNED));
@@ -80,17 +83,26 @@ final class Subscription {
 		deliver(new Delivery.Gap(publisher, Cause.REMOVED));
 	}
 
+	/** Reports a loss for which there is no cursor, once something is promised. */
+	void onUnknownLoss(NodeId publisher, Cause cause) {
+		if (this.ready) {
+			deliver(new Delivery.Gap(publisher, cause));
+		}
+	}
+
 	void onFrame(Peer peer, ToSubscriber frame, long now) {
 		Cursor cursor = this.cursors.get(peer.process);
-		if (cursor != null && frame instanceof Batch batch) {
+		boolean hasRoom = this.unhandledBytes < this.limits.totalBytes();
+		if (cursor != null && hasRoom && frame instanceof Batch batch) {
 			cursor.onBatch(batch);
 		}
 		else if (cursor != null && frame instanceof Status status) {
-			cursor.onStatus(status, now);
+			cursor.onStatus(status, hasRoom, now);
 		}
 	}
 
 	void onHandled(Delivery.Messages messages) {
+		this.unhandledBytes -= messages.messages().remaining();
 		Cursor cursor = this.cursors.get(messages.process());
 		cursor = (cursor != null) ? cursor : this.former.get(messages.process());
 		if (cursor != null) {
@@ -130,10 +142,6 @@ final class Subscription {
 		}
 	}
 
-	boolean isReady() {
-		return this.ready;
-	}
-
 	boolean hasEnded(Peer peer) {
 		Cursor cursor = this.cursors.get(peer.process);
 		return cursor == null || cursor.hasEnded();
@@ -144,6 +152,9 @@ final class Subscription {
 	}
 
 	private void deliver(Delivery delivery) {
+		if (delivery instanceof Delivery.Messages messages) {
+			this.unhandledBytes += messages.messages().remaining();
+		}
 		this.output.deliver(this.topic, this.number, delivery);
 	}
 

@@ -4,7 +4,8 @@ package io.clusterboot.internal.topics.protocol;
  * The limits of topics.
  *
  * @param logBytes what a process retains of one topic
- * @param totalBytes what it retains of all topics together
+ * @param totalBytes what it retains of all topics together, and what may wait for the
+ * listeners of one topic
  * @param batchBytes the size up to which messages share a batch
  * @param windowBytes a publisher sends no further batch of a topic to a subscriber that
  * has not acknowledged this much

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -65,9 +66,7 @@ public final class TopicProtocol {
 
 	private final Peer self;
 
-	private @Nullable ClusterState state;
-
-	private boolean member;
+	private ClusterState state;
 
 	private @Nullable NodeId announcedAs;
 
@@ -78,20 +77,49 @@ public final class TopicProtocol {
 	/** The last poll at which all members were known and reachable. */
 	private long completeAsOf = Validity.NEVER;
 
+	/** The number of messages that are promised, and neither published nor given up. */
+	private int reservations;
+
+	private boolean finishing;
+
 	private long finishDeadline;
 
 	private boolean finished;
 
 	/**
 	 * Creates the protocol.
+	 * @param initial the state of the cluster; later states arrive with their events
 	 * @param process a random number that identifies this process
 	 */
-	public TopicProtocol(NodeId self, long process, TopicLimits limits, TopicOutput output, long now) {
-		this.self = new Peer(process, self, (to, frame) -> this.loopback.add(frame));
+	public TopicProtocol(ClusterState initial, long process, TopicLimits limits, TopicOutput output, long now) {
+		this.self = new Peer(process, initial.self(), (to, frame) -> this.loopback.add(frame));
 		this.limits = limits;
 		this.output = output;
 		this.publisher = new Publisher(limits);
 		this.nextPollAt = now;
+		this.state = initial;
+	}
+
+	/** Reads the initial state. Call it before any other method. */
+	public void start(long now) {
+		onState(this.state, now);
+	}
+
+	/**
+	 * Holds back the end marks for a message that may follow, as after a commit.
+	 * @return false if this process is about to leave
+	 */
+	public boolean reserve() {
+		if (!this.finishing) {
+			this.reservations++;
+		}
+		return !this.finishing;
+	}
+
+	/** Ends a reservation. */
+	public void release(long now) {
+		this.reservations--;
+		advanceFinish(now);
 	}
 
 	/**
@@ -119,10 +147,10 @@ public final class TopicProtocol {
 
 	/**
 	 * Publishes a message that fits into a log.
-	 * @return false if this process has sent its end marks
+	 * @return false if this process has sent its end marks, or has left
 	 */
 	public boolean publish(String topic, byte[] message, long now) {
-		if (this.publisher.isClosed()) {
+		if (this.publisher.isClosed() || hasLeft()) {
 			return false;
 		}
 		this.publisher.publish(topic, message, now);
@@ -135,8 +163,7 @@ public final class TopicProtocol {
 	 * @param own whether it also receives the messages of this process
 	 */
 	public void subscribe(String topic, boolean own, long now) {
-		Subscription added = new Subscription(topic, ++this.subscriptionCount, this.limits.windowBytes(), this.output,
-				now);
+		Subscription added = new Subscription(topic, ++this.subscriptionCount, this.limits, this.output, now);
 		this.subscriptions.put(topic, added);
 		if (own) {
 			added.onAppeared(this.self, now);
@@ -206,7 +233,7 @@ public final class TopicProtocol {
 	}
 
 	private void report(Subscription subscription) {
-		if (this.member) {
+		if (this.state.selfMember().isPresent()) {
 			subscription.report(this.completeAsOf);
 		}
 	}
@@ -227,7 +254,6 @@ public final class TopicProtocol {
 	private void onState(ClusterState next, long now) {
 		this.state = next;
 		this.self.id = next.self();
-		this.member = next.selfMember().isPresent();
 		for (Member other : next.members()) {
 			if (other.id().equals(next.self())) {
 				onOwnMember(other, now);
@@ -241,6 +267,11 @@ public final class TopicProtocol {
 
 	private void onOwnMember(Member own, long now) {
 		if (!own.id().equals(this.announcedAs)) {
+			if (this.announcedAs != null) {
+				NodeId any = Objects.requireNonNullElse(this.state.oldest(), own.id());
+				this.subscriptions.values()
+					.forEach((subscription) -> subscription.onUnknownLoss(any, Delivery.Cause.RETURNED));
+			}
 			this.announcedAs = own.id();
 			this.output.announce(flagOf(this.self.process));
 		}
@@ -274,11 +305,9 @@ public final class TopicProtocol {
 		Peer peer = this.peers.get(id);
 		if (peer == null) {
 			// it may have published before its flag arrived. A leave spreads the flag
-			if (!left && !this.publisher.isClosed()) {
+			if (!left && !hasLeft()) {
 				this.subscriptions.values()
-					.stream()
-					.filter(Subscription::isReady)
-					.forEach((subscription) -> subscription.onRemoved(id));
+					.forEach((subscription) -> subscription.onUnknownLoss(id, Delivery.Cause.REMOVED));
 			}
 		}
 		else if (left && !hasEnded(peer)) {
@@ -295,8 +324,7 @@ public final class TopicProtocol {
 		this.peers.remove(peer.id);
 		this.publisher.onGone(peer);
 		for (Subscription subscription : this.subscriptions.values()) {
-			// a node that leaves has chosen to receive nothing further
-			if (subscription.onGone(peer) && !this.publisher.isClosed()) {
+			if (subscription.onGone(peer) && !hasLeft()) {
 				subscription.onRemoved(peer.id);
 			}
 		}
@@ -325,8 +353,7 @@ public final class TopicProtocol {
 			report(subscription);
 		}
 		loop(now);
-		checkFinished(now);
-		askToConfirm();
+		advanceFinish(now);
 	}
 
 	/** Behind an unreachable member, there may be further ones that are not known. */
@@ -337,29 +364,45 @@ public final class TopicProtocol {
 					|| this.peers.containsKey(other.id())));
 	}
 
-	/** Publishes nothing further, and sends the remaining messages and the end marks. */
+	/**
+	 * Sends the remaining messages and the end marks, as soon as no reservation is open.
+	 * If that takes too long, the node leaves without them, which causes gaps.
+	 */
 	public void finish(long now) {
-		if (!this.publisher.isClosed()) {
-			this.publisher.close();
+		if (!this.finishing) {
+			this.finishing = true;
 			this.finishDeadline = now + FINISH_TIMEOUT_MS;
-			loop(now);
-			checkFinished(now);
-			askToConfirm();
+			advanceFinish(now);
 		}
 	}
 
-	private void askToConfirm() {
+	private void advanceFinish(long now) {
+		if (this.finishing && this.reservations == 0 && !this.publisher.isClosed()) {
+			this.publisher.close();
+			loop(now);
+		}
+		checkFinished(now);
 		if (this.publisher.isClosed() && !this.finished) {
 			unconfirmed().forEach((peer) -> peer.send(new Finishing()));
 		}
 	}
 
 	private void checkFinished(long now) {
-		if (this.publisher.isClosed() && !this.finished
-				&& (now >= this.finishDeadline || unconfirmed().findAny().isEmpty())) {
+		if (this.finishing && !this.finished && (now >= this.finishDeadline || isConfirmed())) {
 			this.finished = true;
 			this.output.onFinished();
 		}
+	}
+
+	/** Without its flag, members would take the leave for that of a silent node. */
+	private boolean isConfirmed() {
+		return this.publisher.isClosed() && unconfirmed().findAny().isEmpty()
+				&& this.state.selfMember().map((own) -> processOf(own).isPresent()).orElse(true);
+	}
+
+	/** Returns whether this node has chosen to receive nothing further. */
+	public boolean hasLeft() {
+		return this.finishing && this.state.selfMember().isEmpty();
 	}
 
 	private Stream<Peer> unconfirmed() {
