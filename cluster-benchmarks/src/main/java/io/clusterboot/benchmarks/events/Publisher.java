@@ -127,12 +127,14 @@ final class Publisher {
 	}
 
 	private boolean awaitProgress(long sequence, Duration timeout) {
+		if (this.scoreboard.progress() < sequence) {
+			this.client.flush();
+		}
 		long start = System.nanoTime();
 		while (this.scoreboard.progress() < sequence) {
 			if (System.nanoTime() - start > timeout.toNanos()) {
 				return false;
 			}
-			this.client.flush();
 			LockSupport.parkNanos(POLL_NANOS);
 		}
 		return true;
