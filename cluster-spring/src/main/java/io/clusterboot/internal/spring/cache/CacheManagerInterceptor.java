@@ -39,8 +39,7 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 			return getCache(name);
 		}
 		if (arguments.length == 0 && method.equals("resetCaches")) {
-			resetCaches();
-			return null;
+			return resetCaches(invocation);
 		}
 		return invocation.proceed();
 	}
@@ -55,6 +54,10 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 			return new CacheView(shared, cache);
 		}
 		Cache target = Transactions.targetOf(cache);
+		if (target instanceof CacheView view) {
+			// This manager delegates to another bean, and may keep its view
+			return Transactions.replaceTarget(cache, view.renew());
+		}
 		if (!shared.local().hasTarget(target) && !cover(name, target, shared.local())) {
 			return cache;
 		}
@@ -63,10 +66,6 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	/** Returns whether the cache has become a target. */
 	private boolean cover(String name, Cache cache, CoveredCache local) {
-		if (cache instanceof CacheView) {
-			// This manager delegates to another bean
-			return false;
-		}
 		Optional<String> obstacle = CacheProviders.findObstacle(cache)
 			.or(() -> isStable(name, cache) ? Optional.empty() : Optional.of(UNSTABLE));
 		if (obstacle.isEmpty()) {
@@ -91,10 +90,10 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 	}
 
 	/** Managers reset the provider's caches directly, and may forget their names. */
-	private void resetCaches() {
+	private @Nullable Object resetCaches(MethodInvocation invocation) throws Throwable {
 		List<String> names = this.manager.getCacheNames().stream().filter(this.caches.names()::contains).toList();
 		try {
-			this.manager.resetCaches();
+			return invocation.proceed();
 		}
 		finally {
 			for (String name : names) {

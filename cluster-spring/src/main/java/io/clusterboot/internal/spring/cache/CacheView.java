@@ -42,6 +42,15 @@ public final class CacheView implements Cache {
 		return this.target;
 	}
 
+	/** Returns another view of the same cache, without the misses of this one. */
+	CacheView renew() {
+		return new CacheView(this.shared, this.target);
+	}
+
+	void evictLocally(Object key) {
+		this.local.evict(key);
+	}
+
 	@Override
 	public String getName() {
 		return this.target.getName();

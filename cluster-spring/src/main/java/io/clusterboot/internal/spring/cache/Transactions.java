@@ -1,5 +1,11 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.core.Ordered;
@@ -16,7 +22,9 @@ final class Transactions {
 			"org.springframework.transaction.support.TransactionSynchronizationManager",
 			Transactions.class.getClassLoader());
 
-	private static final String DECORATOR = "org.springframework.cache.transaction.TransactionAwareCacheDecorator";
+	private static final boolean DECORATOR_PRESENT = PRESENT
+			&& ClassUtils.isPresent("org.springframework.cache.transaction.TransactionAwareCacheDecorator",
+					Transactions.class.getClassLoader());
 
 	private Transactions() {
 	}
@@ -30,16 +38,16 @@ final class Transactions {
 	 * Replaces a cache, or the cache inside a transaction-aware decorator. Outside it, a
 	 * view would check a put long before the decorator performs it.
 	 */
-	static Cache replaceTarget(Cache cache, Cache replacement) {
-		return isDecorator(cache) ? Decorators.decorate(replacement) : replacement;
+	static Cache replaceTarget(Cache cache, CacheView replacement) {
+		return isDecorator(cache) ? Decorator.of(replacement) : replacement;
 	}
 
 	static Cache targetOf(Cache cache) {
-		return isDecorator(cache) ? Decorators.targetOf(cache) : cache;
+		return isDecorator(cache) ? targetOf(Decorator.unwrap(cache)) : cache;
 	}
 
 	private static boolean isDecorator(Cache cache) {
-		return cache.getClass().getName().equals(DECORATOR);
+		return DECORATOR_PRESENT && Decorator.isInstance(cache);
 	}
 
 	@FunctionalInterface
@@ -95,14 +103,53 @@ final class Transactions {
 
 	}
 
-	private static final class Decorators {
+	/**
+	 * Spring's decorator stores a synchronized load at once, but drops the evictions of a
+	 * transaction that is rolled back. A value that was never committed would remain.
+	 */
+	private static final class Decorator extends TransactionAwareCacheDecorator {
 
-		static Cache decorate(Cache target) {
-			return new TransactionAwareCacheDecorator(target);
+		private final CacheView view;
+
+		private Decorator(CacheView view) {
+			super(view);
+			this.view = view;
 		}
 
-		static Cache targetOf(Cache decorator) {
-			return Transactions.targetOf(((TransactionAwareCacheDecorator) decorator).getTargetCache());
+		static Cache of(CacheView view) {
+			return new Decorator(view);
+		}
+
+		static boolean isInstance(Cache cache) {
+			return cache.getClass() == TransactionAwareCacheDecorator.class || cache instanceof Decorator;
+		}
+
+		static Cache unwrap(Cache decorator) {
+			return ((TransactionAwareCacheDecorator) decorator).getTargetCache();
+		}
+
+		@Override
+		public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
+			return super.get(key, () -> {
+				evictAfterRollback(key);
+				return valueLoader.call();
+			});
+		}
+
+		@Override
+		public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
+			return super.retrieve(key, () -> {
+				evictAfterRollback(key);
+				return valueLoader.get();
+			});
+		}
+
+		private void evictAfterRollback(Object key) {
+			defer((committed) -> {
+				if (!committed) {
+					this.view.evictLocally(key);
+				}
+			});
 		}
 
 	}

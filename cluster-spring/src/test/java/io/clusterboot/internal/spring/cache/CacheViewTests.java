@@ -57,6 +57,11 @@ class CacheViewTests {
 		return new CacheView(this.shared, this.target);
 	}
 
+	private Cache transactionAware() {
+		return Transactions.replaceTarget(new TransactionAwareCacheDecorator(this.target),
+				new CacheView(this.shared, this.target));
+	}
+
 	private Object stored(Object key) {
 		return this.target.get(key, Object.class);
 	}
@@ -251,15 +256,27 @@ class CacheViewTests {
 	@Test
 	void deferredPutsOfATransactionAwareCacheAreChecked() {
 		inTransaction(true, () -> {
-			Cache load = new TransactionAwareCacheDecorator(view());
+			Cache load = transactionAware();
 			load.get("a");
 			load.put("a", "old");
 			this.shared.onInvalidation(OF_A);
-			new TransactionAwareCacheDecorator(view()).put("b", "new");
+			transactionAware().put("b", "new");
 		});
 		assertThat(stored("a")).isNull();
 		assertThat(stored("b")).isEqualTo("new");
 		assertThat(this.sent).hasSize(1);
+	}
+
+	@Test
+	void synchronizedLoadOfATransactionAwareCacheDoesNotOutliveARollback() {
+		inTransaction(false, () -> {
+			transactionAware().evict("a");
+			transactionAware().get("a", () -> "uncommitted");
+			transactionAware().retrieve("b", () -> CompletableFuture.completedFuture("uncommitted")).join();
+		});
+		inTransaction(true, () -> transactionAware().get("c", () -> "committed"));
+		assertThat(List.of("a", "b", "c")).map(this::stored).containsExactly(null, null, "committed");
+		assertThat(this.sent).isEmpty();
 	}
 
 	@Test
