@@ -116,7 +116,8 @@ class ClusterWebSocketAutoConfigurationTests {
 		ApplicationContext first = start(OneBrokerThread.class, TOPICS);
 		Browser browser = new Browser(start(ManyBrokerThreads.class, TOPICS), null, "/topic/news");
 		Chat.awaitReady(this.nodes);
-		List<String> texts = IntStream.range(0, 10_000).mapToObj(String::valueOf).toList();
+		// Spring closes a session that is more than 512 KB behind.
+		List<String> texts = IntStream.range(0, 2000).mapToObj(String::valueOf).toList();
 		texts.forEach((text) -> template(first).convertAndSend("/topic/news", text));
 		template(first).convertAndSend("/topic/news", "end");
 		assertThat(browser.readUntil("end")).isEqualTo(texts);
@@ -142,6 +143,8 @@ class ClusterWebSocketAutoConfigurationTests {
 		ApplicationContext node = start(Chat.class, TOPICS);
 		Chat.awaitReady(this.nodes);
 		Browser browser = new Browser(node, null, "/topic/news");
+		// The order of a shutdown, during which the broker still runs.
+		node.getBean(DefaultClusterTopics.class).finish().join();
 		node.getBean(Cluster.class).leave().join();
 		template(node).convertAndSend("/topic/news", "template");
 		browser.send("/topic/news", "end");

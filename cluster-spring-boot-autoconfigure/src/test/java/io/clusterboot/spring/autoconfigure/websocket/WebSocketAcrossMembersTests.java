@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.AfterAll;
@@ -122,9 +123,11 @@ class WebSocketAcrossMembersTests {
 
 	@Test
 	void userReceivesOneCopyOnEachConnection() throws Exception {
+		long before = published(second);
 		this.template.convertAndSendToUser("ann", "/queue/mail", "template");
 		this.annHere.send("/app/me", "reply");
 		assertReceived(List.of("template", "reply"), List.of("template", "reply"), List.of());
+		assertThat(published(second)).as("copies for sessions are not published").isEqualTo(before);
 	}
 
 	@Test
@@ -192,6 +195,10 @@ class WebSocketAcrossMembersTests {
 		assertThat(this.annHere.readUntil("end")).as("Ann on the first member").isEqualTo(annHere);
 		assertThat(this.annThere.readUntil("end")).as("Ann on the second member").isEqualTo(annThere);
 		assertThat(this.bobThere.readUntil("end")).as("Bob on the second member").isEqualTo(bobThere);
+	}
+
+	private static long published(ApplicationContext node) {
+		return node.getBean(DefaultClusterTopics.class).statistics().get(0).published();
 	}
 
 	private Browser browser(ApplicationContext node, String user) throws Exception {
