@@ -1,0 +1,6 @@
+spring:
+  application:
+    name: chat
+clusterboot:
+  websocket:
+    destinations: [ "/topic/**", "/user/**" ]
