@@ -20,6 +20,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterWide @ClusterWide}
@@ -39,6 +40,7 @@ public final class ClusterEventsAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy
 	static ClusterWideAotProcessor clusterWideAotProcessor(ApplicationContext context) {
 		return new ClusterWideAotProcessor(context, packagesOf(context));
 	}

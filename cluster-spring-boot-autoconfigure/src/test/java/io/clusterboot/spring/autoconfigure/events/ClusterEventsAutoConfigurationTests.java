@@ -6,6 +6,8 @@ import java.util.List;
 
 import com.example.audit.Audited;
 import com.example.invalid.InvalidEvents;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.events.InvalidEventTypeException;
@@ -39,6 +41,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.javapoet.ClassName;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -137,6 +140,27 @@ class ClusterEventsAutoConfigurationTests {
 		listenTo(InvalidEvents.WithoutCreator.class);
 		assertThatExceptionOfType(InvalidEventTypeException.class).isThrownBy(this::start)
 			.withMessageContaining("WithoutCreator cannot be read from JSON");
+	}
+
+	@Test
+	@Tag("slow")
+	void eventsWithACustomJsonFormAreAccepted() {
+		@ClusterWide
+		record Code(@JsonValue String value) {
+		}
+		@ClusterWide
+		@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+		record Named(String value) {
+
+			Named {
+				Assert.hasText(value, "'value' must have text");
+			}
+
+		}
+		start();
+		this.context.publishEvent(new Code("a"));
+		this.context.publishEvent(new Named("a"));
+		assertThat(topics()).singleElement().extracting(TopicStatistics::published).isEqualTo(2L);
 	}
 
 	@Test

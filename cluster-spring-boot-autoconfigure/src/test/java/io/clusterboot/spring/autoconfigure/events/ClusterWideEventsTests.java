@@ -10,10 +10,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import brave.Tracing;
+import brave.handler.SpanHandler;
 import com.example.audit.Audited;
 import com.example.audit.Audited.Login;
 import com.example.audit.Audited.Logout;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.TopicStatistics;
+import io.clusterboot.messaging.MessageName;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterWide;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -81,7 +85,8 @@ class ClusterWideEventsTests {
 
 	private static final PlatformTransactionManager TRANSACTIONS = new DataSourceTransactionManager(DATABASE);
 
-	private static final Tracing TRACING = Tracing.newBuilder().build();
+	private static final Tracing TRACING = Tracing.newBuilder().addSpanHandler(new SpanHandler() {
+	}).build();
 
 	private static final Tracer TRACER = new BraveTracer(TRACING.tracer(),
 			new BraveCurrentTraceContext(TRACING.currentTraceContext()));
@@ -278,19 +283,31 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anUnknownTypeIsSkippedAndAnUnreadableEventIsAGap() {
 		@ClusterWide
+		@MessageName("com.example.audit.Audited$Login")
 		record Stranger() {
 		}
 		@ClusterWide
 		record Placed(String order) {
 		}
 		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create())) {
+			long before = skipped();
 			other.publishEvent(new Stranger());
 			other.publishEvent(new Placed("not a number"));
 			other.publishEvent(new Note(END));
 			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("gap in clusterboot.events");
+			assertThat(skipped()).isEqualTo(before + 1);
 		}
+	}
+
+	private static long skipped() {
+		return receiver.getBean(DefaultClusterTopics.class)
+			.statistics()
+			.stream()
+			.mapToLong(TopicStatistics::skipped)
+			.sum();
 	}
 
 	@Test
@@ -326,17 +343,16 @@ class ClusterWideEventsTests {
 	@Test
 	@Tag("slow")
 	void aLazyApplicationPublishesWhileItStartsAndAfterItHasLeft(CapturedOutput output) {
-		AnnotationConfigApplicationContext other = EventNodes.create(Notes.class, Early.class);
+		AnnotationConfigApplicationContext other = EventNodes.create(Notes.class, EarlyAndLate.class);
 		other.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
-		other.getBeanDefinition("clusterWideEventsTests.Early").setLazyInit(false);
+		other.getBeanDefinition("clusterWideEventsTests.EarlyAndLate").setLazyInit(false);
 		try (other) {
 			EventNodes.join(sender, other);
 			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("early");
 			assertThat(received()).isEmpty();
 			Notes local = other.getBean(Notes.class);
 			assertThat(local.untilEnd()).isEmpty();
-			other.getBean(DefaultClusterTopics.class).finish().join();
-			other.publishEvent(new Note("late"));
+			other.close();
 			assertThat(local.texts).containsExactly("late");
 			assertThat(output).contains("A @ClusterWide event was not sent. This node has left");
 		}
@@ -392,6 +408,7 @@ class ClusterWideEventsTests {
 			EventNodes.join(sender, other);
 			sender.publishEvent(new Login("ann"));
 			sender.publishEvent(new Logout("bob"));
+			assertThat(received()).isEmpty();
 			List<Audited> events = other.getBean(Audit.class).events;
 			EventNodes.await(() -> events.size() == 2);
 			assertThat(events).containsExactly(new Login("ann"), new Logout("bob"));
@@ -548,7 +565,12 @@ class ClusterWideEventsTests {
 
 	}
 
-	record Early(ApplicationEventPublisher publisher) implements InitializingBean {
+	record EarlyAndLate(ApplicationEventPublisher publisher, Notes notes) implements InitializingBean, DisposableBean {
+
+		@Override
+		public void destroy() {
+			this.publisher.publishEvent(new Note("late"));
+		}
 
 		@Override
 		public void afterPropertiesSet() {

@@ -102,17 +102,21 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		List<ListenerSignature> receivers = declared.stream()
 			.filter((signature) -> types.stream().anyMatch(signature::accepts))
 			.toList();
-		receivers.stream().filter(ListenerSignature::needsTransaction).forEach(ClusterWideEvents::warnOfTransaction);
+		receivers.stream()
+			.filter(ListenerSignature::needsTransaction)
+			.map(ListenerSignature::listener)
+			.distinct()
+			.forEach(ClusterWideEvents::warnOfTransaction);
 		if (!receivers.isEmpty()) {
 			subscribe(channelFor(types.get(0)));
 		}
 		return !receivers.isEmpty();
 	}
 
-	private static void warnOfTransaction(ListenerSignature signature) {
+	private static void warnOfTransaction(String listener) {
 		Loggers.MESSAGING.warn("Listener skips the @ClusterWide events of other members: {}. They arrive after their "
 				+ "commit, without a transaction. To receive them, use @EventListener or set fallbackExecution = true",
-				signature.listener());
+				listener);
 	}
 
 	private synchronized void subscribe(Channel channel) {
