@@ -44,6 +44,11 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-websocket</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-spring</artifactId>
 			<type>test-jar</type>

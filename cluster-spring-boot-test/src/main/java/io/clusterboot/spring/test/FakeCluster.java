@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Cluster} for unit tests. It has no network: the test adds and removes members.
- * Subscribers receive the same events as from a real cluster, on the thread of the test.
+ * Subscribers receive the same events as from a real cluster, on the thread that makes
+ * the change.
  *
  * <pre class="code">
  * FakeCluster cluster = new FakeCluster();
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.isLeader()).isFalse();
  * </pre>
  *
- * At first, this node is the only member and the leader. Not thread-safe.
+ * At first, this node is the only member and the leader. Thread-safe, as an application
+ * with topics changes its metadata in the background.
  */
 public final class FakeCluster implements Cluster {
 
@@ -59,7 +61,7 @@ public final class FakeCluster implements Cluster {
 
 	private @Nullable NodeId leader;
 
-	private ClusterState state;
+	private volatile ClusterState state;
 
 	/**
 	 * Creates a cluster with this node as its only member.
@@ -77,9 +79,11 @@ public final class FakeCluster implements Cluster {
 	 * @return the member
 	 */
 	public Member addMember(String... roles) {
-		Member member = put(roles);
-		publish();
-		return member;
+		synchronized (this.members) {
+			Member member = put(roles);
+			publish();
+			return member;
+		}
 	}
 
 	private Member put(String... roles) {
@@ -97,10 +101,12 @@ public final class FakeCluster implements Cluster {
 	 * @return the changed member
 	 */
 	public Member updateMember(Member member, UnaryOperator<Member.Builder> change) {
-		Member changed = change.apply(require(member.address()).toBuilder()).build();
-		this.members.put(member.id(), changed);
-		publish();
-		return changed;
+		synchronized (this.members) {
+			Member changed = change.apply(require(member.address()).toBuilder()).build();
+			this.members.put(member.id(), changed);
+			publish();
+			return changed;
+		}
 	}
 
 	/**
@@ -108,8 +114,10 @@ public final class FakeCluster implements Cluster {
 	 * @param member the member
 	 */
 	public void removeMember(Member member) {
-		this.members.remove(require(member.address()).id());
-		publish();
+		synchronized (this.members) {
+			this.members.remove(require(member.address()).id());
+			publish();
+		}
 	}
 
 	/**
@@ -117,8 +125,10 @@ public final class FakeCluster implements Cluster {
 	 * @param member the new leader
 	 */
 	public void setLeader(Member member) {
-		this.leader = require(member.address()).id();
-		publish();
+		synchronized (this.members) {
+			this.leader = require(member.address()).id();
+			publish();
+		}
 	}
 
 	/**
@@ -126,8 +136,10 @@ public final class FakeCluster implements Cluster {
 	 * @param primary true for the primary group
 	 */
 	public void setPrimary(boolean primary) {
-		this.primary = primary;
-		publish();
+		synchronized (this.members) {
+			this.primary = primary;
+			publish();
+		}
 	}
 
 	private Member require(NodeAddress address) {
@@ -220,22 +232,26 @@ public final class FakeCluster implements Cluster {
 		return perform(() -> updateMember(require(this.self.address()), (member) -> member.load(load)));
 	}
 
-	private static CompletableFuture<Void> perform(Runnable command) {
-		try {
-			command.run();
-			return CompletableFuture.completedFuture(null);
-		}
-		catch (ClusterException ex) {
-			return CompletableFuture.failedFuture(ex);
+	private CompletableFuture<Void> perform(Runnable command) {
+		synchronized (this.members) {
+			try {
+				command.run();
+				return CompletableFuture.completedFuture(null);
+			}
+			catch (ClusterException ex) {
+				return CompletableFuture.failedFuture(ex);
+			}
 		}
 	}
 
 	@Override
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
-		ClusterState nothing = ClusterState.outside(this.state.name(), this.self, 0, List.of());
-		StateDifference.between(nothing, this.state).forEach(listener);
-		this.subscribers.add(listener);
-		return () -> this.subscribers.remove(listener);
+		synchronized (this.members) {
+			ClusterState nothing = ClusterState.outside(this.state.name(), this.self, 0, List.of());
+			StateDifference.between(nothing, this.state).forEach(listener);
+			this.subscribers.add(listener);
+			return () -> this.subscribers.remove(listener);
+		}
 	}
 
 }

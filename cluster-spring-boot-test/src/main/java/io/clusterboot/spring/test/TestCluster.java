@@ -21,6 +21,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
 import org.assertj.core.api.AssertProvider;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -214,7 +215,8 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/**
 	 * Waits until all running members are UP, have a leader, vote and agree on that.
-	 * Paused members do not count.
+	 * Their subscriptions to topics and events are then ready. Paused members do not
+	 * count.
 	 * @throws AssertionError if that takes longer than a minute
 	 */
 	public void awaitUp() {
@@ -242,6 +244,14 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 					.map((member) -> TestClusterAssert.view(member.cluster().state()))
 					.distinct()
 					.count() <= 1);
+		await("Not all subscriptions to topics are ready", () -> expected.stream().allMatch(TestCluster::isSubscribed));
+	}
+
+	private static boolean isSubscribed(TestMember member) {
+		return member.context()
+			.getBeanProvider(DefaultClusterTopics.class)
+			.stream()
+			.allMatch((topics) -> topics.ready().isDone());
 	}
 
 	private void await(String problem, BooleanSupplier condition) {
