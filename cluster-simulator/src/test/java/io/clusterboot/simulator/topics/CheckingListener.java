@@ -86,7 +86,7 @@ final class CheckingListener {
 		}
 	}
 
-	/** Invariant 25: no message is repeated, overtaken or skipped without a gap. */
+	/** No message is repeated, overtaken or skipped without a gap. */
 	private void onMessage(TopicProcess publisher, int number) {
 		Progress progress = progress(publisher);
 		if (number != progress.next) {
@@ -96,7 +96,7 @@ final class CheckingListener {
 		progress.next = number + 1;
 	}
 
-	/** Invariant 26: it has all that members published before it was current. */
+	/** It has all that members published before it was current. */
 	private void onCurrent(long asOf) {
 		this.currentAsOf = asOf;
 		this.publishers.forEach((publisher, progress) -> {
@@ -111,7 +111,7 @@ final class CheckingListener {
 		});
 	}
 
-	/** Invariant 27: not even the last message of a member is lost silently. */
+	/** Not even the last message of a member is lost silently. */
 	void assertComplete() {
 		assertThat(isReady()).as("%s is ready", this).isTrue();
 		this.publishers.forEach((publisher, progress) -> {
