@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Updates three nodes from the release to the present build, one after the other, and
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
- * {@link UpdateWithoutSeedNodes} runs at the same time.
+ * Updated nodes also use a topic. {@link UpdateWithoutSeedNodes} runs at the same time.
  */
 class ReleasedUpdateIT {
 
@@ -52,11 +53,16 @@ class ReleasedUpdateIT {
 
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
+	private static final Pattern WARNING_ABOUT_MESSAGES = Pattern
+		.compile("(WARN|ERROR) .*(io\\.clusterboot\\.messaging|(?i:topic))");
+
 	private final Map<ClusterProcess, Build> builds = new HashMap<>();
 
 	private final Set<Build> witnessUsers = EnumSet.noneOf(Build.class);
 
 	private Shop shop;
+
+	private Announcements announcements;
 
 	private Database database;
 
@@ -71,6 +77,7 @@ class ReleasedUpdateIT {
 
 	private void updateWithSeedNodes(Path directory) throws Exception {
 		this.shop = new Shop(directory);
+		this.announcements = new Announcements("update", TopicAnnouncer.TOPIC);
 		Instant ended;
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
 				Fleet fleet = new Fleet(nodes(server.url()));
@@ -90,6 +97,7 @@ class ReleasedUpdateIT {
 					awaitAnnouncements(fleet);
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
 					checkPause(fleet);
+					checkTopic(fleet);
 				}
 				awaitWork(build);
 			}
@@ -120,12 +128,15 @@ class ReleasedUpdateIT {
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));
 		nodes.forEach((node) -> node.withSeeds(this.seeds)
-			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY));
+			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY)
+			.with(this.announcements.arguments())
+			.with("--management.endpoints.web.exposure.include=health,cluster,metrics"));
 		return nodes;
 	}
 
 	private void replace(Fleet fleet, RequestLoad load, ClusterProcess node, Build build) throws IOException {
 		load.remove(node, BALANCER_DELAY);
+		this.announcements.onStopping(node);
 		node.signal("TERM");
 		assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).contains(143);
 		if (this.seeds.contains(node)) {
@@ -207,12 +218,26 @@ class ReleasedUpdateIT {
 		}
 	}
 
+	/** Updated nodes miss no message of a topic, and released nodes notice nothing. */
+	private void checkTopic(Fleet fleet) {
+		this.announcements.awaitDelivery(nodesOf(fleet, Build.PRESENT));
+		this.announcements.assertNoGap();
+		for (ClusterProcess node : nodesOf(fleet, Build.RELEASED)) {
+			assertThat(node.log()).as("log of %s", node).noneMatch(WARNING_ABOUT_MESSAGES.asPredicate());
+			assertThat(node.get("/actuator/metrics/clusterboot.messages.undelivered")
+				.orElseThrow()
+				.requiredAt("/measurements/0/value")
+				.asDouble()).as("undelivered messages of %s", node).isZero();
+		}
+	}
+
+	private List<ClusterProcess> nodesOf(Fleet fleet, Build build) {
+		return fleet.nodes().stream().filter((node) -> this.builds.get(node) == build).toList();
+	}
+
 	/** A released member would run a paused job, so a pause needs all to be updated. */
 	private void checkPause(Fleet fleet) {
-		List<ClusterProcess> present = fleet.nodes()
-			.stream()
-			.filter((node) -> this.builds.get(node) == Build.PRESENT)
-			.toList();
+		List<ClusterProcess> present = nodesOf(fleet, Build.PRESENT);
 		if (present.equals(fleet.nodes())) {
 			for (String operation : List.of("pause", "resume")) {
 				Fleet.until(() -> command(present.get(0), operation).statusCode() == 204, TIMEOUT,

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  */
 final class Shop {
 
+	private static final Path TEST_CLASSES = Path.of("target", "test-classes").toAbsolutePath();
+
 	private static final HttpClient client = HttpClient.newHttpClient();
 
 	private final Path directory;
@@ -61,13 +63,15 @@ final class Shop {
 
 	/** Sets the build for the next starts of a node that does not run. */
 	void deploy(ClusterProcess node, Build build) throws IOException {
+		// The application is compiled against the release, which has no topics.
+		node.withEnvironment(
+				Map.of("SPRING_MAIN_SOURCES", (build == Build.PRESENT) ? TopicAnnouncer.class.getName() : ""));
 		Manifest manifest = new Manifest();
 		Attributes attributes = manifest.getMainAttributes();
 		attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
 		attributes.put(Attributes.Name.MAIN_CLASS, "com.example.shop.ShopApplication");
 		attributes.put(Attributes.Name.CLASS_PATH,
-				build.applicationClassPath()
-					.stream()
+				Stream.concat(build.applicationClassPath().stream(), Stream.of(TEST_CLASSES))
 					.map((jar) -> jar.toUri().toString())
 					.collect(Collectors.joining(" ")));
 		new JarOutputStream(Files.newOutputStream(this.launchers.get(node)), manifest).close();
