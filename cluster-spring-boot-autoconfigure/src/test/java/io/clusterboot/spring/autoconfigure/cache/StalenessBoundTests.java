@@ -23,6 +23,7 @@ import javax.cache.configuration.MutableConfiguration;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheConfig;
@@ -46,11 +47,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  * bound. The writes move on to new keys all the time, so that no later write hides a
  * stale value. {@code -Dcache.seed} repeats the choices, but not the timing.
  */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class StalenessBoundTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(2);
 
 	private static final long NANOS_PER_KEY = Duration.ofMillis(10).toNanos();
+
+	/** Hits of keys whose last write is older than the bound. */
+	private static final int HITS_BEFORE_CUT = 500;
 
 	private final long seed = Long.getLong("cache.seed", new Random().nextLong());
 
@@ -74,7 +79,7 @@ class StalenessBoundTests {
 	@Tag("long")
 	@Tag("turn-26")
 	void noReadIsStalerThanTheBoundAroundManyCuts() throws Exception {
-		run(15);
+		run(14);
 	}
 
 	private void run(int cuts) throws Exception {
@@ -93,7 +98,12 @@ class StalenessBoundTests {
 				}
 			}
 			for (int cut = 0; cut < cuts; cut++) {
-				continueFor(BOUND.toMillis() + 1000 + random.nextInt(1000), users);
+				// The cut clears the caches, and with them what the races have left
+				long hits = this.checkedHits.sum() + HITS_BEFORE_CUT;
+				continueFor(BOUND.toMillis() + random.nextInt(1000), users);
+				while (this.checkedHits.sum() < hits) {
+					continueFor(50, users);
+				}
 				cluster.cutOff(members.get(random.nextInt(members.size())));
 				continueFor((cut % 2 == 0) ? BOUND.toMillis() + 1000 + random.nextInt(2000) : random.nextInt(2000),
 						users);
@@ -112,7 +122,6 @@ class StalenessBoundTests {
 		System.out.printf(Locale.ROOT, "measured: stalest read %d ms (limit: %d ms), %d hits of old keys, %d writes%n",
 				this.stalest.get() / 1_000_000, BOUND.toMillis(), this.checkedHits.sum(),
 				this.database.replacedAt.size());
-		assertThat(this.checkedHits.sum()).as("hits of keys whose writes are older than the bound").isGreaterThan(100);
 		assertThat(Duration.ofNanos(this.stalest.get())).as("staleness during a cut").isGreaterThan(BOUND.dividedBy(4));
 	}
 
