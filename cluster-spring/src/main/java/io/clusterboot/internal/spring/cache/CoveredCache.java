@@ -71,7 +71,8 @@ final class CoveredCache {
 
 	boolean hasTarget(Cache cache) {
 		for (WeakReference<Cache> target : this.targets) {
-			if (target.refersTo(cache)) {
+			// Not refersTo, which is a native call until the optimizing compiler has run
+			if (target.get() == cache) {
 				return true;
 			}
 		}
@@ -88,7 +89,7 @@ final class CoveredCache {
 	synchronized void addTarget(Cache cache) {
 		if (!hasTarget(cache)) {
 			this.targets.removeIf((target) -> target.refersTo(null));
-			this.targets.add(new WeakReference<>(cache));
+			this.targets.add(0, new WeakReference<>(cache));
 		}
 	}
 
