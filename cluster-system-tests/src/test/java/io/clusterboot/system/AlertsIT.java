@@ -100,6 +100,9 @@ class AlertsIT {
 			}
 			await().atMost(TIMEOUT).until(() -> query("ALERTS").isEmpty());
 			assertThat(query(FIRED)).isEmpty();
+			// The sample opens its topic with the first line.
+			Deployment.send(fleet.node(0), "POST", "/chat", "{\"text\":\"Hello\"}");
+			await().atMost(TIMEOUT).until(() -> !query("rate(clusterboot_topic_gaps_total[1h])").isEmpty());
 			// A job is overdue after a real minute, which passes during the other alerts.
 			startBilling();
 			for (String expression : GrafanaDashboard.expressions("shop", "", "processes")) {
