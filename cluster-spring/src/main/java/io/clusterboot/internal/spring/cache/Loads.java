@@ -60,7 +60,7 @@ final class Loads {
 			Entry entry = new Entry(target, key);
 			Load own = new Load(this.cache.version(), Thread.currentThread(), new CompletableFuture<>());
 			Load load = joinOrBegin(entry, own);
-			if (load == own) {
+			if (load.equals(own)) {
 				return run(entry, own, loader, endedBefore);
 			}
 			// After a failure, the next caller tries its own loader
@@ -106,7 +106,7 @@ final class Loads {
 		Entry entry = new Entry(target, key);
 		Load own = new Load(this.cache.version(), null, new CompletableFuture<>());
 		Load load = joinOrBegin(entry, own);
-		if (load == own) {
+		if (load.equals(own)) {
 			start(entry, own, loader, endedBefore);
 		}
 		return load.result()

@@ -46,7 +46,7 @@ class KeyCodecTests {
 		List<Object> cycle = new ArrayList<>();
 		cycle.add(cycle);
 		List<Object> keys = List.of(new Object(), Set.of(1), new SimpleKey(1, new int[] { 1 }), "half \uD83D",
-				new Salted("a"), "x".repeat(KeyCodec.MAX_LENGTH), new Order(1, List.of(new StringBuilder())), cycle);
+				new Salted("a"), "x".repeat(KeyCodec.MAX_LENGTH), new Order(1, List.of(new Object())), cycle);
 		for (Object key : keys) {
 			assertThat(this.sender.encode(key)).as(key.getClass().getName()).isEmpty();
 		}
