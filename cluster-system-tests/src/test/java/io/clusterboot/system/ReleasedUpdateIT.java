@@ -54,7 +54,7 @@ class ReleasedUpdateIT {
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
 	private static final Pattern WARNING_ABOUT_MESSAGES = Pattern
-		.compile("(WARN|ERROR) .*(io\\.clusterboot\\.messaging|(?i:topic))");
+		.compile("(WARN|ERROR) .*(io\\.clusterboot\\.messaging +:|(?i:topic))");
 
 	private final Map<ClusterProcess, Build> builds = new HashMap<>();
 
