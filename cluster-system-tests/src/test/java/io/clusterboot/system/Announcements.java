@@ -124,6 +124,10 @@ final class Announcements {
 				TIMEOUT, () -> subscribers + " are notified of a gap of " + publisher + ": " + this.gaps);
 	}
 
+	void forgetGaps() {
+		read().gaps.clear();
+	}
+
 	/** Asserts that no process was notified of a gap before it began to stop. */
 	void assertNoGap() {
 		assertThat(read().gaps).as("gaps in %s", this.file).isEmpty();

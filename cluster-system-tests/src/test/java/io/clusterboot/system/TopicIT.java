@@ -49,7 +49,7 @@ class TopicIT {
 	void noMemberMissesAMessageInARollingRestart() throws IOException {
 		Announcements announcements = new Announcements("restart", TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
 		try (Fleet fleet = replicas("restart", announcements, (index) -> Host.LOOPBACK)) {
-			recover(fleet, announcements);
+			start(fleet, announcements);
 			for (ClusterProcess node : fleet.nodes()) {
 				announcements.onStopping(node);
 				terminate(node);
@@ -65,7 +65,7 @@ class TopicIT {
 	void aMemberThatLeavesOrDrainsByCommandDeliversAllThatItHasAccepted() throws IOException {
 		Announcements announcements = new Announcements("command", TopicAnnouncer.TOPIC);
 		try (Fleet fleet = replicas("command", announcements, (index) -> Host.LOOPBACK)) {
-			recover(fleet, announcements);
+			start(fleet, announcements);
 			List<ClusterProcess> members = new ArrayList<>(fleet.nodes());
 			for (String operation : List.of("leave", "drain")) {
 				ClusterProcess node = members.remove(members.size() - 1);
@@ -90,7 +90,7 @@ class TopicIT {
 		try (Network network = Network.create(3); Fleet fleet = replicas("faults", announcements, network::host)) {
 			// On a busy machine, a node needs seconds to recover from a short fault.
 			fleet.nodes().forEach((node) -> node.with("--clusterboot.downing.stable-after=15s"));
-			recover(fleet, announcements);
+			start(fleet, announcements);
 			ClusterProcess node = fleet.node(2);
 			List<ClusterProcess> others = fleet.without(node);
 			endAfter(SHORT_FAULT, Firewall.DROP.isolate(node, others));
@@ -137,7 +137,7 @@ class TopicIT {
 			fleet.nodes()
 				.forEach((node) -> node.withJvm("-Xmx" + SMALL_HEAP_MIB + "m", "-XX:+ExitOnOutOfMemoryError")
 					.with("--replica.flood", "--replica.checkout"));
-			recover(fleet, announcements);
+			start(fleet, announcements);
 			ClusterProcess publisher = fleet.node(0);
 			ClusterProcess reader = fleet.node(2);
 			// The listener of the publisher itself does not read either.
@@ -183,6 +183,12 @@ class TopicIT {
 			.toList();
 		nodes.forEach((node) -> node.withSeeds(nodes).with(announcements.arguments()).with("--replica.locks=false"));
 		return new Fleet(nodes);
+	}
+
+	private static void start(Fleet fleet, Announcements announcements) {
+		recover(fleet, announcements);
+		// Nodes that start together may form two clusters, whose merge causes a gap.
+		announcements.forgetGaps();
 	}
 
 	/** Starts the nodes that do not run, and waits until all receive from each other. */
