@@ -7,9 +7,11 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.spring.topics.TopicReadiness;
 import io.clusterboot.spring.autoconfigure.ClusterChannelCustomizer;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
@@ -99,6 +101,10 @@ public final class TestMember {
 						"clusterboot.bind-port", this.address.port(), "clusterboot.seed-nodes", seedNodes,
 						"clusterboot.shutdown-delay", "0s"));
 		context.getBeanFactory().registerSingleton("testClusterNetwork", this.network);
+		// the members start one after the other, so the first one would wait alone
+		context.addBeanFactoryPostProcessor(
+				(beans) -> List.of(beans.getBeanNamesForType(TopicReadiness.class, true, false))
+					.forEach(((BeanDefinitionRegistry) beans)::removeBeanDefinition));
 	}
 
 	/** Lets the servers of an application listen on free ports. */
