@@ -102,6 +102,14 @@ public final class DefaultTopic<T> implements Topic<T> {
 	}
 
 	/**
+	 * Notifies the subscribers of a gap, in place of messages that may not be true.
+	 * @throws UndeliveredException if this node is leaving or has left
+	 */
+	public void sendGap() {
+		this.runtime.publish(this.name, LogEntry.GAP);
+	}
+
+	/**
 	 * Announces that messages may follow, as after the commit of a transaction. Until the
 	 * reservation ends, a node that leaves does not claim to have sent its last message.
 	 * @return an action that ends the reservation; further calls of it have no effect

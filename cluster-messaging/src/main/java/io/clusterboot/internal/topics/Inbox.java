@@ -128,6 +128,11 @@ final class Inbox<T> {
 	}
 
 	private void onEntry(NodeId publisher, LogEntry entry) {
+		if (entry.type.isEmpty()) {
+			logGap(publisher, Level.INFO, "The publisher does not know whether their transaction has committed");
+			onGap(publisher);
+			return;
+		}
 		T message;
 		try {
 			message = this.format.decode(entry.type, entry.payload);
@@ -193,9 +198,12 @@ final class Inbox<T> {
 			case REMOVED -> "The publisher is no longer a member, and has not confirmed its last message";
 			case RETURNED -> "The two nodes were not in the same cluster for some time";
 		};
-		this.log.log((gap.cause() == Delivery.Cause.DISCARDED) ? Level.WARN : Level.INFO, gap.cause().name(),
-				"Messages of " + gap.publisher().address() + " may be missing in topic '" + this.topic + "'. " + reason
-						+ ". The listeners are notified of a gap");
+		logGap(gap.publisher(), (gap.cause() == Delivery.Cause.DISCARDED) ? Level.WARN : Level.INFO, reason);
+	}
+
+	private void logGap(NodeId publisher, Level level, String reason) {
+		this.log.log(level, reason, "Messages of " + publisher.address() + " may be missing in topic '" + this.topic
+				+ "'. " + reason + ". The listeners are notified of a gap");
 	}
 
 	private void onGap(NodeId publisher) {

@@ -15,6 +15,9 @@ final class LogEntry {
 
 	private static final byte[] NO_HEADERS = new byte[Short.BYTES];
 
+	/** An entry without a type, which subscribers report as a gap. */
+	static final byte[] GAP = encode("", Map.of(), new byte[0]);
+
 	final String type;
 
 	final Map<String, String> headers;

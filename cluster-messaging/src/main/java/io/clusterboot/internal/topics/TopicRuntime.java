@@ -283,12 +283,9 @@ final class TopicRuntime {
 
 	private void onAnnounced(@Nullable Throwable failure) {
 		if (failure instanceof InvalidSettingException) {
-			UndeliveredException full = new UndeliveredException(Reason.NOT_CONNECTED,
-					"The metadata of this node leaves no room to announce its topics. It neither publishes nor "
-							+ "receives. Shorten the metadata by 40 bytes",
-					false);
-			Loggers.MESSAGING.error("{}", full.getMessage());
-			fail(full);
+			String reason = "The metadata of this node leaves no room to announce its topics. Shorten the metadata by 40 bytes";
+			Loggers.MESSAGING.error("This node can neither publish nor receive. {}", reason);
+			fail(new UndeliveredException(Reason.NOT_CONNECTED, reason, false));
 		}
 		else if (failure != null) {
 			Loggers.MESSAGING.debug("The membership ended before topics were announced", failure);

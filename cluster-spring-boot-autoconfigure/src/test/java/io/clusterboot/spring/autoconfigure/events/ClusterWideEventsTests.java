@@ -1,9 +1,11 @@
 package io.clusterboot.spring.autoconfigure.events;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -236,7 +238,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@SuppressWarnings("serial")
-	void anUnknownOutcomeSendsNothingAndWarns(CapturedOutput output) {
+	void anUnknownOutcomeSendsAGapAndWarns(CapturedOutput output) {
 		TransactionTemplate failing = new TransactionTemplate(new DataSourceTransactionManager(DATABASE) {
 
 			@Override
@@ -247,7 +249,7 @@ class ClusterWideEventsTests {
 		});
 		assertThatExceptionOfType(TransactionSystemException.class)
 			.isThrownBy(() -> failing.executeWithoutResult((status) -> publish("unknown")));
-		assertThat(received()).isEmpty();
+		assertThat(received()).containsExactly("gap in clusterboot.events");
 		assertThat(output).contains("Events of a transaction were not sent: 1 events");
 	}
 
@@ -342,7 +344,7 @@ class ClusterWideEventsTests {
 
 	@Test
 	@Tag("slow")
-	void aLazyApplicationPublishesWhileItStartsAndAfterItHasLeft(CapturedOutput output) {
+	void aLazyApplicationPublishesWhileItStartsButNotAfterItHasLeft(CapturedOutput output) {
 		AnnotationConfigApplicationContext other = EventNodes.create(Notes.class, EarlyAndLate.class);
 		other.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
 		other.getBeanDefinition("clusterWideEventsTests.EarlyAndLate").setLazyInit(false);
@@ -353,9 +355,24 @@ class ClusterWideEventsTests {
 			Notes local = other.getBean(Notes.class);
 			assertThat(local.untilEnd()).isEmpty();
 			other.close();
-			assertThat(local.texts).containsExactly("late");
-			assertThat(output).contains("A @ClusterWide event was not sent. This node has left");
+			assertThat(local.texts).isEmpty();
+			assertThat(output).contains("UndeliveredException: this node");
 		}
+	}
+
+	@Test
+	void aNodeThatLeavesSendsTheEventsOfRunningTransactionsAndFailsLaterOnes() {
+		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create(Notes.class))) {
+			CompletableFuture<Void> finished = transaction().execute((status) -> {
+				other.publishEvent(new Note("running"));
+				return other.getBean(DefaultClusterTopics.class).finish();
+			});
+			assertThat(finished).succeedsWithin(Duration.ofSeconds(20));
+			assertThatExceptionOfType(UndeliveredException.class)
+				.isThrownBy(() -> transaction().executeWithoutResult((status) -> other.publishEvent(new Note("late"))))
+				.matches((ex) -> ex.reason() == Reason.STOPPED);
+		}
+		assertThat(received()).containsExactly("running");
 	}
 
 	@Test

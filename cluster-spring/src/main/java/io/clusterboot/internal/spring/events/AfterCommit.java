@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.PreparedMessage;
+import io.clusterboot.messaging.UndeliveredException;
 import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
@@ -27,18 +28,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class AfterCommit {
 
-	private final Consumer<PreparedMessage> sender;
+	private final DefaultTopic<?> topic;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
-	AfterCommit(Consumer<PreparedMessage> sender) {
-		this.sender = sender;
+	AfterCommit(DefaultTopic<?> topic) {
+		this.topic = topic;
 	}
 
 	/**
 	 * Sends an event after the current transaction, or at once without one.
 	 * @param source the source of the application event, which is the only access to a
 	 * reactive transaction
+	 * @throws UndeliveredException if this node is leaving, so that the transaction fails
 	 */
 	void send(PreparedMessage event, Object source) {
 		if (source instanceof TransactionContext reactive && reactive.isActualTransactionActive()
@@ -50,7 +52,7 @@ final class AfterCommit {
 			pendingEvents().events.add(event);
 		}
 		else {
-			this.sender.accept(event);
+			this.topic.send(event);
 		}
 	}
 
@@ -65,19 +67,34 @@ final class AfterCommit {
 	}
 
 	/**
-	 * Sends or discards the events of a transaction.
+	 * Sends or discards the events of a transaction, and ends their reservation.
 	 * @param committed whether Spring called {@code afterCommit}. It does so, and then
 	 * reports an unknown outcome, for a transactional method that a listener calls after
 	 * the commit
 	 */
-	private void complete(List<PreparedMessage> events, int status, boolean committed) {
+	private void complete(List<PreparedMessage> events, int status, boolean committed, Runnable release) {
+		try {
+			sendOutcome(events, status, committed);
+		}
+		catch (UndeliveredException ex) {
+			this.log.log(Level.WARN, "stopped",
+					"A @ClusterWide event was not sent, because this node left before the commit. "
+							+ "The other members are notified of a gap: " + ex.getMessage());
+		}
+		finally {
+			release.run();
+		}
+	}
+
+	private void sendOutcome(List<PreparedMessage> events, int status, boolean committed) {
 		if (status == TransactionSynchronization.STATUS_COMMITTED
 				|| (status == TransactionSynchronization.STATUS_UNKNOWN && committed)) {
-			events.forEach(this.sender);
+			events.forEach(this.topic::send);
 		}
 		else if (status == TransactionSynchronization.STATUS_UNKNOWN && !events.isEmpty()) {
 			this.log.log(Level.WARN, "unknown outcome", "Events of a transaction were not sent: " + events.size()
-					+ " events. Its outcome is unknown. If the database has committed it, other members missed them");
+					+ " events. Its outcome is unknown. The other members are notified of a gap");
+			this.topic.sendGap();
 		}
 	}
 
@@ -87,6 +104,8 @@ final class AfterCommit {
 		private final List<PreparedMessage> events = new ArrayList<>();
 
 		private final Map<Object, Integer> eventsBeforeSavepoint = new IdentityHashMap<>();
+
+		private final Runnable release = AfterCommit.this.topic.reserve();
 
 		private boolean committed;
 
@@ -138,7 +157,7 @@ final class AfterCommit {
 		@Override
 		public void afterCompletion(int status) {
 			suspend();
-			complete(this.events, status, this.committed);
+			complete(this.events, status, this.committed, this.release);
 		}
 
 	}
@@ -151,9 +170,12 @@ final class AfterCommit {
 
 		private final PreparedMessage event;
 
+		private final Runnable release;
+
 		private ReactiveEvent(AfterCommit owner, PreparedMessage event) {
 			this.owner = owner;
 			this.event = event;
+			this.release = owner.topic.reserve();
 		}
 
 		static void register(AfterCommit owner, PreparedMessage event, TransactionContext transaction) {
@@ -168,7 +190,7 @@ final class AfterCommit {
 
 		@Override
 		public Mono<Void> afterCompletion(int status) {
-			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, false));
+			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, false, this.release));
 		}
 
 	}

@@ -6,17 +6,14 @@ import java.util.concurrent.CopyOnWriteArraySet;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.PreparedMessage;
-import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.topics.TopicSubscription;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -234,8 +231,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		private static final boolean TRANSACTIONS_PRESENT = ClassUtils
 			.isPresent("org.springframework.transaction.TransactionStatus", Channel.class.getClassLoader());
 
-		private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
-
 		private final EventTypes types;
 
 		private final DefaultTopic<Object> topic;
@@ -245,7 +240,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		Channel(Engine engine) {
 			this.types = new EventTypes(engine.codecs());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
-			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this::send) : null;
+			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;
 		}
 
 		/** Encodes at once, so that a failure rolls the transaction back. */
@@ -255,20 +250,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 				this.afterCommit.send(message, source);
 			}
 			else {
-				send(message);
-			}
-		}
-
-		private void send(PreparedMessage message) {
-			try {
 				this.topic.send(message);
-			}
-			catch (UndeliveredException ex) {
-				if (ex.reason() != UndeliveredException.Reason.STOPPED) {
-					throw ex;
-				}
-				this.log.log(Level.WARN, "stopped", "A @ClusterWide event was not sent. This node has left the "
-						+ "cluster, so only its own listeners receive the event");
 			}
 		}
 
