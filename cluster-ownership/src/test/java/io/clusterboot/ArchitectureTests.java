@@ -29,7 +29,8 @@ class ArchitectureTests {
 			List.of("internal.history", "internal.load", "internal.ownership", "internal.runtime", "messaging"),
 			"standalone",
 			List.of("internal.assembly", "internal.transport.grpc", "internal.runtime", "internal.messaging",
-					"internal.ownership", "internal.secret", "internal.transport", "messaging", "ownership"));
+					"internal.ownership", "internal.secret", "internal.topics", "internal.transport", "messaging",
+					"ownership", "topics"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

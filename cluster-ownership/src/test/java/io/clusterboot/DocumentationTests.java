@@ -29,7 +29,7 @@ class DocumentationTests {
 	/** A class with its package, as in {@code node.Links} or {@code node.Links.tick}. */
 	private static final Pattern TYPE = Pattern
 		.compile("`((?:state|overlay|detection|agreement|downing|joining|gossip|node|transport|transport\\.grpc"
-				+ "|runtime|messaging|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
+				+ "|runtime|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
 	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:|#)([^)#\\s]+)(?:#([^)]*))?\\)");
 
@@ -113,7 +113,8 @@ class DocumentationTests {
 
 	@Test
 	void classesAndMembersNamedInTheInternalsPagesExist() throws IOException {
-		for (String name : List.of("architecture.md", "protocol.md", "messaging.md", "wire.md", "decisions.md")) {
+		for (String name : List.of("architecture.md", "protocol.md", "messaging.md", "topics.md", "wire.md",
+				"decisions.md")) {
 			String text = Files.readString(ROOT.resolve("docs/internals").resolve(name));
 			List<MatchResult> types = TYPE.matcher(text).results().toList();
 			assertThat(types).isNotEmpty().allSatisfy((type) -> {

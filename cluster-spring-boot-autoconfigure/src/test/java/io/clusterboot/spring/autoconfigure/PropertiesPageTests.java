@@ -98,6 +98,7 @@ class PropertiesPageTests {
 				"[Membership](membership.md) and [Operations](operations.md#shutdown-and-rolling-updates)";
 			case "clusterboot.contact-points" -> "[Contact points](contact-points.md)";
 			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
+			case "clusterboot.cache", "clusterboot.websocket" -> "[Events, caches and live updates](events.md)";
 			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";
 			case "clusterboot.discovery" -> "[Discovery](discovery.md)";
 			case "clusterboot.integration" -> "[Singletons and locks](singletons-and-locks.md)";

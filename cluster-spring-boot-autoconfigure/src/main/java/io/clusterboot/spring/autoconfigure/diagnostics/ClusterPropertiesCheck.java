@@ -149,8 +149,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
 			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
-			ClusterCacheProperties cache,
-			ClusterWebSocketProperties websocket) {
+			ClusterCacheProperties cache, ClusterWebSocketProperties websocket) {
 
 		private record Switch(boolean enabled) {
 
