@@ -17,9 +17,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -49,11 +51,17 @@ public final class ClusterEventsAutoConfiguration {
 		return AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of();
 	}
 
-	@Bean
-	@ConditionalOnBean({ ObservationRegistry.class, DefaultClusterTopics.class })
-	@ConditionalOnMissingBean
-	static TopicObserver clusterTopicObserver(ObservationRegistry registry) {
-		return new MicrometerTopicObserver(registry);
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ObservationRegistry.class)
+	static class ObservationConfiguration {
+
+		@Bean
+		@ConditionalOnBean({ ObservationRegistry.class, DefaultClusterTopics.class })
+		@ConditionalOnMissingBean
+		TopicObserver clusterTopicObserver(ObservationRegistry registry) {
+			return new MicrometerTopicObserver(registry);
+		}
+
 	}
 
 }
