@@ -7,10 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
+import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -62,7 +64,8 @@ class ConfigurationMetadataTests {
 
 	private static void collectAll(List<String> names, Map<String, String> defaults) {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
-				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class)) {
+				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
+				ClusterCacheProperties.class, ClusterWebSocketProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -44,7 +44,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 		if (this.beans.getBeanNamesForType(CacheAspectSupport.class).length == 0) {
 			throw invalid("caching is not enabled. Add @EnableCaching to a configuration class");
 		}
-		List<Manager> managers = findManagers();
+		List<Candidate> managers = findManagers();
 		if (managers.isEmpty()) {
 			throw invalid("the application has no bean of type CacheManager. Add spring-boot-starter-cache");
 		}
@@ -58,22 +58,22 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	}
 
 	/** Returns the managers, first those that a cache most likely belongs to. */
-	private List<Manager> findManagers() {
-		List<Manager> managers = new ArrayList<>();
+	private List<Candidate> findManagers() {
+		List<Candidate> managers = new ArrayList<>();
 		BeanFactoryUtils.beansOfTypeIncludingAncestors(this.beans, CacheManager.class)
-			.forEach((name, manager) -> managers.add(new Manager("the cache manager '" + name + "'", manager)));
+			.forEach((name, manager) -> managers.add(new Candidate("the cache manager '" + name + "'", manager)));
 		Stream<@Nullable CacheResolver> ofAspects = this.beans.getBeanProvider(CacheAspectSupport.class)
 			.stream()
 			.map(CacheAspectSupport::getCacheResolver);
 		Stream.concat(ofAspects, this.beans.getBeanProvider(CacheResolver.class).stream()).forEach((resolver) -> {
 			if (resolver instanceof AbstractCacheResolver simple
 					&& managers.stream().noneMatch((manager) -> manager.bean() == simple.getCacheManager())) {
-				managers.add(new Manager("the cache manager of a CachingConfigurer or CacheResolver",
+				managers.add(new Candidate("the cache manager of a CachingConfigurer or CacheResolver",
 						simple.getCacheManager()));
 			}
 		});
 		CacheManager primary = this.beans.getBeanProvider(CacheManager.class).getIfUnique();
-		managers.sort(Comparator.comparing(Manager::isRemote).thenComparing((manager) -> manager.bean() != primary));
+		managers.sort(Comparator.comparing(Candidate::isRemote).thenComparing((manager) -> manager.bean() != primary));
 		return managers;
 	}
 
@@ -81,9 +81,9 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	 * Asks as few managers as possible, because most of them create a cache that they are
 	 * asked for. A proxy covers such a cache whenever the application asks for it.
 	 */
-	private void check(String name, List<Manager> managers) {
+	private void check(String name, List<Candidate> managers) {
 		boolean found = false;
-		for (Manager manager : managers) {
+		for (Candidate manager : managers) {
 			if (manager.bean().getCacheNames().contains(name) || !(manager.isRemote() || manager.isProxy())) {
 				found |= check(name, manager);
 			}
@@ -100,7 +100,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	}
 
 	/** Returns whether the manager has the cache, and throws if it is not covered. */
-	private boolean check(String name, Manager manager) {
+	private boolean check(String name, Candidate manager) {
 		Cache cache = manager.bean().getCache(name);
 		if (cache == null) {
 			return false;
@@ -127,7 +127,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 		return new InvalidSettingException(ClusterCaches.PROPERTY, reason);
 	}
 
-	private record Manager(String description, CacheManager bean) {
+	private record Candidate(String description, CacheManager bean) {
 
 		boolean isRemote() {
 			return CacheProviders.isRemote(this.bean.getClass());
