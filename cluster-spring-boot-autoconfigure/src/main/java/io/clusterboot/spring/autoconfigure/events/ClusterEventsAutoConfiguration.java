@@ -20,6 +20,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -37,7 +38,7 @@ public final class ClusterEventsAutoConfiguration {
 
 	/** Static and without dependencies, as any bean can publish while it is created. */
 	@Bean
-	static ClusterWideEvents clusterWideEvents(ApplicationContext context) {
+	static ClusterWideEvents clusterWideEvents(ConfigurableApplicationContext context) {
 		return new ClusterWideEvents(context, packagesOf(context));
 	}
 

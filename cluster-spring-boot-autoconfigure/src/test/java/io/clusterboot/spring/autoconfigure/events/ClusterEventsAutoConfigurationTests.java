@@ -15,6 +15,7 @@ import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicObserver;
 import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.messaging.MessageName;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterWide;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,8 @@ import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -173,6 +176,22 @@ class ClusterEventsAutoConfigurationTests {
 	}
 
 	@Test
+	void anEventFailsWhileAnyBeanIsDestroyedEvenIfNoTopicWasOpened() {
+		List<Throwable> failures = new ArrayList<>();
+		DisposableBean publishing = () -> failures
+			.add(catchThrowable(() -> this.context.publishEvent(new Changed("late"))));
+		DefaultListableBeanFactory beans = this.context.getDefaultListableBeanFactory();
+		beans.registerDisposableBean("destroyedLast", publishing);
+		start();
+		beans.registerDisposableBean("destroyedFirst", publishing);
+		assertThat(topics()).isEmpty();
+		this.context.close();
+		assertThat(failures).hasSize(2)
+			.allSatisfy((failure) -> assertThat(failure).isInstanceOfSatisfying(UndeliveredException.class,
+					(ex) -> assertThat(ex.reason()).isEqualTo(UndeliveredException.Reason.STOPPED)));
+	}
+
+	@Test
 	void eventsStayLocalWithoutACluster() {
 		List<Object> events = new ArrayList<>();
 		try (AnnotationConfigApplicationContext other = EventNodes.create(List.of("clusterboot.enabled=false"))) {
@@ -203,7 +222,7 @@ class ClusterEventsAutoConfigurationTests {
 		}
 		start(Listener.class);
 		assertThat(output.getAll().lines())
-			.filteredOn((line) -> line.contains("Listener skips the @ClusterWide events of other members"))
+			.filteredOn((line) -> line.contains("Listener runs only on the member that publishes"))
 			.singleElement()
 			.asString()
 			.contains("Listener.skips");

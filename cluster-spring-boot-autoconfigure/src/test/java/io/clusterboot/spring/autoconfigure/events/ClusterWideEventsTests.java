@@ -45,13 +45,22 @@ import reactor.core.publisher.Mono;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.AbstractApplicationEventMulticaster;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -232,11 +241,12 @@ class ClusterWideEventsTests {
 			});
 		});
 		assertThat(received()).containsExactly("body", "before commit", "before completion", "after commit", "listener",
-				"listener in the old transaction", "listener in a new transaction");
+				"gap in clusterboot.events", "listener in a new transaction");
 		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
 	}
 
 	@Test
+	@Tag("slow")
 	@SuppressWarnings("serial")
 	void anUnknownOutcomeSendsAGapAndWarns(CapturedOutput output) {
 		TransactionTemplate failing = new TransactionTemplate(new DataSourceTransactionManager(DATABASE) {
@@ -247,10 +257,28 @@ class ClusterWideEventsTests {
 			}
 
 		});
-		assertThatExceptionOfType(TransactionSystemException.class)
-			.isThrownBy(() -> failing.executeWithoutResult((status) -> publish("unknown")));
+		// The warning is rate-limited, and other tests cause it on the sender.
+		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create(Notes.class))) {
+			assertThatExceptionOfType(TransactionSystemException.class)
+				.isThrownBy(() -> failing.executeWithoutResult((status) -> other.publishEvent(new Note("unknown"))));
+			other.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).containsExactly("gap in clusterboot.events");
+		}
+		assertThat(output).contains("Events of a transaction were not sent: 1 events", "REQUIRES_NEW");
+	}
+
+	@Test
+	void aTransactionThatJoinsOneThatWasRolledBackSendsOnlyAGap() {
+		rollBack(TransactionDefinition.PROPAGATION_REQUIRED,
+				() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCompletion(int status) {
+						transaction().executeWithoutResult((joined) -> publish("never committed"));
+					}
+
+				}));
 		assertThat(received()).containsExactly("gap in clusterboot.events");
-		assertThat(output).contains("Events of a transaction were not sent: 1 events");
 	}
 
 	@Test
@@ -273,6 +301,39 @@ class ClusterWideEventsTests {
 		assertFailsInTransaction(new Note("x".repeat(9_000_000)), Reason.PAYLOAD_TOO_LARGE);
 		assertFailsInTransaction(new Unreadable(new Placed(1)::toString), Reason.NOT_ENCODABLE);
 		assertThat(received()).isEmpty();
+	}
+
+	@Test
+	void aTransactionThatCommitsAlthoughItsEventFailedSendsAGap() {
+		Runnable caught = () -> assertThatExceptionOfType(UndeliveredException.class)
+			.isThrownBy(() -> sender.publishEvent(new Unreadable(new Placed(1)::toString)));
+		caught.run();
+		transaction().executeWithoutResult((status) -> {
+			publish("earlier");
+			caught.run();
+		});
+		assertThat(received()).containsExactly("earlier", "gap in clusterboot.events");
+	}
+
+	@Test
+	void anErrorHandlerThatHidesTheFailureOfAnEventCausesAGap() {
+		SimpleApplicationEventMulticaster multicaster = sender.getBean(SimpleApplicationEventMulticaster.class);
+		List<Throwable> hidden = new ArrayList<>();
+		Runnable failing = () -> sender.publishEvent(new Unreadable(new Placed(1)::toString));
+		multicaster.setErrorHandler(hidden::add);
+		try {
+			rollBack(TransactionDefinition.PROPAGATION_REQUIRED, failing);
+			publish("rolled back");
+			transaction().executeWithoutResult((status) -> failing.run());
+			publish("committed");
+			failing.run();
+		}
+		finally {
+			multicaster.setErrorHandler(null);
+		}
+		assertThat(received()).containsExactly("rolled back", "gap in clusterboot.events", "committed",
+				"gap in clusterboot.events");
+		assertThat(hidden).hasSize(3).hasOnlyElementsOfType(UndeliveredException.class);
 	}
 
 	private void assertFailsInTransaction(Object event, Reason reason) {
@@ -391,6 +452,48 @@ class ClusterWideEventsTests {
 			rollBack(TransactionDefinition.PROPAGATION_REQUIRED, () -> other.publishEvent(new Note("lost")));
 			other.publishEvent(new Note(END));
 			assertThat(receiver.getBean(Notes.class).untilEnd()).isEmpty();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aMulticasterWithAnOutboxStoresNoReceivedEvent() {
+		AnnotationConfigApplicationContext other = EventNodes.create(Notes.class);
+		Outbox outbox = new Outbox();
+		other.registerBean("applicationEventMulticaster", Outbox.class, () -> outbox);
+		try (other) {
+			EventNodes.join(sender, other);
+			assertThat(received()).isEmpty();
+			assertThat(other.getBean(Notes.class).untilEnd()).isEmpty();
+			assertThat(outbox.stored).isEmpty();
+			other.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).isEmpty();
+			assertThat(outbox.stored).containsExactly(new Note(END));
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aListenerThatIsAddedLaterReceivesTheTypesThatItsMemberKnows() {
+		try (AnnotationConfigApplicationContext other = EventNodes.join(sender, EventNodes.create())) {
+			other.publishEvent(new Note(END));
+			assertThat(receiver.getBean(Notes.class).untilEnd()).isEmpty();
+			List<Object> events = new CopyOnWriteArrayList<>();
+			other.addApplicationListener(ApplicationListener.forPayload(events::add));
+			assertThat(other.getBean(DefaultClusterTopics.class).ready()).succeedsWithin(Duration.ofSeconds(20));
+			assertThat(received()).isEmpty();
+			EventNodes.await(() -> events.contains(new Note(END)));
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aSubscriptionThatIsReadyAfterTheApplicationCausesOneGap() {
+		try (AnnotationConfigApplicationContext other = EventNodes.join(sender,
+				EventNodes.create(Notes.class, ReadyBeforeJoining.class))) {
+			other.getBean(ReadyBeforeJoining.class).start();
+			assertThat(received()).isEmpty();
+			assertThat(other.getBean(Notes.class).untilEnd()).containsExactly("gap in clusterboot.events");
 		}
 	}
 
@@ -593,6 +696,52 @@ class ClusterWideEventsTests {
 		public void afterPropertiesSet() {
 			this.publisher.publishEvent(new Note("early"));
 			this.publisher.publishEvent(new Note(END));
+		}
+
+	}
+
+	/** Like that of Spring Modulith, it stores an event before it calls the listeners. */
+	static class Outbox extends AbstractApplicationEventMulticaster {
+
+		private final List<Note> stored = new CopyOnWriteArrayList<>();
+
+		@Override
+		public void multicastEvent(ApplicationEvent event) {
+			multicastEvent(event, ResolvableType.forInstance(event));
+		}
+
+		@Override
+		@SuppressWarnings("unchecked")
+		public void multicastEvent(ApplicationEvent event, ResolvableType type) {
+			if (event instanceof PayloadApplicationEvent<?> holder && holder.getPayload() instanceof Note note) {
+				this.stored.add(note);
+			}
+			getApplicationListeners(event, type)
+				.forEach((listener) -> ((ApplicationListener<ApplicationEvent>) listener).onApplicationEvent(event));
+		}
+
+	}
+
+	record ReadyBeforeJoining(ConfigurableApplicationContext context) implements SmartLifecycle {
+
+		@Override
+		public void start() {
+			this.context.publishEvent(
+					new ApplicationReadyEvent(new SpringApplication(), new String[0], this.context, Duration.ZERO));
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
+		@Override
+		public int getPhase() {
+			return Integer.MIN_VALUE;
 		}
 
 	}

@@ -8,7 +8,6 @@ import java.util.Map;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.topics.DefaultTopic;
-import io.clusterboot.internal.topics.PreparedMessage;
 import io.clusterboot.messaging.UndeliveredException;
 import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
@@ -37,23 +36,25 @@ final class AfterCommit {
 	}
 
 	/**
-	 * Sends an event after the current transaction, or at once without one.
+	 * Holds an event back until the current transaction commits.
+	 * @param event sends the event, or a gap in its place
 	 * @param source the source of the application event, which is the only access to a
 	 * reactive transaction
+	 * @return whether there is a transaction
 	 * @throws UndeliveredException if this node is leaving, so that the transaction fails
 	 */
-	void send(PreparedMessage event, Object source) {
+	boolean defer(Runnable event, Object source) {
 		if (source instanceof TransactionContext reactive && reactive.isActualTransactionActive()
 				&& reactive.getSynchronizations() != null) {
 			ReactiveEvent.register(this, event, reactive);
+			return true;
 		}
-		else if (TransactionSynchronizationManager.isSynchronizationActive()
+		if (TransactionSynchronizationManager.isSynchronizationActive()
 				&& TransactionSynchronizationManager.isActualTransactionActive()) {
 			pendingEvents().events.add(event);
+			return true;
 		}
-		else {
-			this.topic.send(event);
-		}
+		return false;
 	}
 
 	private PendingEvents pendingEvents() {
@@ -66,15 +67,10 @@ final class AfterCommit {
 		return pending;
 	}
 
-	/**
-	 * Sends or discards the events of a transaction, and ends their reservation.
-	 * @param committed whether Spring called {@code afterCommit}. It does so, and then
-	 * reports an unknown outcome, for a transactional method that a listener calls after
-	 * the commit
-	 */
-	private void complete(List<PreparedMessage> events, int status, boolean committed, Runnable release) {
+	/** Sends or discards the events of a transaction, and ends their reservation. */
+	private void complete(List<Runnable> events, int status, Runnable release) {
 		try {
-			sendOutcome(events, status, committed);
+			sendOutcome(events, status);
 		}
 		catch (UndeliveredException ex) {
 			this.log.log(Level.WARN, "stopped",
@@ -86,14 +82,19 @@ final class AfterCommit {
 		}
 	}
 
-	private void sendOutcome(List<PreparedMessage> events, int status, boolean committed) {
-		if (status == TransactionSynchronization.STATUS_COMMITTED
-				|| (status == TransactionSynchronization.STATUS_UNKNOWN && committed)) {
-			events.forEach(this.topic::send);
+	/**
+	 * The outcome is also unknown for a transactional method that joins a completed
+	 * transaction. Spring then calls {@code afterCommit} even after a rollback.
+	 */
+	private void sendOutcome(List<Runnable> events, int status) {
+		if (status == TransactionSynchronization.STATUS_COMMITTED) {
+			events.forEach(Runnable::run);
 		}
 		else if (status == TransactionSynchronization.STATUS_UNKNOWN && !events.isEmpty()) {
-			this.log.log(Level.WARN, "unknown outcome", "Events of a transaction were not sent: " + events.size()
-					+ " events. Its outcome is unknown. The other members are notified of a gap");
+			this.log.log(Level.WARN, "unknown outcome",
+					"Events of a transaction were not sent: " + events.size()
+							+ " events. Its outcome is unknown. The other members are notified of a gap. "
+							+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
 			this.topic.sendGap();
 		}
 	}
@@ -101,13 +102,11 @@ final class AfterCommit {
 	/** The events of the transaction of a thread. */
 	private final class PendingEvents implements TransactionSynchronization {
 
-		private final List<PreparedMessage> events = new ArrayList<>();
+		private final List<Runnable> events = new ArrayList<>();
 
 		private final Map<Object, Integer> eventsBeforeSavepoint = new IdentityHashMap<>();
 
 		private final Runnable release = AfterCommit.this.topic.reserve();
-
-		private boolean committed;
 
 		@Override
 		public int getOrder() {
@@ -150,14 +149,9 @@ final class AfterCommit {
 		}
 
 		@Override
-		public void afterCommit() {
-			this.committed = true;
-		}
-
-		@Override
 		public void afterCompletion(int status) {
 			suspend();
-			complete(this.events, status, this.committed, this.release);
+			complete(this.events, status, this.release);
 		}
 
 	}
@@ -168,17 +162,17 @@ final class AfterCommit {
 
 		private final AfterCommit owner;
 
-		private final PreparedMessage event;
+		private final Runnable event;
 
 		private final Runnable release;
 
-		private ReactiveEvent(AfterCommit owner, PreparedMessage event) {
+		private ReactiveEvent(AfterCommit owner, Runnable event) {
 			this.owner = owner;
 			this.event = event;
 			this.release = owner.topic.reserve();
 		}
 
-		static void register(AfterCommit owner, PreparedMessage event, TransactionContext transaction) {
+		static void register(AfterCommit owner, Runnable event, TransactionContext transaction) {
 			new org.springframework.transaction.reactive.TransactionSynchronizationManager(transaction)
 				.registerSynchronization(new ReactiveEvent(owner, event));
 		}
@@ -190,7 +184,7 @@ final class AfterCommit {
 
 		@Override
 		public Mono<Void> afterCompletion(int status) {
-			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, false, this.release));
+			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, this.release));
 		}
 
 	}

@@ -3,7 +3,9 @@ package io.clusterboot.internal.spring.events;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
@@ -11,7 +13,10 @@ import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.PreparedMessage;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicSubscription;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +24,21 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.GenericApplicationListener;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * Connects an application context, its ancestors and its descendants to the topic of
- * {@link ClusterWide @ClusterWide} events. It opens the topic when it finds or sees the
- * first such event.
+ * Connects an application context and its descendants to the topic of
+ * {@link ClusterWide @ClusterWide} events. Its ancestors only receive: a parent cannot
+ * tell its own events from those that its children pass on. It opens the topic, and
+ * subscribes to it, when it finds or sees the first such event.
  * <p>
  * It is the first listener, and runs on the thread of the publisher. So it sees the
  * transaction, and an event precedes those that its local listeners publish.
@@ -41,7 +49,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private static final String MESSAGING_ENABLED = "clusterboot.messaging.enabled";
 
-	private final ApplicationContext context;
+	private final ConfigurableApplicationContext context;
 
 	private final List<String> packages;
 
@@ -49,9 +57,9 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private final ListenerContexts listeners = new ListenerContexts();
 
-	private volatile @Nullable Channel channel;
+	private final AtomicBoolean lateGap = new AtomicBoolean();
 
-	private @Nullable TopicSubscription subscription;
+	private volatile @Nullable Channel channel;
 
 	/** Read at the start, because a context that closes no longer hands out beans. */
 	private volatile @Nullable Engine engine;
@@ -64,7 +72,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	 * @param context the context of the cluster
 	 * @param packages the packages of the application
 	 */
-	public ClusterWideEvents(ApplicationContext context, List<String> packages) {
+	public ClusterWideEvents(ConfigurableApplicationContext context, List<String> packages) {
 		this.context = context;
 		this.packages = packages;
 	}
@@ -84,7 +92,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		this.started = true;
 	}
 
-	/** Subscribes if the listeners of a context receive events, and returns whether. */
+	/** Adds the types of a context, and returns whether its listeners receive any. */
 	private boolean listenIn(ApplicationContext context) {
 		if (!(context instanceof AbstractApplicationContext known)) {
 			return false;
@@ -104,21 +112,41 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			.map(ListenerSignature::listener)
 			.distinct()
 			.forEach(ClusterWideEvents::warnOfTransaction);
-		if (!receivers.isEmpty()) {
-			subscribe(channelFor(types.get(0)));
-		}
 		return !receivers.isEmpty();
 	}
 
 	private static void warnOfTransaction(String listener) {
-		Loggers.MESSAGING.warn("Listener skips the @ClusterWide events of other members: {}. They arrive after their "
-				+ "commit, without a transaction. To receive them, use @EventListener or set fallbackExecution = true",
-				listener);
+		Loggers.MESSAGING.warn("Listener runs only on the member that publishes a @ClusterWide event: {}. Other "
+				+ "members receive the event without a transaction. That is correct for work that should happen "
+				+ "once. For work on each member, use @EventListener", listener);
 	}
 
-	private synchronized void subscribe(Channel channel) {
-		if (this.subscription == null) {
-			this.subscription = channel.topic.subscribe(this.listeners);
+	/**
+	 * Notes that the application is ready without waiting any longer. If the subscription
+	 * is not, it will miss what is published until then, which is a gap.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored") // it fails only if the node has left
+	public void onReadinessTimeout() {
+		Channel open = this.channel;
+		if (open == null || this.lateGap.getAndSet(true)) {
+			return;
+		}
+		Thread starting = Thread.currentThread();
+		open.subscription.ready().thenRun(() -> {
+			// Either it was ready in time, or this is the worker thread of the topic.
+			if (Thread.currentThread() != starting) {
+				publishGap(open.cluster);
+			}
+		});
+	}
+
+	private void publishGap(Cluster cluster) {
+		try {
+			this.listeners.onGap(new TopicGapEvent(TOPIC, cluster.self()));
+		}
+		catch (RuntimeException | Error ex) {
+			Loggers.MESSAGING.warn("A listener of topic '{}' failed on a message of {}: {}", TOPIC,
+					cluster.self().address(), ex.toString(), ex);
 		}
 	}
 
@@ -165,13 +193,31 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			return;
 		}
 		Channel channel = channelFor(type);
+		PreparedMessage message;
+		try {
+			addPublishedType(channel, type);
+			// Encodes at once, so that a failure rolls the transaction back.
+			message = channel.topic.prepare(event);
+		}
+		catch (RuntimeException ex) {
+			// The application may catch this and commit, or never see it.
+			if (!channel.defer(channel.topic::sendGap, source) && ListenerContexts.hasErrorHandler(this.context)) {
+				channel.topic.sendGap();
+			}
+			throw ex;
+		}
+		if (!channel.defer(() -> channel.topic.send(message), source)) {
+			channel.topic.send(message);
+		}
+	}
+
+	private void addPublishedType(Channel channel, Class<?> type) {
 		if (channel.types.add(type) && this.started) {
 			this.signatures.stream()
 				.filter((signature) -> signature.accepts(type))
 				.findFirst()
 				.ifPresent((signature) -> warnOfUnknownType(type, signature));
 		}
-		channel.forward(event, source);
 	}
 
 	/** Other replicas have the same listener, and have not found the type either. */
@@ -194,7 +240,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		synchronized (this) {
 			open = this.channel;
 			if (open == null) {
-				open = new Channel(engine);
+				open = new Channel(engine, this.listeners);
 				this.channel = open;
 			}
 			return open;
@@ -203,7 +249,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private @Nullable Engine findEngine() {
 		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
-		return (topics != null) ? new Engine(topics, this.context.getBean(Codecs.class)) : null;
+		return (topics != null)
+				? new Engine(topics, this.context.getBean(Codecs.class), this.context.getBean(Cluster.class)) : null;
 	}
 
 	private RuntimeException withoutTopics(Class<?> type) {
@@ -215,14 +262,46 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 				"Do not exclude or replace this bean and its transport, or remove the annotation");
 	}
 
+	/** Spring has just removed this listener, and destroys most other beans later. */
 	@Override
-	public synchronized void destroy() {
-		if (this.subscription != null) {
-			this.subscription.close();
+	public void destroy() {
+		this.context.addApplicationListener(new Stopped());
+		Channel open = this.channel;
+		if (open != null) {
+			open.subscription.close();
 		}
 	}
 
-	private record Engine(DefaultClusterTopics topics, Codecs codecs) {
+	private record Engine(DefaultClusterTopics topics, Codecs codecs, Cluster cluster) {
+	}
+
+	/** Fails the events of beans that are destroyed. It is not a bean, so it remains. */
+	private static final class Stopped implements SmartApplicationListener {
+
+		@Override
+		public boolean supportsEventType(Class<? extends ApplicationEvent> eventType) {
+			return PayloadApplicationEvent.class.isAssignableFrom(eventType);
+		}
+
+		@Override
+		public boolean supportsAsyncExecution() {
+			return false;
+		}
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void onApplicationEvent(ApplicationEvent event) {
+			Class<?> type = EventTypes.of(((PayloadApplicationEvent<?>) event).getPayload());
+			if (!(event instanceof ReceivedEvent) && EventTypeFinder.isClusterWide(type)) {
+				throw new UndeliveredException(Reason.STOPPED,
+						"this node has stopped, so it cannot publish " + type.getName(), false);
+			}
+		}
+
 	}
 
 	/** The open topic. */
@@ -237,21 +316,21 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 		private final @Nullable AfterCommit afterCommit;
 
-		Channel(Engine engine) {
+		private final TopicSubscription subscription;
+
+		private final Cluster cluster;
+
+		Channel(Engine engine, ListenerContexts listeners) {
+			this.cluster = engine.cluster();
 			this.types = new EventTypes(engine.codecs());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;
+			this.subscription = this.topic.subscribe(listeners);
 		}
 
-		/** Encodes at once, so that a failure rolls the transaction back. */
-		void forward(Object event, Object source) {
-			PreparedMessage message = this.topic.prepare(event);
-			if (this.afterCommit != null) {
-				this.afterCommit.send(message, source);
-			}
-			else {
-				this.topic.send(message);
-			}
+		/** Returns whether there is a transaction, after whose commit the action runs. */
+		boolean defer(Runnable send, Object source) {
+			return this.afterCommit != null && this.afterCommit.defer(send, source);
 		}
 
 	}

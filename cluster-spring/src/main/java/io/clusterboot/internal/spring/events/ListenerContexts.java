@@ -9,7 +9,11 @@ import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.AbstractApplicationEventMulticaster;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
@@ -42,6 +46,12 @@ final class ListenerContexts implements TopicListener<Object> {
 		this.targets.removeIf((target) -> target.context() == context);
 	}
 
+	/** Returns whether the publishers of a context do not see what a listener throws. */
+	static boolean hasErrorHandler(ConfigurableApplicationContext context) {
+		return context.getBeanFactory().getSingleton(MULTICASTER) instanceof SimpleApplicationEventMulticaster simple
+				&& SpringMethod.ERROR_HANDLER.invokeNullable(simple) != null;
+	}
+
 	/** Calls all listeners, and then throws what they threw, for the topic to report. */
 	@Override
 	public void onMessage(Object payload) {
@@ -63,19 +73,35 @@ final class ListenerContexts implements TopicListener<Object> {
 	}
 
 	/**
-	 * The plain multicaster stops at the first listener that fails, so this takes the
-	 * place of its loop. Any other multicaster decides for itself.
+	 * Takes the place of the loop of a synchronous multicaster. That loop stops at the
+	 * first listener that fails, and the one of Spring Modulith would store the event in
+	 * its outbox once more for each member.
 	 */
 	private static void multicast(ReceivedEvent<?> event, ApplicationEventMulticaster multicaster,
 			List<Throwable> failures) {
 		ResolvableType type = event.getResolvableType();
-		if (multicaster.getClass() != SimpleApplicationEventMulticaster.class
-				|| SpringMethod.TASK_EXECUTOR.invokeNullable(multicaster) != null) {
+		if (!isSynchronous(multicaster)) {
 			multicaster.multicastEvent(event, type);
 			return;
 		}
 		for (Object listener : (Collection<?>) SpringMethod.LISTENERS.invoke(multicaster, event, type)) {
-			attempt(() -> SpringMethod.INVOKE_LISTENER.invokeNullable(multicaster, listener, event), failures);
+			attempt(() -> invoke(multicaster, listener, event), failures);
+		}
+	}
+
+	private static boolean isSynchronous(ApplicationEventMulticaster multicaster) {
+		return (multicaster instanceof SimpleApplicationEventMulticaster)
+				? SpringMethod.TASK_EXECUTOR.invokeNullable(multicaster) == null
+				: multicaster instanceof AbstractApplicationEventMulticaster;
+	}
+
+	@SuppressWarnings("unchecked")
+	private static void invoke(ApplicationEventMulticaster multicaster, Object listener, ApplicationEvent event) {
+		if (multicaster instanceof SimpleApplicationEventMulticaster) {
+			SpringMethod.INVOKE_LISTENER.invokeNullable(multicaster, listener, event);
+		}
+		else {
+			((ApplicationListener<ApplicationEvent>) listener).onApplicationEvent(event);
 		}
 	}
 

@@ -25,6 +25,8 @@ enum SpringMethod {
 
 	TASK_EXECUTOR(SimpleApplicationEventMulticaster.class, "getTaskExecutor"),
 
+	ERROR_HANDLER(SimpleApplicationEventMulticaster.class, "getErrorHandler"),
+
 	LISTENERS(AbstractApplicationEventMulticaster.class, "getApplicationListeners", ApplicationEvent.class,
 			ResolvableType.class),
 
