@@ -7,7 +7,8 @@ import io.clusterboot.NodeId;
  * publisher crashed, or because the subscriber was too slow.
  *
  * @param topic the name of the topic
- * @param publisher the member whose messages may be missing
+ * @param publisher the member whose messages may be missing. If that is not known, as
+ * after a rejoin, it is any member, or this node
  */
 public record TopicGapEvent(String topic, NodeId publisher) {
 }

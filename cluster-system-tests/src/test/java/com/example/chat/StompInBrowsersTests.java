@@ -26,7 +26,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 @Tag("turn-28")
 class StompInBrowsersTests {
 
-	private static final HasTextOptions SOON = new HasTextOptions().setTimeout(Duration.ofSeconds(30).toMillis());
+	private static final HasTextOptions SOON = new HasTextOptions()
+		.setTimeout((double) Duration.ofSeconds(30).toMillis());
 
 	@RegisterExtension
 	static final Chromium browserOfAnn = new Chromium();

@@ -129,7 +129,8 @@ final class Inbox<T> {
 
 	private void onEntry(NodeId publisher, LogEntry entry) {
 		if (entry.type.isEmpty()) {
-			logGap(publisher, Level.INFO, "The publisher does not know whether their transaction has committed");
+			logGap(publisher, Level.INFO,
+					"The publisher could not send them, or does not know whether their transaction has committed");
 			onGap(publisher);
 			return;
 		}

@@ -3,6 +3,7 @@ package io.clusterboot.sample.chat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ class ChatPageTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-	private static final HasTextOptions SOON = new HasTextOptions().setTimeout(TIMEOUT.toMillis());
+	private static final HasTextOptions SOON = new HasTextOptions().setTimeout((double) TIMEOUT.toMillis());
 
 	@RegisterExtension
 	static final Chromium chromium = new Chromium();
@@ -110,7 +111,7 @@ class ChatPageTests {
 	private static void listen(Socket socket, ConfigurableApplicationContext node) throws IOException {
 		socket.setReceiveBufferSize(1024);
 		socket.setSoTimeout((int) TIMEOUT.toMillis());
-		socket.connect(new InetSocketAddress("127.0.0.1", port(node)));
+		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port(node)));
 		socket.getOutputStream()
 			.write("GET /chat HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8));
 		BufferedReader response = new BufferedReader(

@@ -239,6 +239,7 @@ public final class TopicProtocol {
 	}
 
 	/** Handles each event of the cluster, in order. */
+	@SuppressWarnings("ReferenceEquality") // the events of one change share their state
 	public void onEvent(ClusterEvent event, long now) {
 		if (event instanceof MemberRemovedEvent removal && !removal.member().id().equals(this.self.id)
 				&& !removal.member().id().equals(this.announcedAs)) {

@@ -299,14 +299,14 @@ class ClusterWideEventsTests {
 	@Test
 	void anEventThatCannotTravelFailsBeforeTheCommit() {
 		assertFailsInTransaction(new Note("x".repeat(9_000_000)), Reason.PAYLOAD_TOO_LARGE);
-		assertFailsInTransaction(new Unreadable(new Placed(1)::toString), Reason.NOT_ENCODABLE);
+		assertFailsInTransaction(new Unreadable(Thread::onSpinWait), Reason.NOT_ENCODABLE);
 		assertThat(received()).isEmpty();
 	}
 
 	@Test
 	void aTransactionThatCommitsAlthoughItsEventFailedSendsAGap() {
 		Runnable caught = () -> assertThatExceptionOfType(UndeliveredException.class)
-			.isThrownBy(() -> sender.publishEvent(new Unreadable(new Placed(1)::toString)));
+			.isThrownBy(() -> sender.publishEvent(new Unreadable(Thread::onSpinWait)));
 		caught.run();
 		transaction().executeWithoutResult((status) -> {
 			publish("earlier");
@@ -319,7 +319,7 @@ class ClusterWideEventsTests {
 	void anErrorHandlerThatHidesTheFailureOfAnEventCausesAGap() {
 		SimpleApplicationEventMulticaster multicaster = sender.getBean(SimpleApplicationEventMulticaster.class);
 		List<Throwable> hidden = new ArrayList<>();
-		Runnable failing = () -> sender.publishEvent(new Unreadable(new Placed(1)::toString));
+		Runnable failing = () -> sender.publishEvent(new Unreadable(Thread::onSpinWait));
 		multicaster.setErrorHandler(hidden::add);
 		try {
 			rollBack(TransactionDefinition.PROPAGATION_REQUIRED, failing);

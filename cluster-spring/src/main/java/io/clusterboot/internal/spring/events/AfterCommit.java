@@ -3,7 +3,6 @@ package io.clusterboot.internal.spring.events;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
@@ -104,7 +103,7 @@ final class AfterCommit {
 
 		private final List<Runnable> events = new ArrayList<>();
 
-		private final Map<Object, Integer> eventsBeforeSavepoint = new IdentityHashMap<>();
+		private final IdentityHashMap<Object, Integer> eventsBeforeSavepoint = new IdentityHashMap<>();
 
 		private final Runnable release = AfterCommit.this.topic.reserve();
 
