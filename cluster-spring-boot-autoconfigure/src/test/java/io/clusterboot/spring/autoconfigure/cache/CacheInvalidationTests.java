@@ -6,10 +6,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CacheValue;
 import javax.cache.configuration.MutableConfiguration;
 
 import io.clusterboot.Cluster;
@@ -45,6 +49,9 @@ import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -153,6 +160,43 @@ class CacheInvalidationTests {
 		});
 	}
 
+	@Test
+	@Tag("slow")
+	void putOfJsr107DoesNotOverwriteALaterEviction() {
+		ConfigurableApplicationContext member = start((beans) -> {
+			beans.registerBean(ConcurrentMapCacheManager.class);
+			beans.registerBean(StandardPrices.class);
+		});
+		Cache cache = member.getBean(CacheManager.class).getCache("prices");
+		member.getBean(StandardPrices.class).put("a", 1, () -> cache.evict("a"));
+		assertThat(cache.get("a")).isNull();
+		member.getBean(Prices.class).put("a", 2);
+		assertThat(cache.get("a", Integer.class)).isEqualTo(2);
+	}
+
+	@Test
+	@Tag("slow")
+	void evictionOfATransactionThatIsOpenDuringALeaveIsNotLost() {
+		Prices reader = start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class)).getBean(Prices.class);
+		ConfigurableApplicationContext leaving = start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class));
+		Prices writer = leaving.getBean(Prices.class);
+		assertReaches(reader, "a", () -> writer.evict("a"));
+		assertReaches(reader, "a", () -> {
+			TransactionSynchronizationManager.initSynchronization();
+			TransactionSynchronizationManager.setActualTransactionActive(true);
+			try {
+				writer.evict("a");
+				CompletableFuture<?> finished = leaving.getBean(DefaultClusterTopics.class).finish();
+				assertThat(finished).failsWithin(Duration.ofMillis(500)).withThrowableOfType(TimeoutException.class);
+				TransactionSynchronizationUtils.triggerAfterCompletion(TransactionSynchronization.STATUS_COMMITTED);
+				assertThat(finished).succeedsWithin(Duration.ofSeconds(30));
+			}
+			finally {
+				TransactionSynchronizationManager.clear();
+			}
+		});
+	}
+
 	private ConfigurableApplicationContext start(Consumer<AnnotationConfigApplicationContext> beans) {
 		return this.members.start(
 				beans.andThen((context) -> context.registerBean(Prices.class, () -> new Prices(this.database))), BOUND);
@@ -185,6 +229,15 @@ class CacheInvalidationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(CacheMetricsAutoConfiguration.class)
 	static class Meters {
+
+	}
+
+	static class StandardPrices {
+
+		@javax.cache.annotation.CachePut(cacheName = "prices")
+		public void put(@CacheKey String key, @CacheValue int price, Runnable afterWrite) {
+			afterWrite.run();
+		}
 
 	}
 

@@ -13,28 +13,38 @@ import org.springframework.cache.Cache;
  * {@code @Cacheable} and {@code @CachePut} call {@link #put}, but Spring asks for the
  * cache for each operation of each call, and receives a new view each time. So a put that
  * follows a miss of this view is a load and stays local, and any other put is a write.
+ * <p>
+ * A put stores its value only if the key has no invalidation since the earliest time at
+ * which the value may have been read: the miss, or else the creation of the view. Any
+ * other put evicts the key. To mistake a load for a write therefore costs only a message.
  */
 public final class CacheView implements Cache {
 
-	private final SharedCache shared;
+	private static final String JSR_107_PUT = "org.springframework.cache.jcache.interceptor.CachePutInterceptor";
 
-	private final CoveredCache local;
+	/** Leaves room for the decorators between an interceptor and a view. */
+	private static final int CALLER_DEPTH = 24;
+
+	private final SharedCache shared;
 
 	private final Cache target;
 
+	private final Thread creator = Thread.currentThread();
+
+	private final long createdAt;
+
 	/**
-	 * The version at the creation or the previous call, which a write is checked against.
-	 * It is not volatile, as an older value only rejects more.
+	 * How many of the versions after the creation are changes that the creator made
+	 * through this view. They precede its next put, so they need not reject it.
 	 */
-	private long seen;
+	private int ownChanges;
 
 	private volatile @Nullable Misses misses;
 
 	CacheView(SharedCache shared, Cache target) {
 		this.shared = shared;
-		this.local = shared.local();
 		this.target = target;
-		this.seen = this.local.version();
+		this.createdAt = shared.local().version();
 	}
 
 	/** Returns the provider's cache, whose changes reach no other member. */
@@ -48,7 +58,7 @@ public final class CacheView implements Cache {
 	}
 
 	void evictLocally(Object key) {
-		this.local.evict(key);
+		this.shared.local().evict(key);
 	}
 
 	@Override
@@ -65,21 +75,21 @@ public final class CacheView implements Cache {
 	public @Nullable ValueWrapper get(Object key) {
 		ValueWrapper value = null;
 		try {
-			this.local.enforceBound();
+			this.shared.local().enforceBound();
 			value = this.target.get(key);
 			return value;
 		}
 		finally {
 			// An error handler may turn a failure into a miss
-			onLookup(key, value != null);
+			onLookup(key, value != null, false);
 		}
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		this.local.enforceBound();
+		this.shared.local().enforceBound();
 		T value = this.target.get(key, type);
-		onLookup(key, value != null);
+		onLookup(key, value != null, false);
 		return value;
 	}
 
@@ -87,26 +97,24 @@ public final class CacheView implements Cache {
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
 		CompletableFuture<?> value = null;
 		try {
-			this.local.enforceBound();
+			this.shared.local().enforceBound();
 			value = this.target.retrieve(key);
 			return value;
 		}
 		finally {
-			onLookup(key, value != null);
+			onLookup(key, value != null, true);
 		}
 	}
 
 	@Override
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-		observe();
 		return (T) this.shared.loads().get(this.target, key, valueLoader);
 	}
 
 	@Override
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-		observe();
 		return (CompletableFuture<T>) this.shared.loads().retrieve(this.target, key, valueLoader);
 	}
 
@@ -114,28 +122,39 @@ public final class CacheView implements Cache {
 	public void put(Object key, @Nullable Object value) {
 		Long missed = takeMiss(key);
 		if (missed != null) {
-			this.shared.loads().put(this.target, key, value, missed);
+			if (!this.shared.loads().put(this.target, key, value, missed)) {
+				// It may be a write that follows a miss without a put
+				this.shared.local().drop(key);
+			}
+		}
+		else if (isCreatedAfterTheWrite()) {
+			evict(key);
 		}
 		else {
-			this.shared.put(this.target, key, value, this.seen);
+			this.shared.put(this.target, key, value, versionWithoutMiss());
+			onChange();
 		}
-		observe();
+	}
+
+	/** The {@code @CachePut} of JSR-107 asks for the cache only when it has the value. */
+	private static boolean isCreatedAfterTheWrite() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.limit(CALLER_DEPTH).anyMatch((frame) -> frame.getClassName().equals(JSR_107_PUT)));
 	}
 
 	/** It changes no value, so it is always a load. */
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		this.local.enforceBound();
+		this.shared.local().enforceBound();
 		Long missed = takeMiss(key);
-		long since = (missed != null) ? missed : this.seen;
-		observe();
+		long since = (missed != null) ? missed : versionWithoutMiss();
 		return this.shared.loads().putIfAbsent(this.target, key, value, since);
 	}
 
 	@Override
 	public void evict(Object key) {
 		this.shared.evict(key);
-		observe();
+		onChange();
 	}
 
 	@Override
@@ -151,7 +170,7 @@ public final class CacheView implements Cache {
 	@Override
 	public void clear() {
 		this.shared.clear();
-		observe();
+		onChange();
 	}
 
 	@Override
@@ -164,24 +183,23 @@ public final class CacheView implements Cache {
 		}
 	}
 
-	private void onLookup(Object key, boolean hit) {
-		long version = observe();
+	private void onLookup(Object key, boolean hit, boolean asynchronous) {
 		Misses misses = this.misses;
 		if (!hit) {
-			onMiss(key, version);
+			onMiss(key, this.shared.local().version(), asynchronous);
 		}
 		else if (misses != null) {
 			misses.onHit(key);
 		}
 	}
 
-	private synchronized void onMiss(Object key, long version) {
+	private synchronized void onMiss(Object key, long version, boolean asynchronous) {
 		Misses misses = this.misses;
 		if (misses != null) {
 			misses.add(key, version);
 		}
 		else {
-			this.misses = new Misses(key, version);
+			this.misses = new Misses(key, version, asynchronous);
 		}
 	}
 
@@ -190,13 +208,14 @@ public final class CacheView implements Cache {
 		return (misses != null) ? misses.take(key) : null;
 	}
 
-	private long observe() {
-		long version = this.local.version();
-		// Threads that share a view would contend for a write
-		if (this.seen != version) {
-			this.seen = version;
+	private long versionWithoutMiss() {
+		return (Thread.currentThread() == this.creator) ? this.createdAt + this.ownChanges : this.createdAt;
+	}
+
+	private void onChange() {
+		if (Thread.currentThread() == this.creator && this.shared.local().version() == versionWithoutMiss() + 1) {
+			this.ownChanges++;
 		}
-		return version;
 	}
 
 }

@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
  * topic does, because the beans of the cluster may depend on a cache manager, for example
  * through JPA.
  */
-final class ClusterCaches implements TopicListener<Invalidation> {
+public final class ClusterCaches implements TopicListener<Invalidation> {
 
 	static final String PROPERTY = "clusterboot.cache.names";
 
@@ -32,6 +32,8 @@ final class ClusterCaches implements TopicListener<Invalidation> {
 	private final Map<String, SharedCache> caches = new LinkedHashMap<>();
 
 	private final Duration maxStaleness;
+
+	private final StalenessBound bound;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
@@ -43,12 +45,12 @@ final class ClusterCaches implements TopicListener<Invalidation> {
 
 	private volatile boolean subscribed;
 
-	ClusterCaches(Collection<String> names, Duration maxStaleness) {
+	public ClusterCaches(Collection<String> names, Duration maxStaleness) {
 		this.maxStaleness = maxStaleness;
+		this.bound = new StalenessBound(maxStaleness.toNanos(), this::currentAsOfNanos);
 		KeyCodec keys = new KeyCodec();
 		for (String name : names) {
-			CoveredCache local = new CoveredCache(name, maxStaleness.toNanos(), this::currentAsOfNanos);
-			this.caches.put(name, new SharedCache(name, local, keys, this::send));
+			this.caches.put(name, new SharedCache(name, this.bound.cover(name), keys, this::send, this::reserve));
 		}
 	}
 
@@ -83,6 +85,22 @@ final class ClusterCaches implements TopicListener<Invalidation> {
 	private long currentAsOfNanos() {
 		DefaultTopic<Invalidation> topic = this.topic;
 		return (topic != null && this.subscribed) ? topic.currentAsOfNanos() : this.createdNanos;
+	}
+
+	/** Keeps a node that leaves from claiming that it has sent all its evictions. */
+	private Runnable reserve() {
+		DefaultTopic<Invalidation> topic = this.topic;
+		if (topic != null) {
+			try {
+				return topic.reserve();
+			}
+			catch (UndeliveredException ex) {
+				// The attempt to send warns of it
+				Loggers.MESSAGING.debug("A transaction changes a cache while the node leaves", ex);
+			}
+		}
+		return () -> {
+		};
 	}
 
 	private void send(Invalidation invalidation) {
@@ -132,7 +150,8 @@ final class ClusterCaches implements TopicListener<Invalidation> {
 	}
 
 	private void clearAll() {
-		this.caches.forEach((name, cache) -> apply(name, cache.local()::clear));
+		this.bound.distrustAll();
+		this.caches.forEach((name, cache) -> apply(name, cache.local()::clearIfDistrusted));
 	}
 
 	private void apply(String name, Runnable invalidation) {

@@ -6,9 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
-import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -21,10 +19,7 @@ import org.springframework.cache.Cache;
  * it reads the database, and its value is stored only if the key has no later
  * invalidation. Keys share a fixed number of slots for their versions, so a collision
  * costs a load.
- * <li>An invalidation that this member has missed is later than both the time as of which
- * it is current and the last clearing. A read first clears the targets if both are too
- * long ago. No timer could do that, because it may run after the read when a frozen
- * process resumes.
+ * <li>A read first clears the targets if the {@link StalenessBound} requires it.
  * </ol>
  */
 final class CoveredCache {
@@ -35,11 +30,7 @@ final class CoveredCache {
 	/** With 1000 evictions a second, one in 80 loads of 50 ms is not stored. */
 	private static final int SLOTS = 4096;
 
-	private final String name;
-
-	private final long maxStalenessNanos;
-
-	private final LongSupplier currentAsOfNanos;
+	private final StalenessBound bound;
 
 	/** A manager may replace a cache, which the application may still hold. */
 	private final List<WeakReference<Cache>> targets = new CopyOnWriteArrayList<>();
@@ -53,20 +44,16 @@ final class CoveredCache {
 
 	private volatile long version;
 
-	/** Readers wait here while one of them clears the targets. */
-	private final Lock trustLock = new ReentrantLock();
+	/** The lock of the bound. Readers wait here while one of them clears the targets. */
+	private final Lock trustLock;
 
-	private volatile long trustedUntilNanos;
+	private volatile long trustedUntilNanos = System.nanoTime();
 
 	private boolean mustClear;
 
-	private boolean behind;
-
-	CoveredCache(String name, long maxStalenessNanos, LongSupplier currentAsOfNanos) {
-		this.name = name;
-		this.maxStalenessNanos = maxStalenessNanos;
-		this.currentAsOfNanos = currentAsOfNanos;
-		this.trustedUntilNanos = System.nanoTime();
+	CoveredCache(StalenessBound bound, Lock trustLock) {
+		this.bound = bound;
+		this.trustLock = trustLock;
 	}
 
 	boolean hasTarget(Cache cache) {
@@ -107,41 +94,30 @@ final class CoveredCache {
 	private void renewTrust() {
 		this.trustLock.lock();
 		try {
-			long now = System.nanoTime();
-			if (now - this.trustedUntilNanos < 0) {
-				return;
-			}
-			long asOf = this.currentAsOfNanos.getAsLong();
-			boolean current = now - asOf < this.maxStalenessNanos;
-			report(current, now - asOf);
-			if (current && !this.mustClear) {
-				this.trustedUntilNanos = asOf + this.maxStalenessNanos;
-				return;
-			}
-			clear();
-			this.mustClear = false;
-			this.trustedUntilNanos = now + this.maxStalenessNanos;
+			long until = this.bound.renew();
+			clearIfDistrusted();
+			this.trustedUntilNanos = until;
 		}
 		finally {
 			this.trustLock.unlock();
 		}
 	}
 
-	private void report(boolean current, long lagNanos) {
-		if (!current && !this.behind) {
-			Loggers.MESSAGING.info(
-					"Cache is cleared every {} ms: '{}'. This node may have missed evictions for {} ms, because a "
-							+ "member is unreachable or this node is in no cluster. Expect more loads meanwhile.",
-					this.maxStalenessNanos / 1_000_000, this.name, lagNanos / 1_000_000);
+	void clearIfDistrusted() {
+		this.trustLock.lock();
+		try {
+			if (this.mustClear) {
+				clear();
+				this.mustClear = false;
+			}
 		}
-		else if (current && this.behind) {
-			Loggers.MESSAGING.info("Cache keeps its values again: '{}'. This node receives all evictions.", this.name);
+		finally {
+			this.trustLock.unlock();
 		}
-		this.behind = !current;
 	}
 
 	/** Makes the next read clear the targets, or fail. */
-	private void distrust() {
+	void distrust() {
 		this.trustLock.lock();
 		try {
 			this.mustClear = true;
@@ -209,6 +185,11 @@ final class CoveredCache {
 
 	void evict(Object key) {
 		markEvicted(key);
+		drop(key);
+	}
+
+	/** Takes no version, or the rejected loads of a busy key would reject the next. */
+	void drop(Object key) {
 		forEachTarget((target) -> target.evict(key));
 	}
 

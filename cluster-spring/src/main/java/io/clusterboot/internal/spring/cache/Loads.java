@@ -37,9 +37,10 @@ final class Loads {
 		this.keys = keys;
 	}
 
-	void put(Cache target, Object key, @Nullable Object value, long since) {
+	/** Returns whether the value is stored. */
+	boolean put(Cache target, Object key, @Nullable Object value, long since) {
 		this.keys.learn(key);
-		this.cache.storeIfUnchanged(key, since, () -> target.put(key, value));
+		return this.cache.storeIfUnchanged(key, since, () -> target.put(key, value));
 	}
 
 	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, long since) {

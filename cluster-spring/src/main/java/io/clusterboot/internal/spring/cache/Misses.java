@@ -21,7 +21,11 @@ final class Misses {
 	/** The view's only miss so far. */
 	private volatile @Nullable Miss only;
 
-	Misses(Object key, long version) {
+	/** Each subscription to the result of a reactive method puts its value. */
+	private final boolean asynchronous;
+
+	Misses(Object key, long version, boolean asynchronous) {
+		this.asynchronous = asynchronous;
 		Miss first = Miss.of(key);
 		this.versions.put(first, version);
 		this.only = first;
@@ -43,7 +47,10 @@ final class Misses {
 	/** Returns the version at the miss that a put follows, or null for a write. */
 	@Nullable Long take(Object key) {
 		Miss only = this.only;
-		return this.versions.remove((only != null && only.key().equals(key)) ? only : Miss.of(key));
+		if (only == null || !only.key().equals(key)) {
+			return this.versions.remove(Miss.of(key));
+		}
+		return this.asynchronous ? this.versions.get(only) : this.versions.remove(only);
 	}
 
 	/** The hash is kept, because a cached method may change its argument. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.cache.Transactions.Completion;
@@ -25,17 +26,22 @@ final class SharedCache {
 
 	private final Consumer<Invalidation> others;
 
+	/** Announces an invalidation, and returns what to run when it is sent. */
+	private final Supplier<Runnable> reservations;
+
 	private final KeyCodec keys;
 
 	private final Loads loads;
 
 	private final Set<Class<?>> reportedKeyTypes = ConcurrentHashMap.newKeySet();
 
-	SharedCache(String name, CoveredCache local, KeyCodec keys, Consumer<Invalidation> others) {
+	SharedCache(String name, CoveredCache local, KeyCodec keys, Consumer<Invalidation> others,
+			Supplier<Runnable> reservations) {
 		this.name = name;
 		this.local = local;
 		this.keys = keys;
 		this.others = others;
+		this.reservations = reservations;
 		this.loads = new Loads(local, keys);
 	}
 
@@ -68,21 +74,28 @@ final class SharedCache {
 	}
 
 	private void change(Invalidation invalidation, Runnable now, Completion afterTransaction) {
-		boolean deferred = Transactions.defer((committed) -> {
+		if (!Transactions.isActive()) {
+			runAndSend(now, invalidation);
+			return;
+		}
+		Runnable release = this.reservations.get();
+		Transactions.defer((committed) -> {
 			try {
-				afterTransaction.run(committed);
+				runAndSend(() -> afterTransaction.run(committed), invalidation);
 			}
 			finally {
-				this.others.accept(invalidation);
+				release.run();
 			}
 		});
+		now.run();
+	}
+
+	private void runAndSend(Runnable change, Invalidation invalidation) {
 		try {
-			now.run();
+			change.run();
 		}
 		finally {
-			if (!deferred) {
-				this.others.accept(invalidation);
-			}
+			this.others.accept(invalidation);
 		}
 	}
 

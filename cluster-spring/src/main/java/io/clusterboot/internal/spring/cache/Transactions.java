@@ -29,9 +29,13 @@ final class Transactions {
 	private Transactions() {
 	}
 
-	/** Returns whether this thread has a transaction, whose end then runs the action. */
-	static boolean defer(Completion action) {
-		return PRESENT && Synchronization.register(action);
+	static boolean isActive() {
+		return PRESENT && Synchronization.isPossible();
+	}
+
+	/** Runs an action at the end of the {@link #isActive active} transaction. */
+	static void defer(Completion action) {
+		Synchronization.register(action);
 	}
 
 	/**
@@ -76,13 +80,13 @@ final class Transactions {
 			this.action = action;
 		}
 
-		static boolean register(Completion action) {
-			if (!TransactionSynchronizationManager.isSynchronizationActive()
-					|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-				return false;
-			}
+		static boolean isPossible() {
+			return TransactionSynchronizationManager.isSynchronizationActive()
+					&& TransactionSynchronizationManager.isActualTransactionActive();
+		}
+
+		static void register(Completion action) {
 			TransactionSynchronizationManager.registerSynchronization(new Synchronization(action));
-			return true;
 		}
 
 		/** Slow listeners of the transaction do not delay the invalidation. */
@@ -145,6 +149,9 @@ final class Transactions {
 		}
 
 		private void evictAfterRollback(Object key) {
+			if (!isActive()) {
+				return;
+			}
 			defer((committed) -> {
 				if (!committed) {
 					this.view.evictLocally(key);

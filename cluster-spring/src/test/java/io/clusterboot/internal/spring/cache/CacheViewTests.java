@@ -14,10 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -48,9 +51,10 @@ class CacheViewTests {
 	private SharedCache shared = share(BOUND, System::nanoTime);
 
 	private SharedCache share(Duration bound, LongSupplier currentAsOf) {
-		CoveredCache local = new CoveredCache("prices", bound.toNanos(), currentAsOf);
+		CoveredCache local = new StalenessBound(bound.toNanos(), currentAsOf).cover("prices");
 		local.addTarget(this.target);
-		return new SharedCache("prices", local, new KeyCodec(), this.sent::add);
+		return new SharedCache("prices", local, new KeyCodec(), this.sent::add, () -> () -> {
+		});
 	}
 
 	private Cache view() {
@@ -110,14 +114,83 @@ class CacheViewTests {
 	}
 
 	@Test
-	void keptViewForgetsMissesBeyondItsCapacity() {
+	void loadWhoseMissAKeptViewHasForgottenIsStillChecked() {
 		Cache kept = view();
 		kept.get("a");
+		this.shared.onInvalidation(OF_A);
 		for (int key = 0; key < Misses.CAPACITY; key++) {
 			kept.get(key);
 		}
-		kept.put("a", 1);
+		kept.put("a", "old");
+		assertThat(stored("a")).isNull();
 		assertThat(this.sent).containsExactly(OF_A);
+	}
+
+	@Test
+	void writeThatPassesForARejectedLoadLeavesNoOldValue() {
+		Cache kept = view();
+		kept.get("a");
+		this.shared.onInvalidation(OF_A);
+		view().get("a", () -> "old");
+		kept.put("a", "new");
+		assertThat(stored("a")).isNull();
+	}
+
+	@Test
+	void eachSubscriptionToAReactiveLoadIsALoad() {
+		Cache view = view();
+		assertThat(view.retrieve("a")).isNull();
+		view.put("a", "old");
+		view.put("a", "old");
+		assertThat(stored("a")).isEqualTo("old");
+		this.shared.onInvalidation(OF_A);
+		view.put("a", "old");
+		view.put("a", "old");
+		assertThat(stored("a")).isNull();
+		assertThat(this.sent).isEmpty();
+	}
+
+	@Test
+	void rejectedWriteIsRejectedAgain() {
+		Cache view = view();
+		this.shared.onInvalidation(OF_A);
+		view.put("a", "old");
+		view.put("a", "old");
+		assertThat(stored("a")).isNull();
+	}
+
+	@Test
+	void changesOfAViewRejectOnlyThePutsOfOtherThreads() throws Exception {
+		Cache view = view();
+		view.clear();
+		view.evict("a");
+		view.put("a", 1);
+		view.put("a", 2);
+		assertThat(stored("a")).isEqualTo(2);
+		CompletableFuture.runAsync(() -> view.put("a", 0)).get();
+		assertThat(stored("a")).isNull();
+	}
+
+	@Test
+	void cacheThatLoadsFromAnotherIsClearedWithIt() throws InterruptedException {
+		Duration bound = Duration.ofMillis(200);
+		ClusterCaches caches = new ClusterCaches(List.of("inner", "outer"), bound);
+		CacheManagerInterceptor manager = new CacheManagerInterceptor(new ConcurrentMapCacheManager(), caches);
+		CacheManager views = ProxyFactory.getProxy(CacheManager.class, manager);
+		Cache inner = views.getCache("inner");
+		Cache outer = views.getCache("outer");
+		Thread.sleep(bound.toMillis());
+		inner.get("a", System::nanoTime);
+		Thread.sleep(bound.toMillis() / 2);
+		long first = outer.get("a", () -> inner.get("a", System::nanoTime));
+		long loaded;
+		do {
+			Thread.sleep(1);
+			long asked = System.nanoTime();
+			loaded = outer.get("a", () -> inner.get("a", System::nanoTime));
+			assertThat(asked - loaded).isLessThan(bound.toNanos());
+		}
+		while (loaded == first);
 	}
 
 	@Test
