@@ -7,6 +7,7 @@ import io.clusterboot.internal.spring.cache.CacheCoverageCheck;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.CacheView;
+import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -38,14 +39,17 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(ClusterCacheProperties.class)
 public final class ClusterCacheAutoConfiguration {
 
-	/** It binds the properties itself, because it precedes their bean. */
 	@Bean
-	static CacheManagerPostProcessor clusterCacheManagerPostProcessor(ConfigurableListableBeanFactory beans,
-			Environment environment) {
+	static CacheManagerPostProcessor clusterCacheManagerPostProcessor() {
+		return new CacheManagerPostProcessor(ClusterCacheAutoConfiguration::bindCaches);
+	}
+
+	/** The post-processor precedes the bean of the properties. */
+	private static ClusterCaches bindCaches(Environment environment) {
 		ClusterCacheProperties properties = Binder.get(environment)
 			.bindOrCreate(ClusterCacheProperties.PREFIX, ClusterCacheProperties.class);
 		properties.validate();
-		return new CacheManagerPostProcessor(beans, properties.names(), properties.maxStaleness());
+		return new ClusterCaches(properties.names(), properties.maxStaleness());
 	}
 
 	@Bean

@@ -32,7 +32,8 @@ public final class CacheKeysAotProcessor implements BeanFactoryInitializationAot
 		CacheOperationSource operations = new AnnotationCacheOperationSource(false);
 		Set<Type> parameters = new LinkedHashSet<>();
 		for (String name : beans.getBeanDefinitionNames()) {
-			Class<?> type = ClassUtils.getUserClass(Objects.requireNonNullElse(beans.getType(name), Object.class));
+			Class<?> declared = beans.getType(name, false);
+			Class<?> type = ClassUtils.getUserClass(Objects.requireNonNullElse(declared, Object.class));
 			for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type)) {
 				if (operations.hasCacheOperations(method, type)) {
 					parameters.addAll(List.of(method.getGenericParameterTypes()));

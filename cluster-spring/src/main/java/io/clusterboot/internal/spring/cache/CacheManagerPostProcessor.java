@@ -3,41 +3,63 @@ package io.clusterboot.internal.spring.cache;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
-import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.aopalliance.aop.Advice;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.EnvironmentAware;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
  * Proxies each {@link CacheManager} by its class, so that it can still be injected as
- * such. It runs first, so that the decorators of other post-processors wrap the views.
+ * such. It runs first, so that the decorators of other post-processors wrap the views. A
+ * parameter of its {@code @Bean} method would initialize the application's factory beans
+ * before autowiring works, so it receives what it needs through callbacks.
  */
-public final class CacheManagerPostProcessor implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered {
+public final class CacheManagerPostProcessor
+		implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware, EnvironmentAware {
 
-	private final ConfigurableListableBeanFactory beans;
+	private final Function<Environment, ClusterCaches> binder;
 
-	private final ClusterCaches caches;
+	private @Nullable ConfigurableListableBeanFactory beans;
 
-	public CacheManagerPostProcessor(ConfigurableListableBeanFactory beans, Collection<String> names,
-			Duration maxStaleness) {
-		this.beans = beans;
-		this.caches = new ClusterCaches(names, maxStaleness);
+	private @Nullable ClusterCaches caches;
+
+	public CacheManagerPostProcessor(Function<Environment, ClusterCaches> binder) {
+		this.binder = binder;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.beans = (ConfigurableListableBeanFactory) beans;
+	}
+
+	@Override
+	public void setEnvironment(Environment environment) {
+		this.caches = this.binder.apply(environment);
+	}
+
+	private ConfigurableListableBeanFactory beans() {
+		return Objects.requireNonNull(this.beans);
 	}
 
 	ClusterCaches caches() {
-		return this.caches;
+		return Objects.requireNonNull(this.caches);
 	}
 
 	@Override
@@ -53,7 +75,7 @@ public final class CacheManagerPostProcessor implements SmartInstantiationAwareB
 		}
 		ProxyFactory factory = proxyFactory(type);
 		factory.setTargetClass(type);
-		return factory.getProxyClass(this.beans.getBeanClassLoader());
+		return factory.getProxyClass(beans().getBeanClassLoader());
 	}
 
 	@Override
@@ -62,12 +84,12 @@ public final class CacheManagerPostProcessor implements SmartInstantiationAwareB
 			return bean;
 		}
 		// A native image has a proxy only for the type that the bean declares
-		Class<?> declared = (NativeDetector.inNativeImage() && this.beans.containsBeanDefinition(beanName))
-				? this.beans.getMergedBeanDefinition(beanName).getResolvableType().toClass() : bean.getClass();
+		Class<?> declared = (NativeDetector.inNativeImage() && beans().containsBeanDefinition(beanName))
+				? beans().getMergedBeanDefinition(beanName).getResolvableType().toClass() : bean.getClass();
 		ProxyFactory factory = proxyFactory(declared.isInterface() ? declared : bean.getClass());
 		factory.setTarget(manager);
-		factory.addAdvisor(new EveryMethod(new CacheManagerInterceptor(manager, this.caches)));
-		return factory.getProxy(this.beans.getBeanClassLoader());
+		factory.addAdvisor(new EveryMethod(new CacheManagerInterceptor(manager, caches())));
+		return factory.getProxy(beans().getBeanClassLoader());
 	}
 
 	static boolean isProxy(CacheManager manager) {
@@ -76,7 +98,7 @@ public final class CacheManagerPostProcessor implements SmartInstantiationAwareB
 	}
 
 	private boolean needsProxy(Class<?> type) {
-		return !this.caches.names().isEmpty() && !CacheProviders.isRemote(type) && findObstacle(type).isEmpty();
+		return !caches().names().isEmpty() && !CacheProviders.isRemote(type) && findObstacle(type).isEmpty();
 	}
 
 	private static ProxyFactory proxyFactory(Class<?> type) {
