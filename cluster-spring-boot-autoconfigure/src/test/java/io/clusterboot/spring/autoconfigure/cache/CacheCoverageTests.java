@@ -1,7 +1,10 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
 import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -12,14 +15,24 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.framework.ProxyFactoryBean;
 import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.RuntimeBeanReference;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -33,9 +46,11 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.javapoet.ClassName;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,6 +87,40 @@ class CacheCoverageTests {
 				.run((context) -> assertThat(context.getBean(CacheManager.class))
 					.isExactlyInstanceOf(ConcurrentMapCacheManager.class));
 		}
+	}
+
+	@Test
+	void beanBehindAFactoryBeanIsAutowired() {
+		BeanDefinition proxy = new RootBeanDefinition(ProxyFactoryBean.class);
+		proxy.getPropertyValues().add("target", new RuntimeBeanReference("client"));
+		this.plain.withPropertyValues("clusterboot.cache.names=")
+			.withBean("client", Client.class)
+			.withInitializer((context) -> ((BeanDefinitionRegistry) context).registerBeanDefinition("proxy", proxy))
+			.run((context) -> assertThat(context.getBean("client", Client.class).environment).isNotNull());
+	}
+
+	@Test
+	void rejectsAManagerThatKeepsTheCachesOfAnother() {
+		assertFails(decorated(true), "'prices' of the cache manager 'outer' is kept from another manager");
+		assertFails(decorated(false), COVERED);
+	}
+
+	private ApplicationContextRunner decorated(boolean keeps) {
+		return with(ConcurrentMapCacheManager::new).withBean("outer", DecoratingManager.class,
+				new RuntimeBeanReference("local"), keeps);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warnsOfACacheThatIsABean(CapturedOutput output) {
+		Cache cache = new ConcurrentMapCache("prices");
+		assertFails(with(() -> {
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(cache));
+			return manager;
+		}).withBean("listed", Cache.class, () -> cache)
+			.withBean("unused", Cache.class, () -> new ConcurrentMapCache("prices")), COVERED);
+		assertThat(output).contains("stay on this member: bean 'listed'").doesNotContain("bean 'unused'");
 	}
 
 	@Test
@@ -196,6 +245,42 @@ class CacheCoverageTests {
 		public Cache getCache(String name) {
 			return new ConcurrentMapCache(name);
 		}
+
+	}
+
+	static class DecoratingManager implements CacheManager {
+
+		private final Map<String, Cache> kept = new HashMap<>();
+
+		private final CacheManager delegate;
+
+		private final boolean keeps;
+
+		DecoratingManager(CacheManager delegate, boolean keeps) {
+			this.delegate = delegate;
+			this.keeps = keeps;
+		}
+
+		@Override
+		public Cache getCache(String name) {
+			return this.keeps ? this.kept.computeIfAbsent(name, this::decorate) : decorate(name);
+		}
+
+		private Cache decorate(String name) {
+			return (Cache) new ProxyFactory(this.delegate.getCache(name)).getProxy();
+		}
+
+		@Override
+		public Collection<String> getCacheNames() {
+			return List.of("prices");
+		}
+
+	}
+
+	static class Client {
+
+		@Autowired
+		Environment environment;
 
 	}
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 			throw invalid("the application has no bean of type CacheManager. Add spring-boot-starter-cache");
 		}
 		this.caches.names().forEach((name) -> check(name, managers));
+		reportCacheBeans();
 		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
 		if (topics == null) {
 			throw invalid("evictions travel as messages, which are not available. Remove "
@@ -107,8 +109,16 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 		}
 		Cache target = Transactions.targetOf(cache);
 		CoveredCache local = Objects.requireNonNull(this.caches.find(name)).local();
-		if (target instanceof CacheView || manager.bean() instanceof NoOpCacheManager
-				|| (!local.hasTarget(target) && local.isWrappedBy(target))) {
+		if (manager.bean() instanceof NoOpCacheManager) {
+			return true;
+		}
+		if (target instanceof CacheView || (!local.hasTarget(target) && local.isWrappedBy(target))) {
+			Cache again = manager.bean().getCache(name);
+			if (again != null && Transactions.targetOf(again) == target) {
+				throw invalid("the cache '" + name + "' of " + manager.description() + " is kept from another "
+						+ "manager, so a @CachePut could pass for the load of an earlier call. "
+						+ "Ask the other manager in each call of getCache, and wrap its result anew");
+			}
 			return true;
 		}
 		Class<?> type = AopUtils.getTargetClass(manager.bean());
@@ -121,6 +131,21 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 					: "needs a proxy of its manager. Declare the manager with @Bean in this application context, "
 							+ "and use only that bean");
 		throw invalid("the cache '" + name + "' of " + manager.description() + " " + reason);
+	}
+
+	/** It is no failure, as an application may leave such a bean to its manager. */
+	private void reportCacheBeans() {
+		for (String bean : this.beans.getBeanNamesForType(Cache.class, false, false)) {
+			if (this.beans.getSingleton(bean) instanceof Cache cache) {
+				SharedCache shared = this.caches.find(cache.getName());
+				if (shared != null && shared.local().hasTarget(Transactions.targetOf(cache))) {
+					Loggers.MESSAGING.warn(
+							"Changes through a Cache bean stay on this member: bean '{}' of cache '{}'. "
+									+ "Create the cache in the method of its manager, and use CacheManager.getCache.",
+							bean, cache.getName());
+				}
+			}
+		}
 	}
 
 	private static InvalidSettingException invalid(String reason) {
