@@ -82,7 +82,7 @@ enum ServerProgram {
 	}
 
 	private static boolean accepts(int port) throws IOException {
-		try (Socket socket = new Socket(InetAddress.getByName(EventClient.HOST), port)) {
+		try (Socket socket = new Socket(InetAddress.getAllByName(EventClient.HOST)[0], port)) {
 			return socket.isConnected();
 		}
 		catch (ConnectException ex) {
