@@ -98,8 +98,8 @@ final class TopicRuntime {
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
 		this.events = cluster.subscribe(this::onEvent);
-		Future<?> unused = this.timer.scheduleWithFixedDelay(this::tick, TopicProtocol.TICK_MS, TopicProtocol.TICK_MS,
-				TimeUnit.MILLISECONDS);
+		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> guarded(this::tick), TopicProtocol.TICK_MS,
+				TopicProtocol.TICK_MS, TimeUnit.MILLISECONDS);
 	}
 
 	private static Thread thread(Runnable task) {
@@ -137,18 +137,22 @@ final class TopicRuntime {
 		run((now) -> {
 			this.protocol.onEvent(event, now);
 			if (event instanceof MembershipEndedEvent && this.protocol.hasLeft()) {
-				later(() -> fail(new UndeliveredException(Reason.STOPPED, "this node has left its cluster", false)));
+				later(0, () -> fail(new UndeliveredException(Reason.STOPPED, "this node has left its cluster", false)));
 			}
 		});
 	}
 
 	private void tick() {
+		run((now) -> this.protocol.onTick(this.cluster.state(), now));
+	}
+
+	/** The timer would swallow a failure, and end its ticks. */
+	private void guarded(Runnable task) {
 		try {
-			run((now) -> this.protocol.onTick(this.cluster.state(), now));
+			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			// the timer would end silently
-			this.log.log(Level.ERROR, "tick", "A task of the topics failed. It is repeated", ex);
+			this.log.log(Level.ERROR, "tick", "A task of the topics failed: " + ex, ex);
 		}
 	}
 
@@ -303,9 +307,9 @@ final class TopicRuntime {
 	}
 
 	/** Leaves the lock for what may run code of others. */
-	private void later(Runnable task) {
+	private void later(long delayMs, Runnable task) {
 		if (!this.timer.isShutdown()) {
-			this.timer.execute(task);
+			Future<?> unused = this.timer.schedule(() -> guarded(task), delayMs, TimeUnit.MILLISECONDS);
 		}
 	}
 
@@ -330,8 +334,13 @@ final class TopicRuntime {
 		}
 
 		@Override
+		public void requestFlush() {
+			later(TopicProtocol.FLUSH_DELAY_MS, () -> run(TopicRuntime.this.protocol::onFlush));
+		}
+
+		@Override
 		public void announce(Map<String, String> metadata) {
-			later(() -> {
+			later(0, () -> {
 				Future<?> unused = TopicRuntime.this.cluster.putMetadata(metadata)
 					.whenComplete((done, failure) -> onAnnounced(failure));
 			});
@@ -339,7 +348,7 @@ final class TopicRuntime {
 
 		@Override
 		public void onFinished() {
-			later(() -> TopicRuntime.this.finished.complete(null));
+			later(0, () -> TopicRuntime.this.finished.complete(null));
 		}
 
 	}

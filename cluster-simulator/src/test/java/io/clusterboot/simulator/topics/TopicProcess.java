@@ -185,6 +185,11 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	@Override
+	public void requestFlush() {
+		after(TopicProtocol.FLUSH_DELAY_MS, () -> this.protocol.onFlush(now()));
+	}
+
+	@Override
 	public void announce(Map<String, String> metadata) {
 		after(this.random.nextInt(50), () -> this.node.putMetadata(metadata));
 	}

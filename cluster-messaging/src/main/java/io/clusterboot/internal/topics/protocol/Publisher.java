@@ -34,15 +34,32 @@ final class Publisher {
 		this.limits = limits;
 	}
 
-	/** Appends a message, whatever must be discarded for it. */
-	void publish(String topic, byte[] message, long now) {
+	/**
+	 * Appends a message, whatever must be discarded for it.
+	 * @return whether it needs a {@link #flush}
+	 */
+	boolean publish(String topic, byte[] message, long now) {
 		Feed feed = feed(topic);
 		makeRoom(feed, message.length, (any) -> true);
 		feed.log.append(message, now);
 		this.totalBytes += message.length;
-		for (Reader reader : feed.readers.values()) {
-			reader.push(false);
+		if (feed.batching.onAppended(now)) {
+			feed.push(false);
 		}
+		return feed.batching.isCollecting();
+	}
+
+	/** Sends what was collected, and returns whether it needs another flush. */
+	boolean flush() {
+		boolean again = false;
+		for (Feed feed : this.feeds.values()) {
+			if (feed.batching.isCollecting()) {
+				feed.batching.flush();
+				feed.push(this.closed);
+				again |= feed.batching.isCollecting();
+			}
+		}
+		return again;
 	}
 
 	/** See {@link TopicProtocol#positionToAwait}. */
@@ -123,7 +140,7 @@ final class Publisher {
 			feed.readers.remove(peer);
 			return;
 		}
-		reader.push(this.closed);
+		reader.push(feed.batching.released(), this.closed);
 	}
 
 	private void register(Peer peer, Poll poll) {
@@ -157,10 +174,9 @@ final class Publisher {
 	void close() {
 		this.closed = true;
 		for (Feed feed : this.feeds.values()) {
-			for (Reader reader : feed.readers.values()) {
-				reader.sendStatus(TopicFrame.UNASKED, true);
-				reader.push(true);
-			}
+			feed.readers.values().forEach((reader) -> reader.sendStatus(TopicFrame.UNASKED, true));
+			feed.batching.flush();
+			feed.push(true);
 		}
 	}
 
@@ -189,8 +205,17 @@ final class Publisher {
 
 		private final Map<Peer, Reader> readers = new LinkedHashMap<>();
 
+		private final Batching batching;
+
 		private Feed(TopicLog log) {
 			this.log = log;
+			this.batching = new Batching(log);
+		}
+
+		private void push(boolean last) {
+			for (Reader reader : this.readers.values()) {
+				reader.push(this.batching.released(), last);
+			}
 		}
 
 		private boolean isAwaited(long position) {

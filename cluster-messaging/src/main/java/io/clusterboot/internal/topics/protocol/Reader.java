@@ -74,8 +74,8 @@ final class Reader {
 	 * Sends what the window allows. A process that leaves cannot wait for listeners, so
 	 * it sends all messages, and then the end mark.
 	 */
-	void push(boolean last) {
-		while (Math.max(this.sent, oldest()) < this.log.end() && ((last && !this.lagging) || hasRoom())) {
+	void push(long released, boolean last) {
+		while (Math.max(this.sent, oldest()) < released && ((last && !this.lagging) || hasRoom())) {
 			long position = Math.max(this.sent, oldest());
 			ByteBuffer messages = this.log.read(position);
 			this.sent = position + messages.remaining();

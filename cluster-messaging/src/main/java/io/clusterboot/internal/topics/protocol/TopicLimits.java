@@ -21,10 +21,7 @@ public record TopicLimits(int logBytes, int totalBytes, int batchBytes, int wind
 	/** How long a process retains a message. */
 	public static final long RETENTION_MS = 30_000;
 
-	/**
-	 * The number of batches that may be unacknowledged. Until then, each message is sent
-	 * at once. Beyond it, messages accumulate, so batches grow with the load.
-	 */
+	/** The number of batches that may be unacknowledged, however small they are. */
 	static final int WINDOW_BATCHES = 16;
 
 	private static final int KIB = 1024;

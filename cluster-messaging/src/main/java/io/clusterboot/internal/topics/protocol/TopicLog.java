@@ -68,6 +68,11 @@ final class TopicLog {
 		return ByteBuffer.wrap(segment.bytes, offset, segment.length - offset);
 	}
 
+	/** Returns the position of the segment that takes further messages. */
+	long startOfLatest() {
+		return (this.latest != null) ? this.latest.start : this.end;
+	}
+
 	/** Returns the position after the oldest segment of a log that is not empty. */
 	long endOfOldest() {
 		return this.oldest + this.segments.firstEntry().getValue().length;

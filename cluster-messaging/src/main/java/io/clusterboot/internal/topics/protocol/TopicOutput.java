@@ -16,6 +16,9 @@ public interface TopicOutput {
 	/** Queues a delivery behind the earlier ones of the same topic. */
 	void deliver(String topic, long subscription, Delivery delivery);
 
+	/** Calls {@link TopicProtocol#onFlush} after {@link TopicProtocol#FLUSH_DELAY_MS}. */
+	void requestFlush();
+
 	/** Adds entries to the metadata of this node. */
 	void announce(Map<String, String> metadata);
 

@@ -38,6 +38,9 @@ public final class TopicProtocol {
 	/** The interval at which to call {@link #onTick}. */
 	public static final long TICK_MS = 100;
 
+	/** How long the messages of a burst wait for further ones. */
+	public static final long FLUSH_DELAY_MS = 2;
+
 	/**
 	 * The key in the metadata of members that use topics; its value names the process.
 	 */
@@ -79,6 +82,8 @@ public final class TopicProtocol {
 
 	/** The number of messages that are promised, and neither published nor given up. */
 	private int reservations;
+
+	private boolean flushRequested;
 
 	private boolean finishing;
 
@@ -153,9 +158,23 @@ public final class TopicProtocol {
 		if (this.publisher.isClosed() || hasLeft()) {
 			return false;
 		}
-		this.publisher.publish(topic, message, now);
+		requestFlushIf(this.publisher.publish(topic, message, now));
 		loop(now);
 		return true;
+	}
+
+	/** Sends the messages of a burst. */
+	public void onFlush(long now) {
+		this.flushRequested = false;
+		requestFlushIf(this.publisher.flush());
+		loop(now);
+	}
+
+	private void requestFlushIf(boolean needed) {
+		if (needed && !this.flushRequested) {
+			this.flushRequested = true;
+			this.output.requestFlush();
+		}
 	}
 
 	/**

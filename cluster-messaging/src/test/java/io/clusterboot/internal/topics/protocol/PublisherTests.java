@@ -39,6 +39,23 @@ class PublisherTests {
 	}
 
 	@Test
+	void singleMessagesAreSentAtOnceAndThoseOfABurstTogether() {
+		subscribe("a");
+		for (int now = 0; now < 6; now++) {
+			assertThat(this.publisher.publish("a", new byte[1], now)).isFalse();
+		}
+		for (int i = 0; i < 100; i++) {
+			this.publisher.publish("a", new byte[1], 10);
+		}
+		assertThat(this.publisher.flush()).isTrue();
+		assertThat(this.publisher.flush()).isFalse();
+		this.publisher.publish("a", new byte[1], 20);
+		assertThat(this.sent).filteredOn(TopicFrame.Batch.class::isInstance)
+			.map((frame) -> ((TopicFrame.Batch) frame).messages().remaining())
+			.containsExactly(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 90, 6, 1);
+	}
+
+	@Test
 	void anUnreachableSubscriberIsNotAwaited() {
 		subscribe("a");
 		publish("a", 8);
