@@ -8,7 +8,7 @@ import io.clusterboot.internal.spring.discovery.DiscoveryHeartbeatPublisher;
 import io.clusterboot.internal.spring.discovery.LoadBalancerCacheEviction;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -80,8 +80,8 @@ public final class ClusterDiscoveryAutoConfiguration {
 	static class LoadBalancerConfiguration {
 
 		@Bean
-		LoadBalancerCacheEviction clusterLoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> caches) {
-			return new LoadBalancerCacheEviction(caches);
+		LoadBalancerCacheEviction clusterLoadBalancerCacheEviction(ListableBeanFactory beans) {
+			return new LoadBalancerCacheEviction(beans);
 		}
 
 	}

@@ -1,6 +1,6 @@
 package io.clusterboot.internal.spring.discovery;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
@@ -17,17 +17,18 @@ import org.springframework.core.annotation.Order;
  */
 public final class LoadBalancerCacheEviction {
 
-	private final ObjectProvider<LoadBalancerCacheManager> caches;
+	private final ListableBeanFactory beans;
 
-	public LoadBalancerCacheEviction(ObjectProvider<LoadBalancerCacheManager> caches) {
-		this.caches = caches;
+	public LoadBalancerCacheEviction(ListableBeanFactory beans) {
+		this.beans = beans;
 	}
 
 	@EventListener
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void onHeartbeat(HeartbeatEvent event) {
 		if (event.getSource() instanceof DiscoveryHeartbeatPublisher) {
-			this.caches.orderedStream().forEach((manager) -> {
+			// Spring Cloud excludes its managers from injection
+			this.beans.getBeansOfType(LoadBalancerCacheManager.class).values().forEach((manager) -> {
 				Cache cache = manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME);
 				if (cache != null) {
 					cache.clear();
