@@ -55,6 +55,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * in another package, so that the search of another test does not find them.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings({ "UnusedMethod", "UnusedVariable" }) // Spring finds the listeners
 class ClusterEventsAutoConfigurationTests {
 
 	private final AnnotationConfigApplicationContext context = EventNodes.create();

@@ -88,6 +88,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * order, so a last one proves that no other is on its way.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("SameNameButDifferent") // it tests two types with one name
 class ClusterWideEventsTests {
 
 	private static final String END = "end";

@@ -65,6 +65,8 @@ class ClusterTopicMetricsTests {
 		return this.registry.getMeters()
 			.stream()
 			.filter((meter) -> meter.getId().getName().startsWith("clusterboot.topic."))
+			// those of the observations have other tags
+			.filter((meter) -> meter.getId().getTag("clusterboot.topic.name") == null)
 			.collect(
 					Collectors.toMap(
 							(meter) -> meter.getId().getName() + " " + meter.getId().getTag("topic") + " "
