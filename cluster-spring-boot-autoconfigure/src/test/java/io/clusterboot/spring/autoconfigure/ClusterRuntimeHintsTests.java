@@ -1,7 +1,6 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.generate.DefaultGenerationContext;
-import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -32,7 +30,6 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
-import org.springframework.javapoet.ClassName;
 import org.springframework.messaging.handler.annotation.Header;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,20 +47,9 @@ class ClusterRuntimeHintsTests {
 	static void processAheadOfTime() throws ReflectiveOperationException {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		context.register(Application.class);
-		DefaultGenerationContext generation = generation();
+		DefaultGenerationContext generation = GenerationContexts.create();
 		new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
 		hints = generation.getRuntimeHints();
-	}
-
-	/** The type of the first argument has another name since Spring Framework 7.1. */
-	private static DefaultGenerationContext generation() throws ReflectiveOperationException {
-		Constructor<?> constructor = Stream.of(DefaultGenerationContext.class.getConstructors())
-			.filter((candidate) -> candidate.getParameterCount() == 2)
-			.findFirst()
-			.orElseThrow();
-		Object names = constructor.getParameterTypes()[0].getConstructor(ClassName.class)
-			.newInstance(ClassName.get(Application.class));
-		return (DefaultGenerationContext) constructor.newInstance(names, new InMemoryGeneratedFiles());
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.clusterboot.spring.autoconfigure.GenerationContexts;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.integration.CacheLoader;
 
@@ -19,9 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.framework.ProxyFactoryBean;
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
-import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -51,7 +50,6 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
-import org.springframework.javapoet.ClassName;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -202,12 +200,11 @@ class CacheCoverageTests {
 	}
 
 	@Test
-	void generatesTheProxyAndTheHintsOfKeysAheadOfTime() {
+	void generatesTheProxyAndTheHintsOfKeysAheadOfTime() throws ReflectiveOperationException {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues.of("clusterboot.cache.names=prices").applyTo(context);
 			context.register(ClusterCacheAutoConfiguration.class, CaffeineCacheManager.class, Quotes.class);
-			DefaultGenerationContext generation = new DefaultGenerationContext(
-					new ClassNameGenerator(ClassName.get("com.example", "Shop")), new InMemoryGeneratedFiles());
+			DefaultGenerationContext generation = GenerationContexts.create();
 			RuntimeHints hints = generation.getRuntimeHints();
 			context.refreshForAotProcessing(hints);
 			context.getBean(CacheKeysAotProcessor.class)

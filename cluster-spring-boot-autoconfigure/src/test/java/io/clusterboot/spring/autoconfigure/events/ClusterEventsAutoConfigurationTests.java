@@ -17,14 +17,13 @@ import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.messaging.MessageName;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.spring.autoconfigure.GenerationContexts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
-import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -42,7 +41,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
-import org.springframework.javapoet.ClassName;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.Assert;
 
@@ -244,11 +242,10 @@ class ClusterEventsAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
-	void aNativeImageFindsAndConvertsTheEvents() {
+	void aNativeImageFindsAndConvertsTheEvents() throws ReflectiveOperationException {
 		AutoConfigurationPackages.register(this.context, Audited.class.getPackageName());
 		this.context.register(ChangeListener.class);
-		DefaultGenerationContext generation = new DefaultGenerationContext(
-				new ClassNameGenerator(ClassName.get("com.example", "Application")), new InMemoryGeneratedFiles());
+		DefaultGenerationContext generation = GenerationContexts.create();
 		new ApplicationContextAotGenerator().processAheadOfTime(this.context, generation);
 		assertThat(generation.getRuntimeHints())
 			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Changed.class, "id"))
