@@ -147,6 +147,14 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 			.toArray(CompletableFuture[]::new));
 	}
 
+	/**
+	 * Notes that the application no longer waits for {@link #ready}. A topic of the
+	 * library misses what is published until it is ready, and then reports a gap.
+	 */
+	public void reportLateReadiness() {
+		opened().forEach(DefaultTopic::reportLateReadiness);
+	}
+
 	/** Returns the figures of all topics, sorted by name. */
 	public List<TopicStatistics> statistics() {
 		return opened().stream().map(DefaultTopic::statistics).toList();

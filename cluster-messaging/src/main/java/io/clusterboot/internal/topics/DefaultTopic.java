@@ -150,6 +150,13 @@ public final class DefaultTopic<T> implements Topic<T> {
 		return (this.inbox != null) ? this.inbox.readiness() : List.of();
 	}
 
+	/** The subscribers of the application's own topics wait for their readiness. */
+	synchronized void reportLateReadiness() {
+		if (this.inbox != null && !this.own) {
+			this.inbox.reportLateReadiness();
+		}
+	}
+
 	/**
 	 * Returns a value of {@link System#nanoTime()} such that the listeners have handled
 	 * all that members published between the subscription and that time, or were notified

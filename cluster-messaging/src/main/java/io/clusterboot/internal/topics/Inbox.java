@@ -48,6 +48,9 @@ final class Inbox<T> {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
+	/** Whether the application has become ready first. Only the worker uses it. */
+	private boolean late;
+
 	Inbox(String topic, TopicFormat<T> format, TopicCounters counters, @Nullable TopicObserver observer,
 			TopicRuntime runtime, Executor worker) {
 		this.topic = topic;
@@ -83,6 +86,11 @@ final class Inbox<T> {
 		this.subscribers.forEach(Subscriber::settle);
 	}
 
+	/** Reports a gap after the readiness, unless that is queued already. */
+	void reportLateReadiness() {
+		this.worker.execute(() -> this.late = true);
+	}
+
 	/** Queues a delivery. Never blocks. */
 	void add(long subscription, Delivery delivery) {
 		if (!(delivery instanceof Delivery.Current) || this.currentWaits.compareAndSet(false, true)) {
@@ -110,6 +118,9 @@ final class Inbox<T> {
 		else {
 			this.ready.complete(null);
 			this.subscribers.forEach(Subscriber::settle);
+			if (this.late) {
+				onGap(this.runtime.self());
+			}
 		}
 	}
 

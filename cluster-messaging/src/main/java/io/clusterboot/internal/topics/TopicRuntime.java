@@ -164,6 +164,10 @@ final class TopicRuntime {
 		return null;
 	}
 
+	NodeId self() {
+		return this.cluster.self();
+	}
+
 	/** Returns the size of the largest {@link LogEntry}. */
 	int maxMessageBytes() {
 		return this.maxMessageBytes;

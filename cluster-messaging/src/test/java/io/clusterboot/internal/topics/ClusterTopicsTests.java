@@ -251,15 +251,7 @@ class ClusterTopicsTests {
 
 	@Test
 	void aNodeThatOpensATopicBeforeItStartsJoinsWithItsFlag() {
-		GrpcTransport transport = new GrpcTransport(null, (server) -> {
-		}, (channel) -> {
-		}, MessagingSettings.DEFAULT.maxPayloadBytes());
-		ClusterRuntime runtime = new ClusterRuntime(ClusterSettings.builder()
-			.address(new NodeAddress("127.0.0.1", 0))
-			.seedNodes(List.of(this.nodes.node(0).id().address()))
-			.build(), transport);
-		Nodes.Node node = new Nodes.Node(runtime, new DefaultMessenger(runtime, transport.conversations(),
-				MessagingSettings.DEFAULT, new Codecs(List.of()), this.executor));
+		Nodes.Node node = nodeThatHasNotJoined();
 		CompletableFuture<Member> firstSeen = new CompletableFuture<>();
 		this.nodes.node(0).runtime().subscribe((event) -> {
 			if (event instanceof MemberEvent change && change.member().id().equals(node.id())) {
@@ -268,13 +260,45 @@ class ClusterTopicsTests {
 		});
 		try (DefaultClusterTopics early = topicsOf(node)) {
 			early.topic("prices", String.class);
-			runtime.join();
+			node.runtime().join();
 			assertThat(firstSeen).succeedsWithin(PATIENT)
 				.matches((member) -> member.metadata().containsKey(TopicProtocol.FLAG));
 		}
 		finally {
 			node.close();
 		}
+	}
+
+	@Test
+	void aTopicOfTheLibraryReportsAGapIfItIsReadyAfterTheApplication() throws Exception {
+		Nodes.Node node = nodeThatHasNotJoined();
+		try (DefaultClusterTopics early = topicsOf(node)) {
+			Recorder<Object> library = new Recorder<>();
+			early.toOthers("library", early.formatOf(List.of(String.class))).subscribe(library);
+			Recorder<String> own = new Recorder<>();
+			early.topic("prices", String.class).subscribe(own);
+			early.reportLateReadiness();
+			node.runtime().join();
+			assertThat(early.ready()).succeedsWithin(PATIENT);
+			early.topic("prices", String.class).publish("first");
+			assertThat(library.take(1)).containsExactly(new TopicGapEvent("library", node.id()));
+			assertThat(own.take(1)).containsExactly("first");
+		}
+		finally {
+			node.close();
+		}
+	}
+
+	private Nodes.Node nodeThatHasNotJoined() {
+		GrpcTransport transport = new GrpcTransport(null, (server) -> {
+		}, (channel) -> {
+		}, MessagingSettings.DEFAULT.maxPayloadBytes());
+		ClusterRuntime runtime = new ClusterRuntime(ClusterSettings.builder()
+			.address(new NodeAddress("127.0.0.1", 0))
+			.seedNodes(List.of(this.nodes.node(0).id().address()))
+			.build(), transport);
+		return new Nodes.Node(runtime, new DefaultMessenger(runtime, transport.conversations(),
+				MessagingSettings.DEFAULT, new Codecs(List.of()), this.executor));
 	}
 
 	private void awaitFlag() {

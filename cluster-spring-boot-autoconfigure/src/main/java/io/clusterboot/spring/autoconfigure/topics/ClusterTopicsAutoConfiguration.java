@@ -11,7 +11,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
-import io.clusterboot.internal.spring.events.ClusterWideEvents;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
@@ -51,8 +50,8 @@ public final class ClusterTopicsAutoConfiguration {
 	}
 
 	@Bean
-	TopicReadiness clusterTopicReadiness(DefaultClusterTopics topics, ObjectProvider<ClusterWideEvents> events) {
-		return new TopicReadiness(topics, () -> events.ifAvailable(ClusterWideEvents::onReadinessTimeout));
+	TopicReadiness clusterTopicReadiness(DefaultClusterTopics topics) {
+		return new TopicReadiness(topics);
 	}
 
 }

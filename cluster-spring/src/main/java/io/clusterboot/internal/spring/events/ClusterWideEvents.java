@@ -3,9 +3,7 @@ package io.clusterboot.internal.spring.events;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
@@ -16,7 +14,6 @@ import io.clusterboot.internal.topics.PreparedMessage;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterWide;
-import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicSubscription;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +53,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	private final Set<ListenerSignature> signatures = new CopyOnWriteArraySet<>();
 
 	private final ListenerContexts listeners = new ListenerContexts();
-
-	private final AtomicBoolean lateGap = new AtomicBoolean();
 
 	private volatile @Nullable Channel channel;
 
@@ -119,35 +114,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		Loggers.MESSAGING.warn("Listener runs only on the member that publishes a @ClusterWide event: {}. Other "
 				+ "members receive the event without a transaction. That is correct for work that should happen "
 				+ "once. For work on each member, use @EventListener", listener);
-	}
-
-	/**
-	 * Notes that the application is ready without waiting any longer. If the subscription
-	 * is not, it will miss what is published until then, which is a gap.
-	 */
-	@SuppressWarnings("FutureReturnValueIgnored") // it fails only if the node has left
-	public void onReadinessTimeout() {
-		Channel open = this.channel;
-		if (open == null || this.lateGap.getAndSet(true)) {
-			return;
-		}
-		Thread starting = Thread.currentThread();
-		open.subscription.ready().thenRun(() -> {
-			// Either it was ready in time, or this is the worker thread of the topic.
-			if (Thread.currentThread() != starting) {
-				publishGap(open.cluster);
-			}
-		});
-	}
-
-	private void publishGap(Cluster cluster) {
-		try {
-			this.listeners.onGap(new TopicGapEvent(TOPIC, cluster.self()));
-		}
-		catch (RuntimeException | Error ex) {
-			Loggers.MESSAGING.warn("A listener of topic '{}' failed on a message of {}: {}", TOPIC,
-					cluster.self().address(), ex.toString(), ex);
-		}
 	}
 
 	@Override
@@ -250,7 +216,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	private @Nullable Engine findEngine() {
 		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
 		return (topics != null)
-				? new Engine(topics, this.context.getBean(Codecs.class), this.context.getBean(Cluster.class)) : null;
+				? new Engine(topics, this.context.getBean(Codecs.class)) : null;
 	}
 
 	private RuntimeException withoutTopics(Class<?> type) {
@@ -272,7 +238,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		}
 	}
 
-	private record Engine(DefaultClusterTopics topics, Codecs codecs, Cluster cluster) {
+	private record Engine(DefaultClusterTopics topics, Codecs codecs) {
 	}
 
 	/** Fails the events of beans that are destroyed. It is not a bean, so it remains. */
@@ -318,10 +284,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 		private final TopicSubscription subscription;
 
-		private final Cluster cluster;
-
 		Channel(Engine engine, ListenerContexts listeners) {
-			this.cluster = engine.cluster();
 			this.types = new EventTypes(engine.codecs());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;

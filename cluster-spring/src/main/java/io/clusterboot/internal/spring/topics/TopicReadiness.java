@@ -22,11 +22,8 @@ public final class TopicReadiness implements ApplicationListener<ApplicationRead
 
 	private final DefaultClusterTopics topics;
 
-	private final Runnable onTimeout;
-
-	public TopicReadiness(DefaultClusterTopics topics, Runnable onTimeout) {
+	public TopicReadiness(DefaultClusterTopics topics) {
 		this.topics = topics;
-		this.onTimeout = onTimeout;
 	}
 
 	@Override
@@ -38,7 +35,7 @@ public final class TopicReadiness implements ApplicationListener<ApplicationRead
 			Loggers.MESSAGING.info("The subscriptions to topics are not ready after {} s, because this node is not "
 					+ "a member yet or a member has not answered. The application starts, and they become ready "
 					+ "in the background", TIMEOUT_S);
-			this.onTimeout.run();
+			this.topics.reportLateReadiness();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
