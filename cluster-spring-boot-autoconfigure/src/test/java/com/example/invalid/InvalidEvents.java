@@ -5,7 +5,7 @@ import io.clusterboot.spring.ClusterWide;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Events that cannot travel. They have a package of their own, which no test searches.
+ * Events that cannot travel. They have a package of their own, as a search fails on them.
  */
 public interface InvalidEvents {
 

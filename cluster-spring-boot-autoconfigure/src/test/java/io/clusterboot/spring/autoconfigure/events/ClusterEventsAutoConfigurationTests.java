@@ -6,6 +6,7 @@ import java.util.List;
 
 import com.example.audit.Audited;
 import com.example.invalid.InvalidEvents;
+import com.example.plain.Unrelated;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.clusterboot.ClusterEvent;
@@ -72,22 +73,34 @@ class ClusterEventsAutoConfigurationTests {
 			}
 
 		}
-		List<String> searched = new ArrayList<>();
-		this.context.setResourceLoader(new PathMatchingResourcePatternResolver() {
-
-			@Override
-			public Resource[] getResources(String pattern) throws IOException {
-				searched.add(pattern);
-				return super.getResources(pattern);
-			}
-
-		});
+		List<String> searched = recordSearches();
 		AutoConfigurationPackages.register(this.context, Audited.class.getPackageName());
 		start(Listener.class);
 		this.context.publishEvent("local");
 		assertThat(searched).isEmpty();
 		assertThat(topics()).isEmpty();
 		assertThat(this.context.getBeanNamesForType(TopicObserver.class)).isEmpty();
+	}
+
+	@Test
+	void aListenerOfAllEventsCausesNoSearchOfPackagesThatWereScanned() {
+		String scanned = Unrelated.class.getPackageName();
+		this.context.addApplicationListener(ApplicationListener.forPayload((payload) -> {
+		}));
+		AutoConfigurationPackages.register(this.context, scanned);
+		this.context.scan(scanned);
+		List<String> searched = recordSearches();
+		start();
+		assertThat(searched).isEmpty();
+		assertThat(topics()).isEmpty();
+	}
+
+	@Test
+	void anInvalidEventFailsTheStartOfAnApplicationThatOnlyPublishes() {
+		AutoConfigurationPackages.register(this.context, InvalidEvents.class.getPackageName());
+		this.context.scan(InvalidEvents.class.getPackageName());
+		assertThatExceptionOfType(InvalidEventTypeException.class).isThrownBy(this::start)
+			.withMessageContaining(InvalidEvents.class.getName());
 	}
 
 	@Test
@@ -253,6 +266,20 @@ class ClusterEventsAutoConfigurationTests {
 			.matches(RuntimeHintsPredicates.resource().forResource("com/example/audit/Audited$Logout.class"))
 			.matches(RuntimeHintsPredicates.resource().forResource("com/example/audit/Audited$Shared.class"))
 			.matches(RuntimeHintsPredicates.reflection().onType(Audited.Read.class).negate());
+	}
+
+	private List<String> recordSearches() {
+		List<String> searched = new ArrayList<>();
+		this.context.setResourceLoader(new PathMatchingResourcePatternResolver() {
+
+			@Override
+			public Resource[] getResources(String pattern) throws IOException {
+				searched.add(pattern);
+				return super.getResources(pattern);
+			}
+
+		});
+		return searched;
 	}
 
 	private void listenTo(Class<?> payload) {

@@ -521,6 +521,28 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
+	void aChildContextThatListensOnlyForGapsReceivesThem() {
+		record Gaps(List<TopicGapEvent> seen) {
+
+			@EventListener
+			void on(TopicGapEvent gap) {
+				this.seen.add(gap);
+			}
+
+		}
+		Gaps gaps = new Gaps(new CopyOnWriteArrayList<>());
+		try (AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext()) {
+			child.setParent(receiver);
+			child.registerBean(Gaps.class, () -> gaps);
+			child.refresh();
+			transaction().executeWithoutResult((status) -> assertThatExceptionOfType(UndeliveredException.class)
+				.isThrownBy(() -> publish("x".repeat(5_000_000))));
+			assertThat(received()).containsExactly("gap in clusterboot.events");
+			assertThat(gaps.seen()).hasSize(1);
+		}
+	}
+
+	@Test
 	@Tag("slow")
 	void aListenerOfASupertypeReceivesTheEventsOfThePackagesOfTheApplication() {
 		AnnotationConfigApplicationContext other = EventNodes.create(Audit.class);

@@ -1,8 +1,7 @@
 package io.clusterboot.internal.spring.events;
 
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
@@ -50,7 +49,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private final List<String> packages;
 
-	private final Set<ListenerSignature> signatures = new CopyOnWriteArraySet<>();
+	private final List<ListenerSignature> signatures = new CopyOnWriteArrayList<>();
 
 	private final ListenerContexts listeners = new ListenerContexts();
 
@@ -79,35 +78,30 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	public void afterSingletonsInstantiated() {
 		this.engine = findEngine();
 		for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
-			if (ListenerContexts.hasMulticaster(each)) {
-				listenIn(each);
-				this.listeners.add(each);
-			}
+			listenIn(each);
 		}
 		this.started = true;
 	}
 
-	/** Adds the types of a context, and returns whether its listeners receive any. */
-	private boolean listenIn(ApplicationContext context) {
-		if (!(context instanceof AbstractApplicationContext known)) {
-			return false;
+	/** Adds the types and the listeners of a context. */
+	private void listenIn(ApplicationContext context) {
+		if (!ListenerContexts.hasMulticaster(context)) {
+			return;
 		}
-		List<ListenerSignature> declared = ListenerSignature.in(known, this.packages);
-		if (!EventTypeFinder.mayReceiveEvents(declared)) {
-			return false;
-		}
+		this.listeners.add(context);
+		List<ListenerSignature> declared = ListenerSignature.in((AbstractApplicationContext) context, this.packages);
 		this.signatures.addAll(declared);
-		List<Class<?>> types = new EventTypeFinder(context, this.packages).find(declared);
+		EventTypeFinder finder = new EventTypeFinder(context, this.packages);
+		if (!finder.needsSearch(declared)) {
+			return;
+		}
+		List<Class<?>> types = finder.find(declared);
 		types.forEach((type) -> channelFor(type).types.add(type));
-		List<ListenerSignature> receivers = declared.stream()
-			.filter((signature) -> types.stream().anyMatch(signature::accepts))
-			.toList();
-		receivers.stream()
-			.filter(ListenerSignature::needsTransaction)
+		declared.stream()
+			.filter((signature) -> signature.needsTransaction() && types.stream().anyMatch(signature::accepts))
 			.map(ListenerSignature::listener)
 			.distinct()
 			.forEach(ClusterWideEvents::warnOfTransaction);
-		return !receivers.isEmpty();
 	}
 
 	private static void warnOfTransaction(String listener) {
@@ -137,8 +131,11 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent refreshed) {
 			ApplicationContext descendant = refreshed.getApplicationContext();
-			if (descendant != this.context && listenIn(descendant)) {
-				this.listeners.add(descendant);
+			if (descendant != this.context && descendant instanceof AbstractApplicationContext known) {
+				listenIn(known);
+				// Spring has cleared them before this event, and a search fills them
+				// again.
+				known.clearResourceCaches();
 			}
 		}
 		else if (event instanceof ContextClosedEvent closed) {
@@ -188,9 +185,10 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	/** Other replicas have the same listener, and have not found the type either. */
 	private static void warnOfUnknownType(Class<?> type, ListenerSignature signature) {
-		Loggers.MESSAGING.warn("Other members cannot receive the @ClusterWide event {} in {}. The type is not in the "
-				+ "packages of the application, and no listener names it. Name it in a listener, or add its package "
-				+ "with @AutoConfigurationPackage", type.getName(), signature.listener());
+		Loggers.MESSAGING.warn("Other members cannot receive the @ClusterWide event {} in {}. No listener names the "
+				+ "type, and it or its annotated supertype is not in the packages of the application. Name it in a "
+				+ "listener, or add these packages with @AutoConfigurationPackage", type.getName(),
+				signature.listener());
 	}
 
 	/** Returns the channel, which a type needs. Beans are created outside of the lock. */
@@ -215,8 +213,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private @Nullable Engine findEngine() {
 		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
-		return (topics != null)
-				? new Engine(topics, this.context.getBean(Codecs.class)) : null;
+		return (topics != null) ? new Engine(topics, this.context.getBean(Codecs.class)) : null;
 	}
 
 	private RuntimeException withoutTopics(Class<?> type) {

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.ClusterWide;
@@ -16,7 +17,10 @@ import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.Resource;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
 import org.springframework.core.type.classreading.ClassFormatException;
 import org.springframework.core.type.classreading.MetadataReader;
@@ -55,12 +59,33 @@ final class EventTypeFinder {
 	}
 
 	/**
-	 * Returns whether the signatures show that the application has such events, or leave
-	 * it open. Otherwise it receives none, and its start needs no search.
+	 * Returns whether the application has such events, or may receive some in packages
+	 * that its component scan has not read. It reads no file.
 	 */
-	static boolean mayReceiveEvents(List<ListenerSignature> signatures) {
-		return declaredTypes(signatures).anyMatch(
-				(type) -> isClusterWide(type) || (isOpen(type) && !ApplicationEvent.class.isAssignableFrom(type)));
+	boolean needsSearch(List<ListenerSignature> signatures) {
+		Set<String> unread = new HashSet<>(this.packages);
+		for (Map.Entry<Resource, MetadataReader> file : readByComponentScan().entrySet()) {
+			AnnotationMetadata metadata = file.getValue().getAnnotationMetadata();
+			if (metadata.isAnnotated(ClusterWide.class.getName())) {
+				return true;
+			}
+			// A scan includes the subpackages. Only a lookup by name has such a resource.
+			if (!(file.getKey() instanceof ClassPathResource)) {
+				unread.remove(ClassUtils.getPackageName(metadata.getClassName()));
+			}
+		}
+		for (Class<?> type : declaredTypes(signatures)) {
+			if (isClusterWide(type)
+					|| (!unread.isEmpty() && isOpen(type) && !ApplicationEvent.class.isAssignableFrom(type))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private Map<Resource, MetadataReader> readByComponentScan() {
+		return (this.context instanceof DefaultResourceLoader loader) ? loader.getResourceCache(MetadataReader.class)
+				: Map.of();
 	}
 
 	/** Returns the classes of which events can exist. */
@@ -69,7 +94,7 @@ final class EventTypeFinder {
 			MetadataReaderFactory readers = new CachingMetadataReaderFactory(this.context);
 			List<MetadataReader> classes = readPackages(readers);
 			Set<Class<?>> types = new LinkedHashSet<>();
-			declaredTypes(signatures).filter(EventTypeFinder::isClusterWide).forEach(types::add);
+			declaredTypes(signatures).stream().filter(EventTypeFinder::isClusterWide).forEach(types::add);
 			types.addAll(load(classes, readers,
 					(reader, factory) -> reader.getAnnotationMetadata().isAnnotated(ClusterWide.class.getName())));
 			for (Class<?> supertype : types.stream().filter(EventTypeFinder::isOpen).toList()) {
@@ -100,34 +125,35 @@ final class EventTypeFinder {
 	}
 
 	/** Like the component scan, this skips the nested classes of tests. */
-	private List<Class<?>> load(List<MetadataReader> classes, MetadataReaderFactory readers, TypeFilter filter)
+	private Set<Class<?>> load(List<MetadataReader> classes, MetadataReaderFactory readers, TypeFilter filter)
 			throws IOException {
 		TypeExcludeFilter excluded = new TypeExcludeFilter();
 		excluded.setBeanFactory(this.context.getAutowireCapableBeanFactory());
-		List<Class<?>> types = new ArrayList<>();
+		Set<Class<?>> types = new LinkedHashSet<>();
 		for (MetadataReader reader : classes) {
 			if (reader.getClassMetadata().isIndependent() && filter.match(reader, readers)
 					&& !excluded.match(reader, readers)) {
 				String name = reader.getClassMetadata().getClassName();
-				withPermitted(ClassUtils.resolveClassName(name, this.context.getClassLoader())).forEach(types::add);
+				addWithPermitted(ClassUtils.resolveClassName(name, this.context.getClassLoader()), types);
 			}
 		}
 		return types;
 	}
 
-	private static Stream<Class<?>> declaredTypes(List<ListenerSignature> signatures) {
-		return signatures.stream()
-			.<Class<?>>map(ListenerSignature::type)
-			.distinct()
-			.flatMap(EventTypeFinder::withPermitted);
+	private static Set<Class<?>> declaredTypes(List<ListenerSignature> signatures) {
+		Set<Class<?>> types = new LinkedHashSet<>();
+		for (ListenerSignature signature : signatures) {
+			addWithPermitted(signature.type(), types);
+		}
+		return types;
 	}
 
-	private static Stream<Class<?>> withPermitted(Class<?> type) {
-		if (!type.isSealed() || type.isEnum()) {
-			return Stream.of(type);
+	private static void addWithPermitted(Class<?> type, Set<Class<?>> types) {
+		if (types.add(type) && type.isSealed() && !type.isEnum()) {
+			for (Class<?> permitted : type.getPermittedSubclasses()) {
+				addWithPermitted(permitted, types);
+			}
 		}
-		return Stream.concat(Stream.of(type),
-				Stream.of(type.getPermittedSubclasses()).flatMap(EventTypeFinder::withPermitted));
 	}
 
 	/** Returns whether a type can have subtypes that it does not name. */

@@ -34,7 +34,7 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 			}
 			else {
 				Class<?> type = AopProxyUtils.ultimateTargetClass(listener);
-				ofClass(type, ResolvableType.forClass(type), packages).forEach(signatures::add);
+				signatures.addAll(ofClass(type, ResolvableType.forClass(type), packages));
 			}
 		}
 		return signatures;
@@ -42,11 +42,14 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 
 	/** Returns the signatures of the beans that implement the listener interface. */
 	static List<ListenerSignature> ofBeans(ConfigurableListableBeanFactory beans, List<String> packages) {
-		return Stream.of(beans.getBeanNamesForType(ApplicationListener.class, true, false))
-			.filter(beans::containsBeanDefinition)
-			.map((name) -> beans.getMergedBeanDefinition(name).getResolvableType())
-			.flatMap((type) -> ofClass(type.toClass(), type, packages))
-			.toList();
+		List<ListenerSignature> signatures = new ArrayList<>();
+		for (String name : beans.getBeanNamesForType(ApplicationListener.class, true, false)) {
+			if (beans.containsBeanDefinition(name)) {
+				ResolvableType type = beans.getMergedBeanDefinition(name).getResolvableType();
+				signatures.addAll(ofClass(type.toClass(), type, packages));
+			}
+		}
+		return signatures;
 	}
 
 	/**
@@ -54,13 +57,13 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 	 * a declaration counts only for a class of the application, and for
 	 * {@link ApplicationListener#forPayload}.
 	 */
-	private static Stream<ListenerSignature> ofClass(Class<?> listener, ResolvableType declaration,
+	private static List<ListenerSignature> ofClass(Class<?> listener, ResolvableType declaration,
 			List<String> packages) {
 		String name = listener.getName();
 		Class<?> type = payloadOf(declaration.as(ApplicationListener.class).getGeneric());
 		boolean counts = type != Object.class || name.startsWith(ApplicationListener.class.getName() + "$")
 				|| packages.stream().anyMatch((prefix) -> name.startsWith(prefix + "."));
-		return counts ? Stream.of(new ListenerSignature(name, type, false)) : Stream.empty();
+		return counts ? List.of(new ListenerSignature(name, type, false)) : List.of();
 	}
 
 	/** Returns the signatures of a method, which are none if it is not a listener. */

@@ -1,0 +1,7 @@
+package com.example.plain;
+
+/**
+ * The only class of a package without cluster events.
+ */
+public record Unrelated(String text) {
+}
