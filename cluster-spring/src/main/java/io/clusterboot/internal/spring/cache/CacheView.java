@@ -57,10 +57,6 @@ public final class CacheView implements Cache {
 		return new CacheView(this.shared, this.target);
 	}
 
-	void evictLocally(Object key) {
-		this.shared.local().evict(key);
-	}
-
 	@Override
 	public String getName() {
 		return this.target.getName();

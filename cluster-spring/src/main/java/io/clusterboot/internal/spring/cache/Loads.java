@@ -40,14 +40,27 @@ final class Loads {
 	/** Returns whether the value is stored. */
 	boolean put(Cache target, Object key, @Nullable Object value, long since) {
 		this.keys.learn(key);
+		evictAfterRollback(key);
 		return this.cache.storeIfUnchanged(key, since, () -> target.put(key, value));
 	}
 
 	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, long since) {
 		this.keys.learn(key);
+		evictAfterRollback(key);
 		AtomicReference<@Nullable ValueWrapper> present = new AtomicReference<>();
 		boolean unchanged = this.cache.storeIfUnchanged(key, since, () -> present.set(target.putIfAbsent(key, value)));
 		return unchanged ? present.get() : target.get(key);
+	}
+
+	/** A load in a transaction may have read a change that is never committed. */
+	private void evictAfterRollback(Object key) {
+		if (Transactions.isActive()) {
+			Transactions.defer((committed) -> {
+				if (!committed) {
+					this.cache.evict(key);
+				}
+			});
+		}
 	}
 
 	@Nullable Object get(Cache target, Object key, Callable<?> loader) {
@@ -118,6 +131,8 @@ final class Loads {
 	@SuppressWarnings("FutureReturnValueIgnored") // the load's result receives a failure
 	private void start(Entry entry, Load load, Supplier<? extends CompletableFuture<?>> loader, long endedBefore) {
 		try {
+			// Another thread may store the value
+			evictAfterRollback(entry.key());
 			CompletableFuture<?> present = (this.ended.get() != endedBefore) ? entry.target().retrieve(entry.key())
 					: null;
 			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)

@@ -1,11 +1,5 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.core.Ordered;
@@ -107,56 +101,19 @@ final class Transactions {
 
 	}
 
-	/**
-	 * Spring's decorator stores a synchronized load at once, but drops the evictions of a
-	 * transaction that is rolled back. A value that was never committed would remain.
-	 */
-	private static final class Decorator extends TransactionAwareCacheDecorator {
-
-		private final CacheView view;
-
-		private Decorator(CacheView view) {
-			super(view);
-			this.view = view;
-		}
+	/** Separate, as the decorator's library may be absent. */
+	private static final class Decorator {
 
 		static Cache of(CacheView view) {
-			return new Decorator(view);
+			return new TransactionAwareCacheDecorator(view);
 		}
 
 		static boolean isInstance(Cache cache) {
-			return cache.getClass() == TransactionAwareCacheDecorator.class || cache instanceof Decorator;
+			return cache.getClass() == TransactionAwareCacheDecorator.class;
 		}
 
 		static Cache unwrap(Cache decorator) {
 			return ((TransactionAwareCacheDecorator) decorator).getTargetCache();
-		}
-
-		@Override
-		public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-			return super.get(key, () -> {
-				evictAfterRollback(key);
-				return valueLoader.call();
-			});
-		}
-
-		@Override
-		public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-			return super.retrieve(key, () -> {
-				evictAfterRollback(key);
-				return valueLoader.get();
-			});
-		}
-
-		private void evictAfterRollback(Object key) {
-			if (!isActive()) {
-				return;
-			}
-			defer((committed) -> {
-				if (!committed) {
-					this.view.evictLocally(key);
-				}
-			});
 		}
 
 	}

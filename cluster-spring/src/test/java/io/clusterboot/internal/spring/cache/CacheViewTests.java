@@ -341,6 +341,22 @@ class CacheViewTests {
 	}
 
 	@Test
+	void loadDoesNotOutliveARollback() {
+		CompletableFuture<Object> loading = new CompletableFuture<>();
+		inTransaction(false, () -> {
+			Cache view = view();
+			view.get("a");
+			view.put("a", "uncommitted");
+			view().putIfAbsent("b", "uncommitted");
+			view().get("c", () -> "uncommitted");
+			assertThat(view().retrieve("d", () -> loading)).isNotDone();
+		});
+		loading.complete("uncommitted");
+		assertThat(List.of("a", "b", "c", "d")).map(this::stored).containsOnlyNulls();
+		assertThat(this.sent).isEmpty();
+	}
+
+	@Test
 	void synchronizedLoadOfATransactionAwareCacheDoesNotOutliveARollback() {
 		inTransaction(false, () -> {
 			transactionAware().evict("a");
