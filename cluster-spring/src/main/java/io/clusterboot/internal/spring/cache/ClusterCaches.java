@@ -47,7 +47,7 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness) {
 		this.maxStaleness = maxStaleness;
-		this.bound = new StalenessBound(maxStaleness.toNanos(), this::currentAsOfNanos);
+		this.bound = new StalenessBound(maxStaleness.toNanos(), this::currentAsOfNanos, System::nanoTime);
 		KeyCodec keys = new KeyCodec();
 		for (String name : names) {
 			this.caches.put(name, new SharedCache(name, this.bound.cover(name), keys, this::send, this::reserve));

@@ -47,13 +47,14 @@ final class CoveredCache {
 	/** The lock of the bound. Readers wait here while one of them clears the targets. */
 	private final Lock trustLock;
 
-	private volatile long trustedUntilNanos = System.nanoTime();
+	private volatile long trustedUntilNanos;
 
 	private boolean mustClear;
 
 	CoveredCache(StalenessBound bound, Lock trustLock) {
 		this.bound = bound;
 		this.trustLock = trustLock;
+		this.trustedUntilNanos = bound.nowNanos();
 	}
 
 	boolean hasTarget(Cache cache) {
@@ -86,7 +87,7 @@ final class CoveredCache {
 
 	/** Precedes each read. */
 	void enforceBound() {
-		if (System.nanoTime() - this.trustedUntilNanos >= 0) {
+		if (this.bound.nowNanos() - this.trustedUntilNanos >= 0) {
 			renewTrust();
 		}
 	}
@@ -121,7 +122,7 @@ final class CoveredCache {
 		this.trustLock.lock();
 		try {
 			this.mustClear = true;
-			this.trustedUntilNanos = System.nanoTime();
+			this.trustedUntilNanos = this.bound.nowNanos();
 		}
 		finally {
 			this.trustLock.unlock();

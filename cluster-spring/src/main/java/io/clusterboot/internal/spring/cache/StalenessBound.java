@@ -22,17 +22,25 @@ final class StalenessBound {
 
 	private final LongSupplier currentAsOfNanos;
 
+	private final LongSupplier clock;
+
 	private final Map<String, CoveredCache> caches = new LinkedHashMap<>();
 
 	private final Lock lock = new ReentrantLock();
 
-	private long trustedUntilNanos = System.nanoTime();
+	private long trustedUntilNanos;
 
 	private boolean behind;
 
-	StalenessBound(long maxStalenessNanos, LongSupplier currentAsOfNanos) {
+	StalenessBound(long maxStalenessNanos, LongSupplier currentAsOfNanos, LongSupplier clock) {
 		this.maxStalenessNanos = maxStalenessNanos;
 		this.currentAsOfNanos = currentAsOfNanos;
+		this.clock = clock;
+		this.trustedUntilNanos = clock.getAsLong();
+	}
+
+	long nowNanos() {
+		return this.clock.getAsLong();
 	}
 
 	/** Precedes the first read of any cache. */
@@ -42,7 +50,7 @@ final class StalenessBound {
 
 	/** Returns when a cache has to ask again. The caller holds the lock. */
 	long renew() {
-		long now = System.nanoTime();
+		long now = nowNanos();
 		if (now - this.trustedUntilNanos >= 0) {
 			long asOf = this.currentAsOfNanos.getAsLong();
 			boolean current = now - asOf < this.maxStalenessNanos;

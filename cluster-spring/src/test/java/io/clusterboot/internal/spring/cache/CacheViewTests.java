@@ -7,20 +7,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
-import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -48,12 +45,26 @@ class CacheViewTests {
 	private Cache target = new CaffeineCache("prices",
 			Caffeine.newBuilder().maximumSize(100_000).recordStats().buildAsync(), true);
 
-	private SharedCache shared = share(BOUND, System::nanoTime);
+	private final AtomicLong now = new AtomicLong();
 
-	private SharedCache share(Duration bound, LongSupplier currentAsOf) {
-		CoveredCache local = new StalenessBound(bound.toNanos(), currentAsOf).cover("prices");
-		local.addTarget(this.target);
-		return new SharedCache("prices", local, new KeyCodec(), this.sent::add, () -> () -> {
+	private SharedCache shared = share(current());
+
+	private StalenessBound current() {
+		return new StalenessBound(BOUND.toNanos(), this.now::get, this.now::get);
+	}
+
+	private StalenessBound cutOff() {
+		return new StalenessBound(BOUND.toNanos(), () -> -BOUND.toNanos(), this.now::get);
+	}
+
+	private SharedCache share(StalenessBound bound) {
+		return share(bound, this.target);
+	}
+
+	private SharedCache share(StalenessBound bound, Cache cache) {
+		CoveredCache local = bound.cover(cache.getName());
+		local.addTarget(cache);
+		return new SharedCache(cache.getName(), local, new KeyCodec(), this.sent::add, () -> () -> {
 		});
 	}
 
@@ -172,25 +183,17 @@ class CacheViewTests {
 	}
 
 	@Test
-	void cacheThatLoadsFromAnotherIsClearedWithIt() throws InterruptedException {
-		Duration bound = Duration.ofMillis(200);
-		ClusterCaches caches = new ClusterCaches(List.of("inner", "outer"), bound);
-		CacheManagerInterceptor manager = new CacheManagerInterceptor(new ConcurrentMapCacheManager(), caches);
-		CacheManager views = ProxyFactory.getProxy(CacheManager.class, manager);
-		Cache inner = views.getCache("inner");
-		Cache outer = views.getCache("outer");
-		Thread.sleep(bound.toMillis());
-		inner.get("a", System::nanoTime);
-		Thread.sleep(bound.toMillis() / 2);
-		long first = outer.get("a", () -> inner.get("a", System::nanoTime));
-		long loaded;
-		do {
-			Thread.sleep(1);
-			long asked = System.nanoTime();
-			loaded = outer.get("a", () -> inner.get("a", System::nanoTime));
-			assertThat(asked - loaded).isLessThan(bound.toNanos());
-		}
-		while (loaded == first);
+	void cacheThatLoadsFromAnotherIsClearedWithIt() {
+		StalenessBound bound = cutOff();
+		Cache other = new ConcurrentMapCache("outer");
+		Cache inner = new CacheView(share(bound), this.target);
+		Cache outer = new CacheView(share(bound, other), other);
+		Callable<Long> load = () -> inner.get("a", this.now::get);
+		inner.get("a", this.now::get);
+		this.now.set(BOUND.toNanos() / 2);
+		assertThat(outer.get("a", load)).isZero();
+		this.now.set(BOUND.toNanos());
+		assertThat(outer.get("a", load)).isEqualTo(BOUND.toNanos());
 	}
 
 	@Test
@@ -212,7 +215,7 @@ class CacheViewTests {
 	@Test
 	void invalidationNeitherWaitsForASynchronizedLoadNorOverlooksIt() throws Exception {
 		this.target = new CaffeineCache("prices", Caffeine.newBuilder().maximumSize(10).build());
-		this.shared = share(BOUND, System::nanoTime);
+		this.shared = share(current());
 		for (Invalidation invalidation : List.of(OF_A, OF_ALL)) {
 			this.target.clear();
 			CompletableFuture<String> database = new CompletableFuture<>();
@@ -292,7 +295,7 @@ class CacheViewTests {
 	@Test
 	void writeThatTheProviderRejectsStillEvictsEverywhere() {
 		this.target = new ConcurrentMapCache("prices", false);
-		this.shared = share(BOUND, System::nanoTime);
+		this.shared = share(current());
 		view().get("a", () -> "old");
 		assertThatIllegalArgumentException().isThrownBy(() -> view().put("a", null));
 		assertThat(stored("a")).isNull();
@@ -369,24 +372,14 @@ class CacheViewTests {
 	}
 
 	@Test
-	void memberThatIsNotCurrentClearsOncePerBound() throws InterruptedException {
-		Duration bound = Duration.ofMillis(200);
-		long cut = System.nanoTime() - bound.toNanos();
-		this.shared = share(bound, () -> cut);
-		this.target.put("a", 0L);
-		long start = System.nanoTime();
-		long first = view().get("a", System::nanoTime);
-		assertThat(first).isNotZero();
-		long asked;
-		long loaded;
-		do {
-			Thread.sleep(1);
-			asked = System.nanoTime();
-			loaded = view().get("a", System::nanoTime);
-			assertThat(asked - loaded).isLessThan(bound.toNanos());
-		}
-		while (loaded == first);
-		assertThat(loaded - start).isGreaterThanOrEqualTo(bound.toNanos());
+	void memberThatIsNotCurrentClearsOncePerBound() {
+		this.shared = share(cutOff());
+		this.target.put("a", -1L);
+		assertThat(view().get("a", this.now::get)).isZero();
+		this.now.set(BOUND.toNanos() - 1);
+		assertThat(view().get("a", this.now::get)).isZero();
+		this.now.set(BOUND.toNanos());
+		assertThat(view().get("a", this.now::get)).isEqualTo(BOUND.toNanos());
 	}
 
 	@Test
@@ -402,7 +395,7 @@ class CacheViewTests {
 			}
 
 		};
-		this.shared = share(BOUND, System::nanoTime);
+		this.shared = share(current());
 		view().get("a", () -> "old");
 		assertThatIllegalStateException().isThrownBy(() -> this.shared.onInvalidation(OF_A));
 		assertThat(view().get("a")).isNull();
