@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
+import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.spring.autoconfigure.GenerationContexts;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.integration.CacheLoader;
@@ -27,6 +30,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -50,6 +54,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -139,6 +144,34 @@ class CacheCoverageTests {
 			}
 
 		}), "no bean of type CacheManager");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warnsOfANameThatAManagerAcceptsAndNothingUses(CapturedOutput output) {
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(Quotes.class)
+			.withPropertyValues("clusterboot.cache.names=prices,pirces"), COVERED);
+		assertThat(output).contains("misspelt: [pirces]", "name only [prices]");
+	}
+
+	@Test
+	void rejectsTheCacheOfAManagerThatAnAnnotationNames() {
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(WeakQuotes.class)
+			.withBean("weak", CacheManager.class, () -> {
+				CaffeineCacheManager manager = new CaffeineCacheManager();
+				manager.setCaffeine(Caffeine.newBuilder().weakKeys());
+				return manager;
+			}), "'prices' of the cache manager 'weak'", "Remove weakKeys");
+	}
+
+	@Test
+	void managerThatCachesNothingIsLeftAlone() {
+		CacheManagerPostProcessor processor = new CacheManagerPostProcessor(
+				(environment) -> new ClusterCaches(List.of("prices"), Duration.ofSeconds(10)));
+		processor.setEnvironment(new MockEnvironment());
+		processor.setBeanFactory(new DefaultListableBeanFactory());
+		CacheManager manager = new NoOpCacheManager();
+		assertThat(processor.postProcessAfterInitialization(manager, "none")).isSameAs(manager);
 	}
 
 	@Test
@@ -291,6 +324,15 @@ class CacheCoverageTests {
 	}
 
 	record Symbol(String name) {
+
+	}
+
+	static class WeakQuotes {
+
+		@Cacheable(cacheNames = "prices", cacheManager = "weak")
+		public String quote(String symbol) {
+			return symbol;
+		}
 
 	}
 

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
@@ -14,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
 
@@ -49,7 +53,12 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 		if (managers.isEmpty()) {
 			throw invalid("the application has no bean of type CacheManager. Add spring-boot-starter-cache");
 		}
+		List<CacheOperation> operations = CachingMethod.in(this.beans).stream().map(CachingMethod::operation).toList();
+		Set<String> used = new TreeSet<>(namesIn(managers));
+		operations.forEach((operation) -> used.addAll(operation.getCacheNames()));
+		operations.forEach(this::checkNamedManager);
 		this.caches.names().forEach((name) -> check(name, managers));
+		reportUnusedNames(used);
 		reportCacheBeans();
 		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
 		if (topics == null) {
@@ -63,7 +72,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	private List<Candidate> findManagers() {
 		List<Candidate> managers = new ArrayList<>();
 		BeanFactoryUtils.beansOfTypeIncludingAncestors(this.beans, CacheManager.class)
-			.forEach((name, manager) -> managers.add(new Candidate("the cache manager '" + name + "'", manager)));
+			.forEach((name, manager) -> managers.add(Candidate.of(name, manager)));
 		Stream<@Nullable CacheResolver> ofAspects = this.beans.getBeanProvider(CacheAspectSupport.class)
 			.stream()
 			.map(CacheAspectSupport::getCacheResolver);
@@ -91,13 +100,38 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 			}
 		}
 		if (!found && managers.stream().noneMatch((manager) -> check(name, manager))) {
-			List<String> known = managers.stream()
-				.flatMap((manager) -> manager.bean().getCacheNames().stream())
-				.distinct()
-				.sorted()
-				.toList();
-			throw invalid("no cache manager has a cache '" + name + "'. The caches are " + known
+			throw invalid("no cache manager has a cache '" + name + "'. The caches are " + namesIn(managers)
 					+ ". Correct the name, or add the cache, for example to spring.cache.cache-names");
+		}
+	}
+
+	private static List<String> namesIn(List<Candidate> managers) {
+		return managers.stream()
+			.flatMap((manager) -> manager.bean().getCacheNames().stream())
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
+	/** Such a manager may create its cache only when the annotated method is called. */
+	private void checkNamedManager(CacheOperation operation) {
+		String bean = operation.getCacheManager();
+		for (String name : operation.getCacheNames()) {
+			if (this.caches.names().contains(name) && !bean.isEmpty()) {
+				check(name, Candidate.of(bean,
+						BeanFactoryAnnotationUtils.qualifiedBeanOfType(this.beans, CacheManager.class, bean)));
+			}
+		}
+	}
+
+	/** It is no failure, as code may ask for a cache by its name. */
+	private void reportUnusedNames(Set<String> used) {
+		List<String> unused = this.caches.names().stream().filter((name) -> !used.contains(name)).toList();
+		if (!unused.isEmpty()) {
+			Loggers.MESSAGING.warn(
+					"Listed caches may be misspelt: {}. The annotations and managers of the application "
+							+ "name only {}. Correct {}, or declare the caches in their manager.",
+					unused, used, ClusterCaches.PROPERTY);
 		}
 	}
 
@@ -153,6 +187,10 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	}
 
 	private record Candidate(String description, CacheManager bean) {
+
+		static Candidate of(String name, CacheManager bean) {
+			return new Candidate("the cache manager '" + name + "'", bean);
+		}
 
 		boolean isRemote() {
 			return CacheProviders.isRemote(this.bean.getClass());

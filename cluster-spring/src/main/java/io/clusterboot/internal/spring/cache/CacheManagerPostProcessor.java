@@ -19,6 +19,7 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.PriorityOrdered;
@@ -98,7 +99,8 @@ public final class CacheManagerPostProcessor
 	}
 
 	private boolean needsProxy(Class<?> type) {
-		return !caches().names().isEmpty() && !CacheProviders.isRemote(type) && findObstacle(type).isEmpty();
+		return !caches().names().isEmpty() && !CacheProviders.isRemote(type) && type != NoOpCacheManager.class
+				&& findObstacle(type).isEmpty();
 	}
 
 	private static ProxyFactory proxyFactory(Class<?> type) {

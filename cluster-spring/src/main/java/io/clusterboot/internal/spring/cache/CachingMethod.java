@@ -1,0 +1,55 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+import io.clusterboot.internal.logging.Loggers;
+
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A method of a bean with one of Spring's cache annotations.
+ *
+ * @param method the method
+ * @param operation what the annotation declares
+ */
+record CachingMethod(Method method, CacheOperation operation) {
+
+	/** Returns those of all beans. It creates no bean. */
+	static List<CachingMethod> in(ConfigurableListableBeanFactory beans) {
+		CacheOperationSource source = new AnnotationCacheOperationSource(false);
+		List<CachingMethod> found = new ArrayList<>();
+		for (String name : beans.getBeanDefinitionNames()) {
+			Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
+			if (type != null && !type.getName().startsWith("org.springframework.")) {
+				addAll(ClassUtils.getUserClass(type), source, found);
+			}
+		}
+		return found;
+	}
+
+	private static void addAll(Class<?> type, CacheOperationSource source, List<CachingMethod> found) {
+		try {
+			for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type,
+					ReflectionUtils.USER_DECLARED_METHODS)) {
+				Collection<CacheOperation> operations = source.getCacheOperations(method, type);
+				if (operations != null) {
+					operations.forEach((operation) -> found.add(new CachingMethod(method, operation)));
+				}
+			}
+		}
+		catch (IllegalStateException ex) {
+			// A method names a missing class, or Spring itself rejects the annotation
+			Loggers.MESSAGING.debug("Skipped {} in the search for caching methods", type.getName(), ex);
+		}
+	}
+
+}
