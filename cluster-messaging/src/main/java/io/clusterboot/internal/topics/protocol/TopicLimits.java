@@ -28,7 +28,7 @@ public record TopicLimits(int logBytes, int totalBytes, int batchBytes, int wind
 
 	/** Returns the limits of a node whose frames can carry a number of bytes. */
 	public static TopicLimits forBatchesOf(int bytes) {
-		return new TopicLimits(8 * KIB * KIB, 32 * KIB * KIB, Math.min(bytes, 64 * KIB), 256 * KIB);
+		return new TopicLimits(8 * KIB * KIB, 32 * KIB * KIB, Math.min(bytes, 128 * KIB), 256 * KIB);
 	}
 
 }
