@@ -46,7 +46,7 @@ public final class EventsCommand implements Callable<Integer> {
 	@Option(names = "--rounds", defaultValue = "7", description = "The number of rounds. Defaults to ${DEFAULT-VALUE}.")
 	private int rounds;
 
-	@Option(names = "--warmup-rounds", defaultValue = "6",
+	@Option(names = "--warmup-rounds", defaultValue = "30",
 			description = "The number of earlier rounds that do not count. Defaults to ${DEFAULT-VALUE}.")
 	private int warmupRounds;
 
