@@ -41,7 +41,7 @@ public final class CacheHitCommand implements Callable<Integer> {
 			description = "The number of JVMs for each variant. Defaults to ${DEFAULT-VALUE}.")
 	private int rounds;
 
-	@Option(names = "--warmup", defaultValue = "4",
+	@Option(names = "--warmup", defaultValue = "8",
 			description = "The warm-up of each JVM in seconds. Defaults to ${DEFAULT-VALUE}.")
 	private int warmup;
 

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,18 +35,22 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		String method = invocation.getMethod().getName();
+		Method method = invocation.getMethod();
 		@Nullable Object[] arguments = invocation.getArguments();
-		if (arguments.length == 1 && method.equals("getCache") && arguments[0] instanceof String name) {
-			return getCache(name);
+		if (isGetCache(method, arguments)) {
+			return getCache((String) Objects.requireNonNull(arguments[0]));
 		}
-		if (arguments.length == 0 && method.equals("resetCaches")) {
+		if (arguments.length == 0 && method.getName().equals("resetCaches")) {
 			return resetCaches(invocation);
 		}
 		return invocation.proceed();
 	}
 
-	private @Nullable Cache getCache(String name) {
+	static boolean isGetCache(Method method, @Nullable Object[] arguments) {
+		return arguments.length == 1 && arguments[0] instanceof String && method.getName().equals("getCache");
+	}
+
+	@Nullable Cache getCache(String name) {
 		Cache cache = this.manager.getCache(name);
 		SharedCache shared = this.caches.find(name);
 		if (cache == null || shared == null) {

@@ -20,6 +20,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cglib.proxy.Factory;
+import org.springframework.cglib.proxy.MethodInterceptor;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.PriorityOrdered;
@@ -89,8 +91,24 @@ public final class CacheManagerPostProcessor
 				? beans().getMergedBeanDefinition(beanName).getResolvableType().toClass() : bean.getClass();
 		ProxyFactory factory = proxyFactory(declared.isInterface() ? declared : bean.getClass());
 		factory.setTarget(manager);
-		factory.addAdvisor(new EveryMethod(new CacheManagerInterceptor(manager, caches())));
-		return factory.getProxy(beans().getBeanClassLoader());
+		CacheManagerInterceptor views = new CacheManagerInterceptor(manager, caches());
+		factory.addAdvisor(new EveryMethod(views));
+		Object proxy = factory.getProxy(beans().getBeanClassLoader());
+		shortenGetCache(proxy, views);
+		return proxy;
+	}
+
+	/**
+	 * Each hit calls {@code getCache}, and the chain of advice would cost as much as the
+	 * rest of the view. A call that does not use this callback reaches the advice.
+	 */
+	private static void shortenGetCache(Object proxy, CacheManagerInterceptor views) {
+		if (proxy instanceof Factory callbacks && callbacks.getCallback(0) instanceof MethodInterceptor chain) {
+			MethodInterceptor direct = (self, method, arguments,
+					fast) -> CacheManagerInterceptor.isGetCache(method, arguments)
+							? views.getCache((String) arguments[0]) : chain.intercept(self, method, arguments, fast);
+			callbacks.setCallback(0, direct);
+		}
 	}
 
 	static boolean isProxy(CacheManager manager) {
