@@ -525,6 +525,7 @@ class ClusterWideEventsTests {
 		record Gaps(List<TopicGapEvent> seen) {
 
 			@EventListener
+			@SuppressWarnings("UnusedMethod")
 			void on(TopicGapEvent gap) {
 				this.seen.add(gap);
 			}
