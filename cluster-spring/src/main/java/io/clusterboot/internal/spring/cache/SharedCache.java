@@ -104,7 +104,8 @@ final class SharedCache {
 		if (text.isEmpty() && this.reportedKeyTypes.add(key.getClass())) {
 			Loggers.MESSAGING.warn("Cannot send a key of cache '{}': {}. The other members clear the whole cache "
 					+ "instead. Use keys of up to {} characters that consist of texts, numbers, UUIDs, dates, enums, "
-					+ "records and lists.", this.name, key.getClass().getName(), KeyCodec.MAX_LENGTH);
+					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", this.name,
+					key.getClass().getName(), KeyCodec.MAX_LENGTH);
 		}
 		return new Invalidation(this.name, text.orElse(""));
 	}
