@@ -51,7 +51,8 @@ import static org.awaitility.Awaitility.await;
  * Provokes the questions of an operator, and asks the endpoint, the dashboard and
  * clusterctl.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-27")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -193,8 +194,6 @@ class OperatorQuestionsIT {
 	}
 
 	@Test
-	@Tag("long")
-	@Tag("turn-9")
 	void theClusterPortListsThousandsOfJobs() throws Exception {
 		Node node = member("spring.main.sources=" + Tenants.class.getName());
 		await().atMost(TIMEOUT)

@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that quotes are available when a member that serves them crashes.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-31")
 class QuoteIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

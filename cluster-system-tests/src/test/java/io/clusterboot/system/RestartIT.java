@@ -11,7 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests a killed node that starts again at the same address.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-31")
 class RestartIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
