@@ -40,6 +40,8 @@ class JobIT {
 	}
 
 	@Test
+	@Tag("long")
+	@Tag("turn-33")
 	void aRollingRestartNeitherSkipsNorRepeatsARunAndKeepsTheHistory() {
 		JobRuns runs = start(SHORT_PERIOD);
 		runs.awaitAfter(Instant.now());

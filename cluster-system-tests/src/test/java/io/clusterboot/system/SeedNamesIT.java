@@ -59,6 +59,8 @@ class SeedNamesIT {
 	}
 
 	@Test
+	@Tag("long")
+	@Tag("turn-33")
 	void aNameThatGetsASecondHostEndsTheNodeAndFailsItsNextStart() {
 		try (Network network = Network.create(2)) {
 			HostsFile names = new HostsFile("scaled-name");

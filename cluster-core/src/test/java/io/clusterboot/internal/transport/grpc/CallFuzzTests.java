@@ -16,7 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fuzz tests for {@link CallCodec} with arbitrary requests and responses: see
  * CONTRIBUTING.md.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-32")
 class CallFuzzTests {
 
 	/**

@@ -38,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests HTTP/2 attacks on a real server that has a link to a real node. Each attack ends,
  * while probes on the link are answered, memory does not grow, and few lines are logged.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-32")
 class FloodTests {
 
 	private static final Digest DIGEST = new Digest(Fingerprint.ZERO, Fingerprint.ZERO, Fingerprint.ZERO);

@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * node: see CONTRIBUTING.md. The node throws no exception, only members change its state,
  * and all messages that it sends can be decoded.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-32")
 class HandshakeFuzzTests {
 
 	private static final int MOST_STEPS = 100;

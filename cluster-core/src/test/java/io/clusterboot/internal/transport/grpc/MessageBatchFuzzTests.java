@@ -17,7 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Fuzz tests for {@link MessageBatchDecoder} with arbitrary batches: see CONTRIBUTING.md.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-32")
 class MessageBatchFuzzTests {
 
 	/**

@@ -34,7 +34,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Tests a job of two processes whose witness is a PostgreSQL server. Skipped if
  * PostgreSQL is not installed.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-31")
 class JobWithWitnessTests {
 
 	private static final String RUN = "run ";
