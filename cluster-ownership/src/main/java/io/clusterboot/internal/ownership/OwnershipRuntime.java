@@ -59,6 +59,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final LeaseClock clock;
 
+	private final LeaseCheck lease;
+
 	private final Map<Long, ClaimListener> listeners = new ConcurrentHashMap<>();
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -97,6 +99,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.cluster = cluster;
 		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
+		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
 		this.alarm = new Alarm(cluster::now, this::tick);
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
@@ -272,8 +275,12 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	/** See {@link Session#isValid}. */
 	boolean isValid() {
+		return this.lease.isValid();
+	}
+
+	private long validFor() {
 		synchronized (this.sessionLock) {
-			return this.session.isValid(this.clock.now());
+			return this.session.validFor(this.clock.now());
 		}
 	}
 

@@ -101,6 +101,11 @@ public final class Session {
 		return now < this.validUntil;
 	}
 
+	/** Returns for how long the lease is valid; 0 or less if it is not. */
+	long validFor(long now) {
+		return this.validUntil - now;
+	}
+
 	/** Whether this process may claim a further lock. */
 	boolean hasRoomFor(String lock) {
 		int bytes = Capacity.entryBytes(lock, Checkpoint.NONE);
