@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * ask: while tasks wait, there is always a thread that is about to start. Once the other
  * executor has stopped, tasks are dropped.
  */
-final class CallbackExecutor implements Executor {
+public final class CallbackExecutor implements Executor {
 
 	private final Executor executor;
 
@@ -21,7 +21,7 @@ final class CallbackExecutor implements Executor {
 	/** Whether a thread is about to start, which will find all tasks added before. */
 	private final AtomicBoolean starting = new AtomicBoolean();
 
-	CallbackExecutor(Executor executor) {
+	public CallbackExecutor(Executor executor) {
 		this.executor = executor;
 	}
 

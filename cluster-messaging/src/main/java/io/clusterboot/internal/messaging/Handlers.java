@@ -127,6 +127,10 @@ final class Handlers {
 		/** Sends the reply to an ask. */
 		void reply(Envelope reply);
 
+		/** Called before the reply if the handler returns an {@link AdmittedAnswer}. */
+		default void onAdmitted() {
+		}
+
 		/** Called when a message was handled or rejected, and no longer needs memory. */
 		void onDone(Envelope message);
 
@@ -194,6 +198,9 @@ final class Handlers {
 
 		private void onResult(@Nullable Object result) {
 			if (result instanceof CompletionStage<?> stage) {
+				if (stage instanceof AdmittedAnswer) {
+					this.origin.onAdmitted();
+				}
 				stage.whenComplete((value, failure) -> {
 					if (failure != null) {
 						onFailure(failure);

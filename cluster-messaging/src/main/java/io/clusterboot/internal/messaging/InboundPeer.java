@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.transport.Conversation;
@@ -39,6 +40,9 @@ final class InboundPeer implements Conversation.Listener {
 	private final SendQueue replies;
 
 	private final Credits credits;
+
+	/** The messages that have returned their credit, and still lack their reply. */
+	private final AtomicInteger admitted = new AtomicInteger();
 
 	/** Whether a report of credit waits for the thread of the conversation. */
 	private final AtomicBoolean reporting = new AtomicBoolean();
@@ -239,7 +243,7 @@ final class InboundPeer implements Conversation.Listener {
 	 * its messages were handled.
 	 */
 	private void endIfFinished() {
-		if (this.finishing && this.credits.unhandled() == 0) {
+		if (this.finishing && this.credits.unhandled() == 0 && this.admitted.get() == 0) {
 			this.replies.finish((open) -> {
 				open.close("");
 				this.acceptor.onEnded(this);
@@ -262,6 +266,8 @@ final class InboundPeer implements Conversation.Listener {
 		/** As at its arrival, because the handler may change its headers. */
 		private final int weight;
 
+		private boolean credited;
+
 		private MessageOrigin(Credits.Account account, int weight) {
 			this.account = account;
 			this.weight = weight;
@@ -273,10 +279,26 @@ final class InboundPeer implements Conversation.Listener {
 		}
 
 		@Override
+		public void onAdmitted() {
+			InboundPeer.this.admitted.incrementAndGet();
+			returnCredit();
+		}
+
+		@Override
 		public void onDone(Envelope message) {
+			if (this.credited) {
+				InboundPeer.this.admitted.decrementAndGet();
+			}
+			else {
+				returnCredit();
+			}
+			endIfFinished();
+		}
+
+		private void returnCredit() {
+			this.credited = true;
 			this.account.onHandled(this.weight);
 			onProgress();
-			endIfFinished();
 		}
 
 	}

@@ -2,9 +2,9 @@ package io.clusterboot.internal.messaging;
 
 /**
  * Recognises the handlers of this library by their names. No observer is notified of
- * messages to them, and their senders never wait for room. All but those of topics are
- * small and urgent: they have conversations of their own, so that they never wait behind
- * messages of the application, and they do not count as traffic.
+ * messages to them, and their senders never wait for room. All but those of topics and of
+ * calls to entities are small and urgent: they have conversations of their own, so that
+ * they never wait behind messages of the application, and they do not count as traffic.
  */
 public final class InternalHandlers {
 
@@ -17,6 +17,9 @@ public final class InternalHandlers {
 	/** The handler of topics, which carry the data of the application. */
 	public static final String TOPICS = "clusterboot.topics";
 
+	/** The handler of calls to entities. */
+	public static final String ENTITIES = "clusterboot.entities";
+
 	private static final String PREFIX = "clusterboot.";
 
 	private InternalHandlers() {
@@ -27,7 +30,7 @@ public final class InternalHandlers {
 	}
 
 	static boolean isUrgent(String name) {
-		return contains(name) && !name.equals(TOPICS);
+		return contains(name) && !name.equals(TOPICS) && !name.equals(ENTITIES);
 	}
 
 }

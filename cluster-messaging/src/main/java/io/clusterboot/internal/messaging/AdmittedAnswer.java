@@ -1,0 +1,12 @@
+package io.clusterboot.internal.messaging;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The answer of a handler that has put the message into a bounded queue of its own. The
+ * message leaves the window of the handler at once, so that it delays no other. A node
+ * that has left still waits for the answer.
+ */
+public final class AdmittedAnswer extends CompletableFuture<Object> {
+
+}
