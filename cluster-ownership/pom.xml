@@ -26,6 +26,10 @@
 			<artifactId>cluster-messaging</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>com.dynatrace.hash4j</groupId>
+			<artifactId>hash4j</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>com.google.protobuf</groupId>
 			<artifactId>protobuf-java</artifactId>
 		</dependency>

@@ -1,0 +1,31 @@
+package io.clusterboot.internal.entities.protocol;
+
+/** A call or a timer in a mailbox. */
+public interface Call {
+
+	/** The depth of a passivation. Calls that do not stem from one are less deep. */
+	int PASSIVATION_DEPTH = 16;
+
+	/** The highest depth. */
+	int MAX_DEPTH = 2 * PASSIVATION_DEPTH - 1;
+
+	/**
+	 * Returns 0 for a call from outside, and otherwise one more than the depth of the
+	 * turn that has made it. So a turn waits only for deeper ones, and no limit that
+	 * favours the deeper call can cause a deadlock.
+	 */
+	int depth();
+
+	/** Returns the memory that the call needs; 0 for a timer. */
+	int bytes();
+
+	/** Returns the time from which the call must not start. */
+	long deadline();
+
+	/** Whether it belongs to the present instance, and ends with it. */
+	boolean isTimer();
+
+	/** The call will not run. Must return at once. */
+	void refuse(Reply reply);
+
+}

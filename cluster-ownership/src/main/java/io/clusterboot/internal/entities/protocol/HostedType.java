@@ -1,0 +1,58 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+/** The shards and the instances of one type at this host. */
+public final class HostedType {
+
+	final String name;
+
+	final long idleTimeoutMs;
+
+	final List<Shard> shards;
+
+	/** The instances that are not about to end. The first one was called longest ago. */
+	final MailboxList byLastCall = new MailboxList();
+
+	final ActivationBackoff backoff = new ActivationBackoff();
+
+	long activations;
+
+	long passivations;
+
+	long discards;
+
+	long rejections;
+
+	long shardsMoved;
+
+	long shardsLost;
+
+	HostedType(String name, long idleTimeoutMs) {
+		this.name = name;
+		this.idleTimeoutMs = idleTimeoutMs;
+		this.shards = IntStream.range(0, Shards.COUNT).mapToObj((number) -> new Shard(this, number)).toList();
+	}
+
+	/** Returns the answer to all calls for an id; null if this host takes them. */
+	public Reply.@Nullable Redirect redirectFor(String id) {
+		return this.shards.get(Shards.of(id)).redirect;
+	}
+
+	public EntityStatistics statistics() {
+		int held = 0;
+		int entities = 0;
+		int queued = 0;
+		for (Shard shard : this.shards) {
+			held += shard.isOwned() ? 1 : 0;
+			entities += shard.instances;
+			queued += shard.queued;
+		}
+		return new EntityStatistics(this.name, held, entities, queued, this.activations, this.passivations,
+				this.discards, this.rejections, this.shardsMoved, this.shardsLost);
+	}
+
+}

@@ -1,0 +1,17 @@
+package io.clusterboot.internal.entities.protocol;
+
+/**
+ * What bounds the memory and the threads of a host, for all its types together.
+ *
+ * @param instances the instances that exist
+ * @param queuedCalls the calls that wait for one entity
+ * @param bytes the size of the calls that wait or run
+ * @param calls the calls of one depth that run
+ * @param activations the activations of one depth that run, and the passivations
+ */
+public record MailboxLimits(int instances, int queuedCalls, long bytes, int calls, int activations) {
+
+	/** The default limits. */
+	public static final MailboxLimits DEFAULT = new MailboxLimits(100_000, 1000, 32 * 1024 * 1024, 256, 32);
+
+}

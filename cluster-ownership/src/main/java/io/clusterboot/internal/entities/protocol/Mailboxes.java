@@ -1,0 +1,443 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queues the calls for the entities of a host, and decides which {@link Turn} runs next.
+ * A turn starts only under a valid lease, and a call only before its deadline.
+ * <p>
+ * A mailbox with work is in one list: it runs a turn, it waits in a {@link Lane}, or it
+ * is parked until its shard admits a call. Each {@linkplain Call#depth depth} has lanes
+ * of its own, so calls that wait for nested ones cannot use up their room.
+ */
+public final class Mailboxes {
+
+	/** Idle instances end in portions, so that a hand-over does not wait behind them. */
+	private static final int MAX_IDLE_ENDINGS = 512;
+
+	private final MailboxLimits limits;
+
+	private final Runnable placementDue;
+
+	private final List<HostedType> types = new ArrayList<>();
+
+	private final Lane[] calls = new Lane[Call.MAX_DEPTH + 1];
+
+	private final Lane[] activations = new Lane[Call.MAX_DEPTH + 1];
+
+	/** For instances that end while no call waits for them. */
+	private final Lane endings;
+
+	private final MailboxList running = new MailboxList();
+
+	private final MailboxList parked = new MailboxList();
+
+	/** The lanes beyond this depth have never been used. */
+	private int deepest;
+
+	/** Includes those that are being activated. */
+	private int instances;
+
+	private int endingInstances;
+
+	/**
+	 * Those of them that have outlasted a tick. They may block, so no activation relies
+	 * on them.
+	 */
+	private int overdueEndings;
+
+	private long bytes;
+
+	/**
+	 * Creates the mailboxes of a host.
+	 * @param placementDue is notified when {@link Placement#tick} has something to do
+	 */
+	public Mailboxes(MailboxLimits limits, Runnable placementDue) {
+		this.limits = limits;
+		this.placementDue = placementDue;
+		this.endings = new Lane(limits.activations());
+		Arrays.setAll(this.calls, (depth) -> new Lane(limits.calls()));
+		Arrays.setAll(this.activations, (depth) -> new Lane(limits.activations()));
+	}
+
+	public HostedType addType(String name, long idleTimeoutMs) {
+		HostedType type = new HostedType(name, idleTimeoutMs);
+		this.types.add(type);
+		return type;
+	}
+
+	/** Queues or refuses a call. */
+	public void onCall(HostedType type, String id, Call call, long now) {
+		Shard shard = type.shards.get(Shards.of(id));
+		if (shard.redirect != null) {
+			call.refuse(shard.redirect);
+			return;
+		}
+		Mailbox mailbox = shard.mailboxes.computeIfAbsent(id, (absent) -> new Mailbox(shard, id));
+		if (mailbox.size() >= this.limits.queuedCalls()) {
+			call.refuse(reject(mailbox, Reason.QUEUE_FULL,
+					mailbox.size() + " calls already wait for it (clusterboot.entities.mailbox-size)"));
+		}
+		else if (this.bytes > 0 && mailbox.bytes + call.bytes() > this.limits.bytes() - this.bytes) {
+			// one entity gets no more than remains free, which leaves room for the others
+			call.refuse(
+					reject(mailbox, Reason.QUEUE_FULL, "calls of " + this.bytes + " bytes already wait at its host, "
+							+ mailbox.bytes + " of them for this entity (clusterboot.entities.queue-size)"));
+		}
+		else {
+			mailbox.add(call);
+			countBytes(mailbox, call.bytes());
+			this.deepest = Math.max(this.deepest, call.depth());
+			if (shard.state == Shard.State.FREE) {
+				this.placementDue.run();
+			}
+		}
+		schedule(mailbox, now);
+	}
+
+	/** Queues a timer that is due, unless its instance ends. */
+	public void onTimer(Mailbox mailbox, Object instance, Call timer, long now) {
+		if (instance.equals(mailbox.instance) && mailbox.ending == null) {
+			mailbox.add(timer);
+			schedule(mailbox, now);
+		}
+	}
+
+	/** Passivates an instance after the call that it runs or is activated for. */
+	public void passivate(Mailbox mailbox, Object instance, long now) {
+		if (!instance.equals(mailbox.instance)) {
+			return;
+		}
+		if (mailbox.turn != null) {
+			mailbox.endsAfterCall = true;
+		}
+		else {
+			end(mailbox, Turn.Kind.PASSIVATE, now);
+		}
+	}
+
+	/** Puts a mailbox into the list of what it waits for. */
+	private void schedule(Mailbox mailbox, long now) {
+		MailboxList list = listFor(mailbox, now);
+		if (list == null) {
+			mailbox.place.remove();
+			if (mailbox.instance == null) {
+				mailbox.shard.mailboxes.remove(mailbox.id);
+			}
+		}
+		else if (!mailbox.place.isIn(list)) {
+			mailbox.place.moveToEndOf(list);
+		}
+	}
+
+	private @Nullable MailboxList listFor(Mailbox mailbox, long now) {
+		if (mailbox.turn != null) {
+			return this.running;
+		}
+		Shard shard = mailbox.shard;
+		int depth = mailbox.depth();
+		if (mailbox.size() > 0 && shard.admits(depth)) {
+			return (mailbox.instance == null && shard.type.backoff.delays(mailbox.id, now)) ? this.parked
+					: lane(mailbox, depth).waiting;
+		}
+		if (mailbox.instance != null && (mailbox.ending != null || shard.state == Shard.State.PASSIVATING)) {
+			return this.endings.waiting;
+		}
+		return (mailbox.size() > 0) ? this.parked : null;
+	}
+
+	private Lane lane(Mailbox mailbox, int depth) {
+		return (mailbox.instance != null) ? this.calls[depth] : this.activations[depth];
+	}
+
+	/** Whether {@link #next} is likely to return a turn. */
+	public boolean hasNext(long now) {
+		return nextMailbox(now) != null;
+	}
+
+	/**
+	 * Starts a turn, whose end the caller reports.
+	 * @param newInstance creates what stands for the instance of an activation
+	 * @return null if no turn can start
+	 */
+	public @Nullable Turn next(long now, Function<Turn, Object> newInstance) {
+		for (Mailbox mailbox = nextMailbox(now); mailbox != null; mailbox = nextMailbox(now)) {
+			Turn turn = tryStart(mailbox, newInstance, now);
+			if (turn != null) {
+				return turn;
+			}
+		}
+		return null;
+	}
+
+	private @Nullable Mailbox nextMailbox(long now) {
+		if (this.instances >= this.limits.instances()) {
+			makeRoom(now);
+		}
+		Mailbox next = firstIn(this.endings);
+		for (int depth = this.deepest; next == null && depth >= 0; depth--) {
+			next = (this.instances < this.limits.instances()) ? firstIn(this.activations[depth]) : null;
+			next = (next != null) ? next : firstIn(this.calls[depth]);
+		}
+		return next;
+	}
+
+	private static @Nullable Mailbox firstIn(Lane lane) {
+		return (lane.room() > 0) ? lane.waiting.first() : null;
+	}
+
+	/**
+	 * Passivates one of the longest idle instances for each activation that could start.
+	 */
+	private void makeRoom(long now) {
+		int needed = 0;
+		for (int depth = 0; depth <= this.deepest; depth++) {
+			needed += Math.min(this.activations[depth].waiting.size(), this.activations[depth].room());
+		}
+		while (this.endingInstances - this.overdueEndings < needed
+				&& this.endings.waiting.size() < this.endings.room()) {
+			Mailbox oldest = null;
+			for (HostedType type : this.types) {
+				Mailbox idle = type.byLastCall.first(Mailbox::isIdle);
+				oldest = (idle != null && (oldest == null || idle.calledAt < oldest.calledAt)) ? idle : oldest;
+			}
+			if (oldest == null) {
+				return;
+			}
+			end(oldest, Turn.Kind.PASSIVATE, now);
+		}
+	}
+
+	private @Nullable Turn tryStart(Mailbox mailbox, Function<Turn, Object> newInstance, long now) {
+		Call call = mailbox.place.isIn(this.endings.waiting) ? null : nextCall(mailbox);
+		if ((call != null) ? now >= call.deadline() : !mailbox.place.isIn(this.endings.waiting)) {
+			// the time of the call has ended, or a hand-over no longer admits it
+			expireCalls(mailbox, now);
+			schedule(mailbox, now);
+			return null;
+		}
+		if (mailbox.ending != Turn.Kind.DISCARD && !mailbox.shard.lock().isHeld()) {
+			mailbox.place.moveToEndOf(this.parked);
+			return null;
+		}
+		if (call == null) {
+			end(mailbox, Turn.Kind.PASSIVATE, now);
+		}
+		Turn.Kind kind = (mailbox.instance == null) ? Turn.Kind.ACTIVATE
+				: Objects.requireNonNullElse(mailbox.ending, Turn.Kind.CALL);
+		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : this.endings);
+		if (kind == Turn.Kind.CALL) {
+			mailbox.remove(turn.call());
+		}
+		else if (kind == Turn.Kind.ACTIVATE) {
+			mailbox.instance = newInstance.apply(turn);
+			countInstance(mailbox.shard, 1);
+		}
+		mailbox.turn = turn;
+		mailbox.shard.countTurn(turn.depth(), 1);
+		turn.lane.running++;
+		schedule(mailbox, now);
+		return turn;
+	}
+
+	/** A nested call overtakes only calls that cannot start. */
+	private @Nullable Call nextCall(Mailbox mailbox) {
+		for (Call call : mailbox.calls()) {
+			if (mailbox.shard.admits(call.depth()) && lane(mailbox, call.depth()).room() > 0) {
+				return call;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Ends a turn.
+	 * @param failure why the instance must be discarded; null if it is sound
+	 */
+	public void onEnded(Turn turn, @Nullable Reply failure, long now) {
+		Mailbox mailbox = turn.mailbox();
+		Shard shard = mailbox.shard;
+		switch (turn.kind()) {
+			case ACTIVATE -> onActivationEnded(turn, failure, now);
+			case CALL -> {
+				countBytes(mailbox, -turn.call().bytes());
+				if (failure != null) {
+					end(mailbox, Turn.Kind.DISCARD, now);
+				}
+				else if (mailbox.endsAfterCall) {
+					end(mailbox, Turn.Kind.PASSIVATE, now);
+				}
+				else if (!turn.call().isTimer()) {
+					touch(mailbox, now);
+				}
+			}
+			case PASSIVATE -> {
+				shard.type.passivations++;
+				removeInstance(mailbox);
+			}
+			case DISCARD -> {
+				shard.type.discards++;
+				removeInstance(mailbox);
+			}
+		}
+		mailbox.turn = null;
+		shard.countTurn(turn.depth(), -1);
+		turn.lane.running--;
+		schedule(mailbox, now);
+		if (shard.state != Shard.State.SERVING
+				&& (shard.instances == 0 || (shard.state == Shard.State.FINISHING && !shard.runsCalls()))) {
+			this.placementDue.run();
+		}
+	}
+
+	private void onActivationEnded(Turn turn, @Nullable Reply failure, long now) {
+		Mailbox mailbox = turn.mailbox();
+		HostedType type = mailbox.shard.type;
+		if (failure == null) {
+			type.activations++;
+			type.backoff.onActivated(mailbox.id);
+			touch(mailbox, now);
+			return;
+		}
+		end(mailbox, Turn.Kind.DISCARD, now);
+		// after an interrupt, the calls get their chance at the next holder
+		if (!turn.isAborted()) {
+			type.backoff.onFailed(mailbox.id, now);
+			take(mailbox, (call) -> true).forEach((call) -> call.refuse(failure));
+		}
+	}
+
+	private static void touch(Mailbox mailbox, long now) {
+		if (mailbox.ending == null) {
+			mailbox.calledAt = now;
+			mailbox.age.moveToEndOf(mailbox.shard.type.byLastCall);
+		}
+	}
+
+	/** Makes the next turn of an instance its last one. */
+	private void end(Mailbox mailbox, Turn.Kind kind, long now) {
+		if (mailbox.ending == null) {
+			this.endingInstances++;
+			mailbox.age.remove();
+			take(mailbox, Call::isTimer);
+		}
+		if (mailbox.ending != Turn.Kind.DISCARD) {
+			mailbox.ending = kind;
+		}
+		schedule(mailbox, now);
+	}
+
+	private void removeInstance(Mailbox mailbox) {
+		mailbox.instance = null;
+		mailbox.ending = null;
+		mailbox.endsAfterCall = false;
+		this.endingInstances--;
+		this.overdueEndings = Math.min(this.overdueEndings, this.endingInstances);
+		countInstance(mailbox.shard, -1);
+	}
+
+	/** Adapts the mailboxes of a shard to its new state or redirect. */
+	void onShardChanged(Shard shard, long now) {
+		Reply redirect = shard.redirect;
+		for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
+			if (shard.state == Shard.State.ABORTING && mailbox.instance != null) {
+				end(mailbox, Turn.Kind.DISCARD, now);
+				Turn turn = mailbox.turn;
+				if (turn != null && turn.kind() != Turn.Kind.DISCARD && !turn.isAborted()) {
+					turn.abort();
+				}
+			}
+			if (redirect != null) {
+				take(mailbox, (call) -> true).forEach((call) -> call.refuse(redirect));
+			}
+			schedule(mailbox, now);
+		}
+	}
+
+	/**
+	 * Ends overdue calls and idle instances, and retries what is parked. Call it often.
+	 */
+	public void tick(long now) {
+		this.overdueEndings = this.endingInstances;
+		List<Mailbox> busy = new ArrayList<>();
+		Stream.of(this.parked, this.running, this.endings.waiting).forEach((list) -> list.copyTo(busy));
+		for (int depth = 0; depth <= this.deepest; depth++) {
+			this.calls[depth].waiting.copyTo(busy);
+			this.activations[depth].waiting.copyTo(busy);
+		}
+		for (Mailbox mailbox : busy) {
+			expireCalls(mailbox, now);
+			schedule(mailbox, now);
+		}
+		for (HostedType type : this.types) {
+			while (this.endingInstances < MAX_IDLE_ENDINGS) {
+				Mailbox idle = type.byLastCall.first(Mailbox::isIdle);
+				if (idle == null || now - idle.calledAt < type.idleTimeoutMs) {
+					break;
+				}
+				end(idle, Turn.Kind.PASSIVATE, now);
+			}
+		}
+	}
+
+	private void expireCalls(Mailbox mailbox, long now) {
+		take(mailbox, (call) -> now >= call.deadline()).forEach((call) -> call.refuse(expiry(mailbox)));
+	}
+
+	private Reply expiry(Mailbox mailbox) {
+		Shard shard = mailbox.shard;
+		if (!shard.isOwned() || !shard.lock().isHeld()) {
+			return reject(mailbox, Reason.NO_ROUTEE, "its host got no lease for shard " + shard.number
+					+ " in time. The cluster has no leader that grants locks, or the former holder may still work");
+		}
+		String cause = "its host was busy with other entities (clusterboot.entities.concurrency, activation-concurrency and max-instances)";
+		if (mailbox.turn != null) {
+			cause = (mailbox.turn.kind() == Turn.Kind.CALL) ? "it was busy with " + mailbox.turn.call()
+					: "its activation or passivation had not ended";
+		}
+		else if (mailbox.place.isIn(this.parked)) {
+			cause = (shard.state == Shard.State.SERVING) ? "its last activation had failed"
+					: "its shard was moving, and waited for another entity";
+		}
+		return reject(mailbox, Reason.TIMEOUT, "the time ended while " + cause);
+	}
+
+	private static Reply reject(Mailbox mailbox, Reason reason, String cause) {
+		mailbox.shard.type.rejections++;
+		return new Reply.Undelivered(reason, mailbox + " was not called: " + cause, false);
+	}
+
+	private List<Call> take(Mailbox mailbox, Predicate<Call> condition) {
+		List<Call> taken = new ArrayList<>();
+		for (Call call : mailbox.calls()) {
+			if (condition.test(call)) {
+				taken.add(call);
+			}
+		}
+		for (Call call : taken) {
+			mailbox.remove(call);
+			countBytes(mailbox, -call.bytes());
+		}
+		return taken;
+	}
+
+	private void countBytes(Mailbox mailbox, int change) {
+		mailbox.bytes += change;
+		this.bytes += change;
+	}
+
+	private void countInstance(Shard shard, int change) {
+		shard.instances += change;
+		this.instances += change;
+	}
+
+}

@@ -1,0 +1,326 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which shards of one type this host claims, serves and hands over. Inputs only
+ * record facts, and {@link #tick} derives each step from them.
+ * <p>
+ * A host claims a shard when a call for it arrives and it knows no holder. To move a
+ * shard, the holder offers it and keeps serving. The successor claims it, and accepts
+ * once the leader has granted it a private lock. Only then does the holder finish its
+ * calls, passivate and release. So calls do not wait while a new leader withholds keys.
+ */
+public final class Placement {
+
+	/** How long the hosts must be unchanged before shards move without need. */
+	public static final long STABLE_MS = 10_000;
+
+	/** How long a rebalance may hold back the calls of a shard. */
+	static final long HAND_OVER_MS = 1000;
+
+	/** Longer than a new leader withholds keys. */
+	private static final long OFFER_MS = 10_000;
+
+	/** The pause after a move that has failed. */
+	private static final long MOVE_RETRY_MS = 10_000;
+
+	/** The pause after a claim that was refused. */
+	private static final long CLAIM_RETRY_MS = 1000;
+
+	/**
+	 * Longer than interrupted work may take under a lost lock. The lock has then ended in
+	 * any case, and an entity that still runs blocks only its own mailbox.
+	 */
+	private static final long ABORT_MS = 2000;
+
+	private static final int MAX_MOVES = 8;
+
+	private final HostedType type;
+
+	private final Mailboxes mailboxes;
+
+	private final Output output;
+
+	private final PeerHosts peers;
+
+	/** The hosts that take shards. */
+	private List<NodeId> candidates = List.of();
+
+	private final @Nullable NodeId[] preferred = new NodeId[Shards.COUNT];
+
+	private long stableAt;
+
+	private boolean draining;
+
+	/** From when a draining host no longer waits for successors. */
+	private long drainBy = Long.MAX_VALUE;
+
+	private int moves;
+
+	private BitSet accepted = new BitSet();
+
+	private boolean changed;
+
+	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, Output output, long now) {
+		this.type = type;
+		this.mailboxes = mailboxes;
+		this.output = output;
+		this.peers = new PeerHosts(hosts, output::send);
+		updateCandidates(now);
+	}
+
+	public void onHosts(Hosts hosts, long now) {
+		if (!hosts.equals(this.peers.hosts())) {
+			this.peers.onHosts(hosts);
+			this.changed = true;
+			updateCandidates(now);
+			if (hosts.leaving()) {
+				// the leader soon ignores this node, so there is no time for offers
+				drain(0, now);
+			}
+		}
+	}
+
+	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
+		this.peers.onAnnouncement(from, announcement);
+		updateCandidates(now);
+	}
+
+	/**
+	 * Gives up all shards for good.
+	 * @param successorWaitMs after this time, shards are released without a successor
+	 */
+	public void drain(long successorWaitMs, long now) {
+		this.draining = true;
+		this.drainBy = Math.min(this.drainBy, now + successorWaitMs);
+		this.changed = true;
+		updateCandidates(now);
+	}
+
+	/**
+	 * Interrupts all entities for good. A shard is released only when they have ended.
+	 */
+	public void abort(long now) {
+		drain(0, now);
+		this.type.shards.stream().filter(Shard::isOwned).forEach((shard) -> abort(shard, Long.MAX_VALUE, now));
+	}
+
+	/** Whether this host has drained, and has neither locks nor instances. */
+	public boolean isDrained() {
+		return this.draining && this.type.shards.stream()
+			.allMatch((shard) -> shard.state == Shard.State.FREE && shard.instances == 0);
+	}
+
+	private void updateCandidates(long now) {
+		Hosts hosts = this.peers.hosts();
+		List<NodeId> candidates = hosts.up()
+			.stream()
+			.filter((host) -> !(host.equals(hosts.self()) ? this.draining : this.peers.of(host).draining()))
+			.toList();
+		if (!candidates.equals(this.candidates)) {
+			this.candidates = candidates;
+			this.stableAt = now + STABLE_MS;
+			Arrays.fill(this.preferred, null);
+		}
+	}
+
+	private @Nullable NodeId preferredHost(Shard shard) {
+		if (this.preferred[shard.number] == null) {
+			this.preferred[shard.number] = Shards.preferredHost(this.type.name, shard.number, this.candidates);
+		}
+		return this.preferred[shard.number];
+	}
+
+	/** Does what is due. Call it after inputs, after a change of a lock, and often. */
+	public void tick(long now) {
+		BitSet accepted = new BitSet();
+		for (Shard shard : this.type.shards) {
+			Shard.State before;
+			do {
+				before = shard.state;
+				step(shard, now);
+			}
+			while (shard.state != before);
+			updateRedirect(shard, now);
+			accepted.set(shard.number, shard.probe != null && shard.probe.token() != 0);
+		}
+		offerShards(now);
+		if (this.changed || !accepted.equals(this.accepted)) {
+			this.changed = false;
+			this.accepted = accepted;
+			BitSet held = shards(Shard::isOwned);
+			this.peers.update((peer) -> new ShardAnnouncement.Content(this.draining, held,
+					shards((shard) -> peer.equals(shard.successor)), accepted));
+		}
+		this.peers.flush(now);
+	}
+
+	private void step(Shard shard, long now) {
+		if (shard.isOwned() && shard.lock().isLost()) {
+			abort(shard, now + ABORT_MS, now);
+		}
+		switch (shard.state) {
+			case FREE -> {
+				if (now >= shard.until && (shard.queued > 0 || this.peers.isOffered(shard.number)) && mayClaim(shard)) {
+					shard.lock = this.output.claim(this.type.name + "/" + shard.number);
+					enter(shard, Shard.State.CLAIMING, now, now);
+				}
+			}
+			case CLAIMING -> stepClaiming(shard, now);
+			case SERVING -> stepServing(shard, now);
+			case FINISHING, PASSIVATING -> stepHandOver(shard, now);
+			case ABORTING -> {
+				if (shard.instances == 0 || now >= shard.until) {
+					release(shard, now, now);
+				}
+			}
+		}
+	}
+
+	private boolean mayClaim(Shard shard) {
+		return !this.draining && (this.peers.isOffered(shard.number) || this.peers.holder(shard.number) == null);
+	}
+
+	private void stepClaiming(Shard shard, long now) {
+		if (shard.lock().isLost()) {
+			release(shard, now + CLAIM_RETRY_MS, now);
+		}
+		else if (shard.lock().token() != 0) {
+			releaseProbe(shard);
+			enter(shard, Shard.State.SERVING, now, now);
+		}
+		else if (!mayClaim(shard)) {
+			release(shard, now, now);
+		}
+		else if (shard.probe == null && this.peers.isOffered(shard.number)) {
+			shard.probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
+		}
+	}
+
+	private void stepServing(Shard shard, long now) {
+		NodeId successor = shard.successor;
+		if (this.draining && (this.candidates.isEmpty() || now >= this.drainBy)) {
+			enter(shard, Shard.State.FINISHING, now, now);
+		}
+		else if (successor != null) {
+			if (!successor.equals(preferredHost(shard)) || now >= shard.until) {
+				setSuccessor(shard, null);
+				shard.until = now + MOVE_RETRY_MS;
+			}
+			else if (this.peers.of(successor).accepted().get(shard.number)) {
+				enter(shard, Shard.State.FINISHING, now + HAND_OVER_MS, now);
+			}
+		}
+	}
+
+	private void stepHandOver(Shard shard, long now) {
+		if (shard.instances == 0) {
+			this.type.shardsMoved++;
+			release(shard, now, now);
+		}
+		else if (!this.draining && now >= shard.until) {
+			shard.mailboxes.values()
+				.stream()
+				.filter((mailbox) -> mailbox.turn != null)
+				.findFirst()
+				.ifPresent(this.output::onMovePostponed);
+			setSuccessor(shard, null);
+			enter(shard, Shard.State.SERVING, now + MOVE_RETRY_MS, now);
+		}
+		else if (shard.state == Shard.State.FINISHING && !shard.runsCalls()) {
+			enter(shard, Shard.State.PASSIVATING, shard.until, now);
+		}
+	}
+
+	private void offerShards(long now) {
+		for (Shard shard : this.type.shards) {
+			boolean due = this.draining || now >= Math.max(this.stableAt, shard.until);
+			if (due && this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null) {
+				NodeId preferred = preferredHost(shard);
+				if (preferred != null && !preferred.equals(this.peers.hosts().self())) {
+					setSuccessor(shard, preferred);
+					shard.until = now + OFFER_MS;
+				}
+			}
+		}
+	}
+
+	private void updateRedirect(Shard shard, long now) {
+		Reply.Redirect redirect = null;
+		NodeId holder = this.peers.holder(shard.number);
+		if (!shard.isOwned() && (holder != null || this.draining)) {
+			NodeId next = (holder != null) ? holder : preferredHost(shard);
+			redirect = new Reply.Redirect((next != null) ? next.address() : null);
+		}
+		if (!Objects.equals(redirect, shard.redirect)) {
+			shard.redirect = redirect;
+			this.mailboxes.onShardChanged(shard, now);
+		}
+	}
+
+	private void abort(Shard shard, long until, long now) {
+		this.type.shardsLost++;
+		setSuccessor(shard, null);
+		enter(shard, Shard.State.ABORTING, until, now);
+	}
+
+	private void release(Shard shard, long pauseUntil, long now) {
+		shard.lock().release();
+		shard.lock = null;
+		releaseProbe(shard);
+		setSuccessor(shard, null);
+		enter(shard, Shard.State.FREE, pauseUntil, now);
+	}
+
+	private static void releaseProbe(Shard shard) {
+		if (shard.probe != null) {
+			shard.probe.release();
+			shard.probe = null;
+		}
+	}
+
+	private void setSuccessor(Shard shard, @Nullable NodeId successor) {
+		this.moves += ((successor != null) ? 1 : 0) - ((shard.successor != null) ? 1 : 0);
+		shard.successor = successor;
+		this.changed = true;
+	}
+
+	private void enter(Shard shard, Shard.State state, long until, long now) {
+		shard.state = state;
+		shard.until = until;
+		this.changed = true;
+		this.mailboxes.onShardChanged(shard, now);
+	}
+
+	private BitSet shards(Predicate<Shard> condition) {
+		BitSet shards = new BitSet(Shards.COUNT);
+		for (Shard shard : this.type.shards) {
+			if (condition.test(shard)) {
+				shards.set(shard.number);
+			}
+		}
+		return shards;
+	}
+
+	/** The environment of a placement. Only {@link #tick} uses it. */
+	public interface Output {
+
+		/** Claims a lock, whose name lacks the prefix of all shards. */
+		ShardLock claim(String name);
+
+		void send(NodeId to, ShardAnnouncement announcement);
+
+		/** A shard stays for now, because an entity has not ended its turn in time. */
+		void onMovePostponed(Mailbox busy);
+
+	}
+
+}

@@ -1,0 +1,111 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One shard at this host. {@link Placement} sets its state, and {@link Mailboxes} count
+ * what it contains.
+ */
+final class Shard {
+
+	final HostedType type;
+
+	final int number;
+
+	final Map<String, Mailbox> mailboxes = new LinkedHashMap<>();
+
+	State state = State.FREE;
+
+	/** Null while the shard is free. */
+	@Nullable ShardLock lock;
+
+	/**
+	 * A private lock, whose grant proves that the leader knows the claim and grants keys.
+	 */
+	@Nullable ShardLock probe;
+
+	/** The host to which the shard is offered. */
+	@Nullable NodeId successor;
+
+	/** The end of the present step, or of the pause before the next attempt. */
+	long until = Long.MIN_VALUE;
+
+	/** The answer to all calls; null if this host queues them. */
+	Reply.@Nullable Redirect redirect;
+
+	int instances;
+
+	int queued;
+
+	/**
+	 * The turns that run, by depth. The last entry counts all that stem from
+	 * passivations.
+	 */
+	private final int[] turns = new int[Call.PASSIVATION_DEPTH + 1];
+
+	Shard(HostedType type, int number) {
+		this.type = type;
+		this.number = number;
+	}
+
+	ShardLock lock() {
+		return Objects.requireNonNull(this.lock);
+	}
+
+	boolean isOwned() {
+		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
+	}
+
+	void countTurn(int depth, int change) {
+		this.turns[Math.min(depth, Call.PASSIVATION_DEPTH)] += change;
+	}
+
+	boolean runsCalls() {
+		return lowestDepth() < Call.PASSIVATION_DEPTH;
+	}
+
+	/**
+	 * Whether a call may start. During a hand-over, it must be deeper than a turn that
+	 * runs. A running turn may wait for such a call, and the lowest depth only rises, so
+	 * the shard becomes quiet under any load.
+	 */
+	boolean admits(int depth) {
+		return this.state == State.SERVING || (isOwned() && this.instances > 0 && depth > lowestDepth());
+	}
+
+	private int lowestDepth() {
+		int depth = 0;
+		while (depth < Call.PASSIVATION_DEPTH && this.turns[depth] == 0) {
+			depth++;
+		}
+		return depth;
+	}
+
+	enum State {
+
+		/** This host has no claim. */
+		FREE,
+
+		/** This host waits for the lock. */
+		CLAIMING,
+
+		/** Calls run while the lease is valid. */
+		SERVING,
+
+		/** The running calls finish, so that the shard can move. */
+		FINISHING,
+
+		/** The instances are passivated, so that the shard can move. */
+		PASSIVATING,
+
+		/** The turns are interrupted, and the instances are discarded. */
+		ABORTING
+
+	}
+
+}

@@ -1,0 +1,20 @@
+package io.clusterboot.internal.entities.protocol;
+
+/** A claim of an ordinary lock. Its state changes independently of the caller. */
+public interface ShardLock {
+
+	/** Returns the fencing token; 0 until the lock is granted. */
+	long token();
+
+	/** Whether the lease is valid at this moment, so that work may start. */
+	boolean isHeld();
+
+	/**
+	 * Whether the claim has ended without a release, so that work must be interrupted.
+	 */
+	boolean isLost();
+
+	/** Releases the lock, or withdraws the claim. */
+	void release();
+
+}

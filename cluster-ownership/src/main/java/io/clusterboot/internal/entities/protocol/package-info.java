@@ -1,0 +1,13 @@
+/**
+ * The state machines of entities, without threads, clocks or I/O. Times are monotonic ms.
+ * <p>
+ * Each id belongs to a {@code Shard}, and a shard is an ordinary lock. Only that lock
+ * makes an entity unique: all that hosts announce to each other is advice.
+ * <p>
+ * A caller chooses a host with {@code Routes}. There, {@code Mailboxes} queue the call
+ * and decide what runs next, while {@code Placement} claims shards and hands them over.
+ */
+@NullMarked
+package io.clusterboot.internal.entities.protocol;
+
+import org.jspecify.annotations.NullMarked;
