@@ -24,9 +24,13 @@ class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("ownership", List.of(), "internal.ownership",
-			List.of("internal.node", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
+			List.of("internal.node", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"), "entities",
+			List.of(), "internal.entities.protocol", List.of("messaging"), "internal.entities",
+			List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.messaging",
+					"internal.ownership", "internal.runtime", "messaging"),
 			"internal.assembly",
-			List.of("internal.history", "internal.load", "internal.ownership", "internal.runtime", "messaging"),
+			List.of("internal.entities", "internal.history", "internal.load", "internal.ownership", "internal.runtime",
+					"messaging"),
 			"standalone",
 			List.of("internal.assembly", "internal.transport.grpc", "internal.runtime", "internal.messaging",
 					"internal.ownership", "internal.secret", "internal.topics", "internal.transport", "messaging",

@@ -24,6 +24,9 @@ public final class Loggers {
 	/** Owners of singletons and locks. */
 	public static final Logger OWNERSHIP = named("io.clusterboot.ownership");
 
+	/** Entities and their shards. */
+	public static final Logger ENTITIES = named("io.clusterboot.entities");
+
 	private Loggers() {
 	}
 

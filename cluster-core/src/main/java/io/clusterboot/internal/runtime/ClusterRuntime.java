@@ -193,6 +193,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		}
 	}
 
+	/** Returns the metadata with which each incarnation of this node joins. */
+	public synchronized Map<String, String> initialMetadata() {
+		return this.settings.metadata();
+	}
+
 	/** Returns whether {@link #join} was called. */
 	public synchronized boolean isJoining() {
 		return this.joining;

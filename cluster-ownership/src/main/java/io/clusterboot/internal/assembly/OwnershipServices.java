@@ -1,21 +1,32 @@
 package io.clusterboot.internal.assembly;
 
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services of a node that can own work: singletons, locks, and the commands that take
  * its work away. Create them before the node joins, and close them before the messenger.
  */
 public final class OwnershipServices implements AutoCloseable {
+
+	private final ClusterRuntime cluster;
+
+	private final Messenger messenger;
+
+	private final ShutdownSequence shutdown;
 
 	private final OwnershipRuntime runtime;
 
@@ -35,6 +46,9 @@ public final class OwnershipServices implements AutoCloseable {
 	 */
 	public OwnershipServices(ClusterRuntime cluster, Messenger messenger, int maxPayloadBytes,
 			ShutdownSequence shutdown, Consumer<Object> events) {
+		this.cluster = cluster;
+		this.messenger = messenger;
+		this.shutdown = shutdown;
 		this.runtime = new OwnershipRuntime(cluster, messenger, new Capacity(maxPayloadBytes));
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
 		this.locks = new DefaultClusterLocks(this.runtime);
@@ -61,6 +75,21 @@ public final class OwnershipServices implements AutoCloseable {
 
 	public DefaultClusterLocks locks() {
 		return this.locks;
+	}
+
+	/**
+	 * Creates the entities of this node, which hand their shards over in the stage
+	 * {@link ShutdownStage#ENTITIES}. Close them before these services.
+	 */
+	public EntityRuntime createEntities(EntitySettings settings, Executor executor,
+			@Nullable MessageObserver observer) {
+		EntityRuntime entities = EntityRuntime.clustered(this.cluster, this.messenger, this.runtime, settings, executor,
+				observer);
+		Duration timeout = this.shutdown.timeout();
+		// the other half remains for the last calls and the passivation
+		this.shutdown.add(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
+				(failure) -> entities.abort(timeout));
+		return entities;
 	}
 
 	@Override

@@ -12,6 +12,9 @@ public enum ShutdownStage {
 	/** Work that runs on one member ends, and other members take it over. */
 	WORK,
 
+	/** Entities move to other members. Jobs and web requests have ended before. */
+	ENTITIES,
+
 	/** The last locks are released, so that the next leader need not wait for them. */
 	LOCKS,
 

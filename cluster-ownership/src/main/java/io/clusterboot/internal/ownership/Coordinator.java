@@ -448,7 +448,7 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Returns who owns what.
+	 * Returns who owns what, without the shards of entities.
 	 * @return the keys with their owners; null if this node is not the leader, or does
 	 * not know all owners yet
 	 */
@@ -458,7 +458,7 @@ public final class Coordinator {
 		}
 		List<Message.KeyState> states = new ArrayList<>();
 		for (Key key : this.keys.values()) {
-			if (key.owner != null) {
+			if (key.owner != null && !(key.isLock() && ShardClaim.isShard(key.id.name()))) {
 				states.add(key.toMessage(key.owner, now));
 			}
 		}

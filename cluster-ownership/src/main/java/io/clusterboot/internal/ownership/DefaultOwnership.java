@@ -96,7 +96,11 @@ public final class DefaultOwnership implements Ownership {
 				throw new NotPrimaryException("The leader does not know all owners yet");
 			}
 			Instant now = Instant.now();
-			page.getKeysList().forEach((key) -> keys.add(toOwnedKey(key, now)));
+			// a leader of the first release lists shards as locks
+			page.getKeysList()
+				.stream()
+				.filter((key) -> !(key.getLock() && ShardClaim.isShard(key.getKey())))
+				.forEach((key) -> keys.add(toOwnedKey(key, now)));
 			if (page.getMore()) {
 				OwnershipKey last = page.getKeys(page.getKeysCount() - 1);
 				return owners(query.toBuilder().setAfter(last).build(), keys);

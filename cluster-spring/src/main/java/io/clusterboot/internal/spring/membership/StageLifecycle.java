@@ -74,6 +74,7 @@ public final class StageLifecycle implements SmartLifecycle {
 		return switch (this.stage) {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
+			case ENTITIES -> DEFAULT_PHASE - 1400;
 			case LOCKS -> DEFAULT_PHASE - 1500;
 			case TOPICS -> DEFAULT_PHASE - 1520;
 			case MEMBERSHIP -> DEFAULT_PHASE - 1536;

@@ -1,0 +1,37 @@
+package io.clusterboot.entities;
+
+import java.time.Duration;
+
+/**
+ * The surroundings of one instance of an entity. Safe for use by many threads.
+ */
+public interface EntityContext {
+
+	/** Returns the id of the entity. */
+	String id();
+
+	/**
+	 * Returns the fencing token of this instance. It is higher than that of each former
+	 * instance on another member. Instances that follow each other on one member may have
+	 * the same token, so let your database reject only lower ones.
+	 */
+	long token();
+
+	/**
+	 * Passivates this instance when the present call has ended. The next call activates a
+	 * new one.
+	 */
+	void passivateAfterCall();
+
+	/**
+	 * Runs a task once, like a call of this instance. A timer ends with the instance, and
+	 * does not keep it from becoming idle. If the task throws an exception, the instance
+	 * is discarded.
+	 * @param delay the time from now; zero or negative for as soon as possible
+	 * @param task the task
+	 * @return the timer
+	 * @throws IllegalStateException if this instance has 1,000 timers already
+	 */
+	EntityTimer schedule(Duration delay, Runnable task);
+
+}

@@ -1,0 +1,24 @@
+package io.clusterboot.entities;
+
+/**
+ * Notifies an entity of the start and the end of its instance. Neither method runs at the
+ * same time as a call.
+ */
+public interface EntityLifecycle {
+
+	/**
+	 * Prepares a new instance for its first call, typically by loading its state. If it
+	 * throws an exception, the instance is discarded and the calls that wait for it fail.
+	 * @param context the id of the entity, and what else the instance needs
+	 */
+	default void activate(EntityContext context) {
+	}
+
+	/**
+	 * Ends an instance that is idle or moves to another member. It does not run after a
+	 * failure, so save state before each call returns.
+	 */
+	default void passivate() {
+	}
+
+}

@@ -1,0 +1,225 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.v1.EntityAnnouncement;
+import io.clusterboot.internal.entities.v1.EntityReport;
+import io.clusterboot.internal.entities.v1.EntityRequest;
+import io.clusterboot.internal.entities.v1.EntityResponse;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.AdmittedAnswer;
+import io.clusterboot.internal.messaging.InternalHandlers;
+import io.clusterboot.internal.ownership.OwnershipRuntime;
+import io.clusterboot.internal.ownership.ShardClaim;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Failover;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/** Carries entities over the messages and the locks of a cluster. */
+final class ClusteredNetwork implements EntityNetwork {
+
+	/** The handler of announcements and reports, which never wait behind calls. */
+	static final String SHARDS_HANDLER = "clusterboot.shards";
+
+	private static final Set<Reason> HOST_IS_AWAY = Set.of(Reason.NO_SUCH_MEMBER, Reason.MEMBER_GONE,
+			Reason.NOT_CONNECTED, Reason.NO_HANDLER, Reason.STOPPED);
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+
+	private final Map<String, View> views = new ConcurrentHashMap<>();
+
+	private final ClusterRuntime cluster;
+
+	private final Messenger messenger;
+
+	private final OwnershipRuntime ownership;
+
+	ClusteredNetwork(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership) {
+		this.cluster = cluster;
+		this.messenger = messenger;
+		this.ownership = ownership;
+	}
+
+	@Override
+	@SuppressWarnings("ReferenceEquality") // each call asks, and states are immutable
+	public Hosts hosts(String type) {
+		ClusterState state = this.cluster.state();
+		View view = this.views.get(type);
+		if (view == null || view.state() != state) {
+			view = new View(state, Hosts.of(state, type));
+			this.views.put(type, view);
+		}
+		return view.hosts();
+	}
+
+	@Override
+	public boolean isMember() {
+		return this.cluster.state().selfMember().isPresent();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
+	public void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply) {
+		this.messenger
+			.<EntityResponse>ask(to, InternalHandlers.ENTITIES,
+					EntityWire.toWire(call, EntityNetwork.startWithin(timeoutMs)), headers, EntityResponse.class,
+					Duration.ofMillis(timeoutMs), Failover.UNTIL_SENT)
+			.whenComplete((response, failure) -> onReply
+				.accept((response != null) ? EntityWire.fromWire(response) : toReply(call, failure)));
+	}
+
+	private static Reply toReply(EntityCall call, @Nullable Throwable failure) {
+		if (!(failure instanceof UndeliveredException undelivered)) {
+			return new Reply.Undelivered(Reason.MALFORMED, "The host of " + call.entity() + " has failed: " + failure,
+					true);
+		}
+		if (!undelivered.mayBeHandled() && HOST_IS_AWAY.contains(undelivered.reason())) {
+			return new Reply.Redirect(null);
+		}
+		return new Reply.Undelivered(undelivered.reason(),
+				call.entity() + (undelivered.mayBeHandled() ? " may have been called: " : " was not called: ")
+						+ undelivered.getMessage(),
+				undelivered.mayBeHandled());
+	}
+
+	@Override
+	public Runnable serve(EntityHost host) {
+		Map<String, String> entry = Map.of(Hosts.METADATA_KEY, String.join(",", host.typeNames()));
+		long excess = Limits.metadataBytes(this.cluster.initialMetadata()) + Limits.metadataBytes(entry)
+				- Limits.METADATA_BYTES;
+		if (excess > 0) {
+			throw new InvalidSettingException("clusterboot.metadata",
+					"it leaves no room for the types of entities. Shorten it by " + excess + " bytes");
+		}
+		Runnable calls = this.messenger.handle(HandlerRegistration
+			.of(InternalHandlers.ENTITIES, (message) -> onRequest(host, message), EntityRequest.class)
+			.runningOnEventLoop());
+		Runnable shards = this.messenger.handle(
+				HandlerRegistration
+					.of(SHARDS_HANDLER, (message) -> onShardMessage(host, message), EntityAnnouncement.class,
+							EntityReport.class)
+					.runningOnEventLoop());
+		Cluster.Subscription events = this.cluster.subscribe((event) -> {
+			publish(entry);
+			host.wake();
+		});
+		return () -> {
+			events.close();
+			calls.run();
+			shards.run();
+		};
+	}
+
+	/** Each incarnation of a node starts without the entry. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the next event tries again
+	private void publish(Map<String, String> entry) {
+		if (this.cluster.state()
+			.selfMember()
+			.filter((self) -> !self.metadata().entrySet().containsAll(entry.entrySet()))
+			.isPresent()) {
+			this.cluster.putMetadata(entry).whenComplete((done, failure) -> {
+				if (failure != null) {
+					this.log.log(isMember() ? Level.WARN : Level.DEBUG, "metadata",
+							"This member cannot announce its entities, so it hosts none: " + failure.getMessage());
+				}
+			});
+		}
+	}
+
+	private static Object onRequest(EntityHost host, IncomingMessage message) {
+		EntityRequest request = (EntityRequest) message.payload();
+		EntityCall call;
+		try {
+			call = EntityWire.fromWire(request);
+		}
+		catch (IllegalArgumentException ex) {
+			return EntityWire
+				.toWire(new Reply.Undelivered(Reason.MALFORMED, "not a valid call: " + ex.getMessage(), false));
+		}
+		AdmittedAnswer answer = new AdmittedAnswer();
+		host.onCall(message.sender(), call, message.headers(), request.getStartWithinMs(),
+				(reply) -> answer.complete(EntityWire.toWire(reply)));
+		return answer;
+	}
+
+	private static @Nullable Object onShardMessage(EntityHost host, IncomingMessage message) {
+		if (message.payload() instanceof EntityAnnouncement announcement) {
+			host.onAnnouncement(message.sender(), announcement.getType(), EntityWire.fromWire(announcement));
+			return null;
+		}
+		return EntityWire.toWire(host.statistics());
+	}
+
+	@Override
+	public void announce(NodeId to, String type, ShardAnnouncement announcement) {
+		try {
+			this.messenger.tell(to, SHARDS_HANDLER, EntityWire.toWire(type, announcement), Map.of(), true,
+					ClusteredNetwork::onNotAnnounced);
+		}
+		catch (UndeliveredException ex) {
+			onNotAnnounced(ex);
+		}
+	}
+
+	/** Returns true, as the announcement is repeated: it is no dead letter. */
+	private static boolean onNotAnnounced(UndeliveredException failure) {
+		Loggers.ENTITIES.debug("An announcement of shards was not sent: {}", failure.getMessage());
+		return true;
+	}
+
+	@Override
+	public ShardLock claim(String name, Executor later, Runnable onChange) {
+		ShardClaim claim = new ShardClaim(this.ownership, name, onChange);
+		later.execute(claim::start);
+		return new ClaimedLock(claim, later);
+	}
+
+	private record View(ClusterState state, Hosts hosts) {
+	}
+
+	private record ClaimedLock(ShardClaim claim, Executor later) implements ShardLock {
+
+		@Override
+		public long token() {
+			return this.claim.token();
+		}
+
+		@Override
+		public boolean isHeld() {
+			return this.claim.isHeld();
+		}
+
+		@Override
+		public boolean isLost() {
+			return this.claim.isLost();
+		}
+
+		@Override
+		public void release() {
+			this.later.execute(this.claim::release);
+		}
+
+	}
+
+}

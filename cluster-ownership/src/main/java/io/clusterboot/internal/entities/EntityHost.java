@@ -1,0 +1,224 @@
+package io.clusterboot.internal.entities;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.entities.protocol.HostedType;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Mailbox;
+import io.clusterboot.internal.entities.protocol.MailboxLimits;
+import io.clusterboot.internal.entities.protocol.Mailboxes;
+import io.clusterboot.internal.entities.protocol.Placement;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.messaging.MessageObserver;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Hosts entities: passes calls to their mailboxes, and drives the {@link Placement} of
+ * each type on the thread {@code cluster-entities}, which runs no code of the
+ * application.
+ */
+final class EntityHost {
+
+	/** How late a timeout, a renewed lease or an idle instance may be noticed. */
+	private static final long TICK_MS = 25;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+
+	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, EntityHost::newThread,
+			new ThreadPoolExecutor.DiscardPolicy());
+
+	private final Map<String, Hosted> types = new LinkedHashMap<>();
+
+	private final AtomicBoolean waking = new AtomicBoolean();
+
+	private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+	private final EntityNetwork network;
+
+	private final EntityWorkers workers;
+
+	private final Executor executor;
+
+	EntityHost(List<EntityType> types, EntityNetwork network, MailboxLimits limits, Executor executor,
+			@Nullable MessageObserver observer) {
+		this.network = network;
+		this.executor = executor;
+		this.timer.setRemoveOnCancelPolicy(true);
+		this.workers = new EntityWorkers(new Mailboxes(limits, this::wake), this.timer, executor,
+				new TurnRunner(observer));
+		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
+	}
+
+	private static Thread newThread(Runnable task) {
+		Thread thread = new Thread(task, "cluster-entities");
+		thread.setDaemon(true);
+		return thread;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // it ends with the timer
+	void start() {
+		this.timer.scheduleWithFixedDelay(() -> tick(true), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+	}
+
+	Set<String> typeNames() {
+		return this.types.keySet();
+	}
+
+	/** Takes a call, on a thread that must not block. */
+	void onCall(NodeId sender, EntityCall call, Map<String, String> headers, long startWithinMs,
+			Consumer<Reply> onReply) {
+		Hosted hosted = this.types.get(call.entity().type());
+		EntityMethod method = (hosted != null) ? hosted.type.methods().get(call.method()) : null;
+		if (hosted == null || method == null) {
+			// the holder may run another version, which has the method
+			Reply redirect = (hosted != null) ? this.workers.call((now) -> hosted.state.redirectFor(call.entity().id()))
+					: null;
+			onReply.accept(
+					(redirect != null) ? redirect
+							: new Reply.Undelivered(
+									Reason.NO_HANDLER, call.entity() + " was not called: its host has no method "
+											+ call.method() + ". It may run another version of the application",
+									false));
+			return;
+		}
+		int bytes = call.bytes(headers);
+		this.workers
+			.run((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), new ReceivedCall(sender, call,
+					headers, hosted.type, method, bytes, now + startWithinMs, onReply, this.workers.later), now));
+	}
+
+	void onAnnouncement(NodeId from, String type, ShardAnnouncement announcement) {
+		Hosted hosted = this.types.get(type);
+		if (hosted != null) {
+			this.workers.run((now) -> hosted.placement.onAnnouncement(from, announcement, now));
+			wake();
+		}
+	}
+
+	/**
+	 * Lets the placements take their next steps soon. Any thread may call it at any time.
+	 */
+	void wake() {
+		if (this.waking.compareAndSet(false, true)) {
+			this.timer.execute(() -> {
+				this.waking.set(false);
+				tick(false);
+			});
+		}
+	}
+
+	private void tick(boolean periodic) {
+		try {
+			boolean drained = true;
+			for (Hosted hosted : this.types.values()) {
+				drained &= hosted.tick();
+			}
+			if (periodic) {
+				this.workers.run(this.workers.mailboxes::tick);
+			}
+			if (drained && !this.drained.isDone()) {
+				// the next stage of the shutdown follows on that thread
+				this.executor.execute(() -> this.drained.complete(null));
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			// an exception would silently end all further ticks
+			this.log.log(Level.ERROR, "tick", "The placement of entities has failed, and is tried again", ex);
+		}
+	}
+
+	List<EntityStatistics> statistics() {
+		return this.workers
+			.call((now) -> this.types.values().stream().map((hosted) -> hosted.state.statistics()).toList());
+	}
+
+	/** See {@link Placement#drain}. */
+	CompletableFuture<Void> drain(long successorWaitMs) {
+		this.workers
+			.run((now) -> this.types.values().forEach((hosted) -> hosted.placement.drain(successorWaitMs, now)));
+		wake();
+		return this.drained;
+	}
+
+	/** See {@link Placement#abort}. */
+	void abort() {
+		this.workers.run((now) -> this.types.values().forEach((hosted) -> hosted.placement.abort(now)));
+		wake();
+	}
+
+	void close() {
+		this.timer.shutdownNow();
+		abort();
+	}
+
+	private final class Hosted implements Placement.Output {
+
+		private final EntityType type;
+
+		private final HostedType state;
+
+		private final Placement placement;
+
+		private final ShardLog shardLog;
+
+		private Hosted(EntityType type) {
+			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
+			this.type = type;
+			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()));
+			this.shardLog = new ShardLog(this.state.statistics());
+			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()), this,
+					EntityWorkers.now());
+		}
+
+		/** Returns whether the type has drained. */
+		private boolean tick() {
+			Hosts hosts = EntityHost.this.network.hosts(this.type.name());
+			return EntityHost.this.workers.call((now) -> {
+				this.placement.onHosts(hosts, now);
+				this.placement.tick(now);
+				EntityStatistics statistics = this.state.statistics();
+				boolean drained = this.placement.isDrained();
+				EntityHost.this.workers.later.execute(() -> this.shardLog.update(statistics, drained, now));
+				return drained;
+			});
+		}
+
+		@Override
+		public ShardLock claim(String name) {
+			return EntityHost.this.network.claim(name, EntityHost.this.workers.later, EntityHost.this::wake);
+		}
+
+		@Override
+		public void send(NodeId to, ShardAnnouncement announcement) {
+			EntityHost.this.workers.later
+				.execute(() -> EntityHost.this.network.announce(to, this.type.name(), announcement));
+		}
+
+		@Override
+		public void onMovePostponed(Mailbox busy) {
+			EntityHost.this.workers.later
+				.execute(() -> EntityHost.this.log.log(Level.INFO, "postponed", "Move of a shard postponed: " + busy
+						+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later"));
+		}
+
+	}
+
+}

@@ -1,0 +1,191 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.entities.EntityTimer;
+import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.Mailbox;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.logging.Printable;
+import org.jspecify.annotations.Nullable;
+
+/** One instance of an entity: the object of the application, and its timers. */
+final class EntityInstance implements EntityContext {
+
+	private static final int MAX_TIMERS = 1000;
+
+	private final EntityWorkers workers;
+
+	private final EntityType type;
+
+	private final Mailbox mailbox;
+
+	private final long token;
+
+	/** Only turns use it, which follow each other through the lock of the workers. */
+	private @Nullable Object entity;
+
+	/** Null until the first timer. The lock of the workers guards it. */
+	private @Nullable Map<Timer, Future<?>> timers;
+
+	private boolean destroyed;
+
+	EntityInstance(EntityWorkers workers, EntityType type, Mailbox mailbox, long token) {
+		this.workers = workers;
+		this.type = type;
+		this.mailbox = mailbox;
+		this.token = token;
+	}
+
+	Object entity() {
+		return Objects.requireNonNull(this.entity);
+	}
+
+	void activate() {
+		this.entity = this.type.create().get();
+		if (this.entity instanceof EntityLifecycle lifecycle) {
+			lifecycle.activate(this);
+		}
+	}
+
+	void passivate() {
+		try {
+			if (this.entity instanceof EntityLifecycle lifecycle) {
+				lifecycle.passivate();
+			}
+		}
+		finally {
+			destroy();
+		}
+	}
+
+	void destroy() {
+		this.workers.run((now) -> {
+			this.destroyed = true;
+			if (this.timers != null) {
+				this.timers.values().forEach((alarm) -> alarm.cancel(false));
+				this.timers = null;
+			}
+		});
+		Object entity = this.entity;
+		this.entity = null;
+		if (entity != null) {
+			this.type.destroy().accept(entity);
+		}
+	}
+
+	@Override
+	public String id() {
+		return this.mailbox.id();
+	}
+
+	@Override
+	public long token() {
+		return this.token;
+	}
+
+	@Override
+	public void passivateAfterCall() {
+		this.workers.run((now) -> this.workers.mailboxes.passivate(this.mailbox, this, now));
+	}
+
+	@Override
+	public EntityTimer schedule(Duration delay, Runnable task) {
+		Timer timer = new Timer(Objects.requireNonNull(task, "'task' must not be null"));
+		long nanos = TimeUnit.NANOSECONDS.convert(Objects.requireNonNull(delay, "'delay' must not be null"));
+		this.workers.run((now) -> {
+			if (this.destroyed) {
+				return;
+			}
+			if (this.timers == null) {
+				this.timers = new HashMap<>(2);
+			}
+			if (this.timers.size() >= MAX_TIMERS) {
+				throw new IllegalStateException(Printable
+					.of(this.mailbox + " has " + MAX_TIMERS + " timers already. Cancel those that it no longer needs"));
+			}
+			this.timers.put(timer, this.workers.timer.schedule(() -> onDue(timer), nanos, TimeUnit.NANOSECONDS));
+		});
+		return timer;
+	}
+
+	private void onDue(Timer timer) {
+		this.workers.run((now) -> {
+			if (this.timers != null && this.timers.containsKey(timer)) {
+				this.workers.mailboxes.onTimer(this.mailbox, this, timer, now);
+			}
+		});
+	}
+
+	/** Returns false if the timer has run or was cancelled before. */
+	private boolean remove(Timer timer) {
+		return this.workers.call((now) -> {
+			Future<?> alarm = (this.timers != null) ? this.timers.remove(timer) : null;
+			if (alarm != null) {
+				alarm.cancel(false);
+			}
+			return alarm != null;
+		});
+	}
+
+	/** A timer, which waits in the mailbox once it is due. */
+	final class Timer implements EntityTimer, Call, Runnable {
+
+		private final Runnable task;
+
+		private Timer(Runnable task) {
+			this.task = task;
+		}
+
+		@Override
+		public void run() {
+			if (remove(this)) {
+				this.task.run();
+			}
+		}
+
+		@Override
+		public void cancel() {
+			remove(this);
+		}
+
+		@Override
+		public int depth() {
+			return 0;
+		}
+
+		@Override
+		public int bytes() {
+			return 0;
+		}
+
+		@Override
+		public long deadline() {
+			return Long.MAX_VALUE;
+		}
+
+		@Override
+		public boolean isTimer() {
+			return true;
+		}
+
+		@Override
+		public void refuse(Reply reply) {
+			// it has no caller
+		}
+
+		@Override
+		public String toString() {
+			return "a timer";
+		}
+
+	}
+
+}

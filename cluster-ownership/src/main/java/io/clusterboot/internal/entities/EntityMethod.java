@@ -1,0 +1,30 @@
+package io.clusterboot.internal.entities;
+
+import java.util.concurrent.CompletionStage;
+
+import io.clusterboot.internal.messaging.Arguments;
+import org.jspecify.annotations.Nullable;
+
+/** A method of a type of entities, as its host runs it. */
+public interface EntityMethod {
+
+	/** Decodes the arguments. A failure does not affect the instance. */
+	@Nullable Object[] decode(Arguments arguments);
+
+	/**
+	 * Invokes the method.
+	 * @return the result, or a {@link CompletionStage} of it, which is cancelled if the
+	 * shard is lost
+	 */
+	@Nullable Object invoke(Object entity, @Nullable Object[] arguments) throws Exception;
+
+	/** Encodes a result. A failure does not affect the instance. */
+	byte[] encode(Object result);
+
+	/** Whether a failure is part of the contract, so that the instance stays. */
+	boolean declares(Throwable failure);
+
+	/** Whether it returns a stage, which presumably waits for the calls that it makes. */
+	boolean isAsynchronous();
+
+}

@@ -1,0 +1,52 @@
+package io.clusterboot.internal.entities;
+
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+
+/** What entities need of their cluster, or of its absence. */
+interface EntityNetwork {
+
+	/** Returns the hosts of a type. It is quick while the members are unchanged. */
+	Hosts hosts(String type);
+
+	/** Whether this node is a member of a cluster at the moment. */
+	boolean isMember();
+
+	/**
+	 * Sends a call to a host, once.
+	 * @param onReply is notified within the timeout, on a thread that may run user code
+	 */
+	void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply);
+
+	/**
+	 * Makes a host known, and passes its messages to it.
+	 * @return what ends that
+	 */
+	Runnable serve(EntityHost host);
+
+	void announce(NodeId to, String type, ShardAnnouncement announcement);
+
+	/**
+	 * Claims the lock of a shard.
+	 * @param later runs the requests to the leader in order, outside the lock of the
+	 * caller
+	 * @param onChange runs after the grant or the loss
+	 */
+	ShardLock claim(String name, Executor later, Runnable onChange);
+
+	/**
+	 * Returns the part of a timeout in which a call may start. The rest is for the answer
+	 * that it has not, which is worth more to a caller than an unknown outcome.
+	 */
+	static long startWithin(long timeoutMs) {
+		return timeoutMs - Math.min(250, timeoutMs / 4);
+	}
+
+}

@@ -1,0 +1,160 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.NodeId;
+import io.clusterboot.entities.EntityCycleException;
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.v1.EntityReport;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.CallbackExecutor;
+import io.clusterboot.internal.ownership.OwnershipRuntime;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.Failover;
+import io.clusterboot.messaging.HandlerFailedException;
+import io.clusterboot.messaging.MessageObserver;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entities of one node: it calls them, and may host some types. It has a thread only
+ * if it hosts. Safe for use by many threads.
+ */
+public final class EntityRuntime implements AutoCloseable {
+
+	private final EntityNetwork network;
+
+	private final EntitySettings settings;
+
+	private final Executor executor;
+
+	private final @Nullable MessageObserver observer;
+
+	private final EntityCaller caller;
+
+	private volatile @Nullable EntityHost host;
+
+	private @Nullable Runnable stopServing;
+
+	private boolean stopping;
+
+	private EntityRuntime(EntityNetwork network, EntitySettings settings, Executor executor,
+			@Nullable MessageObserver observer) {
+		this.network = network;
+		this.settings = settings;
+		this.executor = executor;
+		this.observer = observer;
+		this.caller = new EntityCaller(network, settings, new CallbackExecutor(executor), observer);
+	}
+
+	/**
+	 * Creates the entities of a member.
+	 * @param executor runs entities and the callbacks of their callers, many in parallel
+	 */
+	public static EntityRuntime clustered(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
+			EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
+		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership), settings, executor, observer);
+	}
+
+	/** Creates the entities of an application without a cluster, which hosts them all. */
+	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
+		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor)), settings, executor, observer);
+	}
+
+	/**
+	 * Asks a member whose metadata has {@link Hosts#METADATA_KEY} for its entities.
+	 */
+	public static CompletableFuture<List<EntityStatistics>> statisticsOf(NodeId host, Messenger messenger,
+			Duration timeout) {
+		return messenger
+			.<EntityReport>ask(host, ClusteredNetwork.SHARDS_HANDLER, EntityReport.getDefaultInstance(), Map.of(),
+					EntityReport.class, timeout, Failover.ALWAYS)
+			.thenApply((report) -> EntityWire.fromWire(Objects.requireNonNull(report)));
+	}
+
+	/**
+	 * Starts to host types, once. Calls may arrive at once. It has no effect on a node
+	 * that goes out of service.
+	 * @throws IllegalArgumentException if there are too many types, or two with one name
+	 * @throws InvalidSettingException if the metadata has no room for their names
+	 */
+	public synchronized void host(List<EntityType> types) {
+		List<String> names = types.stream().map(EntityType::name).toList();
+		if (names.size() > EntityType.MAX_TYPES || Set.copyOf(names).size() < names.size()) {
+			throw new IllegalArgumentException("A member can host up to " + EntityType.MAX_TYPES
+					+ " types of entities with different names, but has " + names);
+		}
+		if (this.host != null) {
+			throw new IllegalStateException("This node hosts entities already");
+		}
+		if (!types.isEmpty() && !this.stopping) {
+			EntityHost host = new EntityHost(types, this.network, this.settings.limits(), this.executor, this.observer);
+			this.stopServing = this.network.serve(host);
+			this.host = host;
+			host.start();
+			Loggers.ENTITIES.info("Hosting entities: {}", String.join(", ", names));
+		}
+	}
+
+	/**
+	 * Calls an entity, without blocking.
+	 * @return the encoded result, null for none. It fails with an
+	 * {@link UndeliveredException}, a {@link HandlerFailedException} or an
+	 * {@link EntityCycleException}
+	 */
+	public CompletableFuture<byte @Nullable []> call(EntityCall call) {
+		return this.caller.call(call);
+	}
+
+	/** Returns the state of each type that this node hosts. */
+	public List<EntityStatistics> statistics() {
+		EntityHost host = this.host;
+		return (host != null) ? host.statistics() : List.of();
+	}
+
+	/**
+	 * Hands all shards over, and takes no further ones.
+	 * @param successorWait after this time, shards are released without a successor
+	 * @return completes when all instances have ended, however long their calls take
+	 */
+	public synchronized CompletableFuture<Void> drain(Duration successorWait) {
+		this.stopping = true;
+		this.caller.onStopping();
+		EntityHost host = this.host;
+		return (host != null) ? host.drain(successorWait.toMillis()) : CompletableFuture.completedFuture(null);
+	}
+
+	/** Interrupts and discards the entities that have not drained within a timeout. */
+	public void abort(Duration timeout) {
+		EntityHost host = this.host;
+		if (host != null) {
+			Loggers.ENTITIES.warn(
+					"Entities of this member have not ended within {} ms (clusterboot.shutdown-timeout). "
+							+ "The remaining {} are interrupted and discarded without passivation",
+					timeout.toMillis(), host.statistics().stream().mapToInt(EntityStatistics::entities).sum());
+			host.abort();
+		}
+	}
+
+	/** Stops at once. Close it before its executor. */
+	@Override
+	public synchronized void close() {
+		this.stopping = true;
+		this.caller.close();
+		EntityHost host = this.host;
+		if (host != null) {
+			Objects.requireNonNull(this.stopServing).run();
+			host.close();
+		}
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.internal.logging.Printable;
+
+/**
+ * A type of entities that this node hosts.
+ *
+ * @param name its name on the wire
+ * @param idleTimeout the time without calls after which an instance is passivated
+ * @param create creates an object, which may be an {@link EntityLifecycle}
+ * @param destroy destroys an object, also after a failure
+ * @param methods the methods by their names on the wire
+ */
+public record EntityType(String name, Duration idleTimeout, Supplier<Object> create, Consumer<Object> destroy,
+		Map<String, EntityMethod> methods) {
+
+	/** How many types a node may host. */
+	public static final int MAX_TYPES = 16;
+
+	/**
+	 * Checks the values.
+	 * @throws IllegalArgumentException if one is not valid
+	 */
+	public EntityType {
+		checkName(name);
+		if (TimeUnit.MILLISECONDS.convert(idleTimeout) <= 0) {
+			throw new IllegalArgumentException("The idle timeout of " + name + " must be at least 1 ms");
+		}
+		methods = Map.copyOf(methods);
+	}
+
+	/**
+	 * Checks that a name fits into the metadata and into the names of locks.
+	 * @throws IllegalArgumentException if it does not
+	 */
+	public static void checkName(String name) {
+		if (!name.matches("[^,/\\p{C}]{1,100}")) {
+			throw new IllegalArgumentException(
+					"The name of a type of entities must have between 1 and 100 printable characters, without commas and slashes, but is '"
+							+ Printable.of(name) + "'");
+		}
+	}
+
+}

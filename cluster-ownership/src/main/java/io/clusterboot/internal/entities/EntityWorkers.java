@@ -1,0 +1,161 @@
+package io.clusterboot.internal.entities;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+
+import io.clusterboot.internal.entities.protocol.Mailboxes;
+import io.clusterboot.internal.entities.protocol.Turn;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Guards the {@link Mailboxes} of a host with one lock, and runs their turns outside it.
+ * A thread runs many turns in a row. As each may block, another thread is always about to
+ * start while turns wait.
+ */
+final class EntityWorkers {
+
+	/**
+	 * A cancelled future may not stop its work, which gets the time of an interrupted
+	 * one.
+	 */
+	private static final long CANCEL_GRACE_MS = 1500;
+
+	final Mailboxes mailboxes;
+
+	final ScheduledExecutorService timer;
+
+	/**
+	 * Takes actions under the lock, and runs them in order when the thread has left it.
+	 */
+	final Executor later = this::defer;
+
+	private final Object lock = new Object();
+
+	private final Executor executor;
+
+	private final TurnRunner runner;
+
+	private List<Runnable> deferred = new ArrayList<>();
+
+	private boolean starting;
+
+	EntityWorkers(Mailboxes mailboxes, ScheduledExecutorService timer, Executor executor, TurnRunner runner) {
+		this.mailboxes = mailboxes;
+		this.timer = timer;
+		this.executor = executor;
+		this.runner = runner;
+	}
+
+	/** Returns the monotonic time in ms. */
+	static long now() {
+		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+	}
+
+	/** Passes an input to the state machines. */
+	void run(LongConsumer input) {
+		call((now) -> {
+			input.accept(now);
+			return true;
+		});
+	}
+
+	/** Passes an input to the state machines, and returns their answer. */
+	<T extends @Nullable Object> T call(LongFunction<T> input) {
+		T result;
+		boolean start;
+		List<Runnable> afterwards = List.of();
+		synchronized (this.lock) {
+			long now = now();
+			result = input.apply(now);
+			start = !this.starting && this.mailboxes.hasNext(now);
+			this.starting |= start;
+			if (!this.deferred.isEmpty()) {
+				afterwards = this.deferred;
+				this.deferred = new ArrayList<>();
+			}
+		}
+		if (start) {
+			startThread();
+		}
+		for (Runnable action : afterwards) {
+			action.run();
+		}
+		return result;
+	}
+
+	private void defer(Runnable action) {
+		this.deferred.add(action);
+	}
+
+	private void startThread() {
+		try {
+			this.executor.execute(this::work);
+		}
+		catch (RejectedExecutionException | OutOfMemoryError ex) {
+			// the next input tries again
+			synchronized (this.lock) {
+				this.starting = false;
+			}
+			this.runner.log.log(this.timer.isShutdown() ? Level.DEBUG : Level.WARN, "thread",
+					"No thread is available for entities: " + ex);
+		}
+	}
+
+	private void work() {
+		Runnable interrupt = Thread.currentThread()::interrupt;
+		Turn next = call((now) -> {
+			this.starting = false;
+			return next(interrupt, now);
+		});
+		while (next != null) {
+			Turn turn = next;
+			TurnRunner.Outcome outcome = this.runner.run(turn);
+			next = call((now) -> {
+				if (outcome instanceof TurnRunner.Pending pending) {
+					await(turn, pending);
+				}
+				else {
+					this.mailboxes.onEnded(turn, ((TurnRunner.Ended) outcome).failure(), now);
+				}
+				// an interrupt was meant for that turn, and no further one can follow
+				Thread.interrupted();
+				return next(interrupt, now);
+			});
+		}
+	}
+
+	private @Nullable Turn next(Runnable interrupt, long now) {
+		Turn turn = this.mailboxes.next(now, this::newInstance);
+		if (turn != null) {
+			turn.interruptWith(interrupt);
+		}
+		return turn;
+	}
+
+	private Object newInstance(Turn activation) {
+		return new EntityInstance(this, ((ReceivedCall) activation.call()).type(), activation.mailbox(),
+				activation.token());
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // the end of a turn never fails
+	private void await(Turn turn, TurnRunner.Pending pending) {
+		turn.interruptWith(() -> defer(() -> this.executor.execute(pending.cancel())));
+		defer(() -> pending.end().thenAccept((ended) -> {
+			Runnable end = () -> run((now) -> this.mailboxes.onEnded(turn, ended.failure(), now));
+			if (turn.isAborted()) {
+				this.timer.schedule(end, CANCEL_GRACE_MS, TimeUnit.MILLISECONDS);
+			}
+			else {
+				end.run();
+			}
+		}));
+	}
+
+}

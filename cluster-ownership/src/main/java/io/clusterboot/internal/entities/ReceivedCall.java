@@ -1,0 +1,42 @@
+package io.clusterboot.internal.entities;
+
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.Reply;
+
+/**
+ * A call at its host.
+ *
+ * @param onReply receives the reply, outside the lock of the host
+ * @param later leaves that lock
+ */
+record ReceivedCall(NodeId sender, EntityCall content, Map<String, String> headers, EntityType type,
+		EntityMethod method, int bytes, long deadline, Consumer<Reply> onReply, Executor later) implements Call {
+
+	@Override
+	public int depth() {
+		return this.content.chain().depth();
+	}
+
+	@Override
+	public boolean isTimer() {
+		return false;
+	}
+
+	@Override
+	public void refuse(Reply reply) {
+		this.later.execute(() -> this.onReply.accept(reply));
+	}
+
+	@Override
+	public String toString() {
+		CallChain chain = this.content.chain();
+		return this.content.method()
+				+ (chain.entities().isEmpty() ? "" : " in " + chain.describe(this.content.entity()));
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.clusterboot.internal.entities;
+
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.entities.protocol.Shards;
+import io.clusterboot.internal.logging.Loggers;
+
+/** Logs what has happened to the shards of a type, in one line for each burst. */
+final class ShardLog {
+
+	private static final long QUIET_MS = 1000;
+
+	private EntityStatistics logged;
+
+	private EntityStatistics last;
+
+	private long changedAt;
+
+	ShardLog(EntityStatistics initial) {
+		this.logged = initial;
+		this.last = initial;
+	}
+
+	/**
+	 * Handles the present state.
+	 * @param drained whether no further change follows
+	 */
+	void update(EntityStatistics present, boolean drained, long now) {
+		if (present.shardsMoved() != this.last.shardsMoved() || present.shardsLost() != this.last.shardsLost()) {
+			this.changedAt = now;
+		}
+		this.last = present;
+		if (!drained && now - this.changedAt < QUIET_MS) {
+			return;
+		}
+		if (present.shardsMoved() > this.logged.shardsMoved()) {
+			Loggers.ENTITIES.info(
+					"Shards released: {} of {}. Their entities were passivated. This member holds {} of {}",
+					present.shardsMoved() - this.logged.shardsMoved(), present.type(), present.shards(), Shards.COUNT);
+		}
+		if (present.shardsLost() > this.logged.shardsLost()) {
+			Loggers.ENTITIES.warn(
+					"Shards lost: {} of {}. The leader did not renew their lease in time, or this process was paused or stops. "
+							+ "Their entities were interrupted and discarded, and start again with their next call",
+					present.shardsLost() - this.logged.shardsLost(), present.type());
+		}
+		this.logged = present;
+	}
+
+}

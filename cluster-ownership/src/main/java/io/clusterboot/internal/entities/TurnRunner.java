@@ -1,0 +1,200 @@
+package io.clusterboot.internal.entities;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.clusterboot.entities.EntityCycleException;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageNames;
+import io.clusterboot.messaging.MessageObserver;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/** Runs the code of the application for a {@link Turn}, and replies to its caller. */
+final class TurnRunner {
+
+	/** Leaves room for the longest chain of calls. */
+	private static final int MAX_MESSAGE_LENGTH = 8192;
+
+	private static final Ended SOUND = new Ended(null);
+
+	final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+
+	private final @Nullable MessageObserver observer;
+
+	TurnRunner(@Nullable MessageObserver observer) {
+		this.observer = observer;
+	}
+
+	/** Runs a turn on the current thread. It throws nothing. */
+	Outcome run(Turn turn) {
+		EntityInstance instance = (EntityInstance) turn.instance();
+		try {
+			return switch (turn.kind()) {
+				case ACTIVATE -> activate(instance, (ReceivedCall) turn.call());
+				case CALL -> (turn.call() instanceof ReceivedCall call) ? call(turn, instance, call)
+						: runAlone(turn, (EntityInstance.Timer) turn.call());
+				case PASSIVATE -> runAlone(turn, instance::passivate);
+				case DISCARD -> runAlone(turn, instance::destroy);
+			};
+		}
+		catch (Throwable ex) {
+			return discard(turn, ex);
+		}
+		finally {
+			CallChain.setFrame(null);
+		}
+	}
+
+	private static Outcome runAlone(Turn turn, Runnable work) {
+		CallChain.setFrame(new CallChain.Frame(List.of(), new EntityKey(turn.mailbox().type(), turn.mailbox().id()),
+				turn.depth(), false));
+		work.run();
+		return SOUND;
+	}
+
+	private Outcome activate(EntityInstance instance, ReceivedCall cause) throws Exception {
+		enter(cause, false);
+		observe(cause, cause.type().name() + ".activate", () -> {
+			instance.activate();
+			return null;
+		});
+		return SOUND;
+	}
+
+	private Outcome call(Turn turn, EntityInstance instance, ReceivedCall call) {
+		@Nullable Object[] arguments;
+		try {
+			arguments = call.method().decode(call.content().arguments());
+		}
+		catch (Throwable ex) {
+			call.onReply()
+				.accept(new Reply.Undelivered(Reason.MALFORMED, shorten(
+						turn.mailbox() + " was not called: the arguments of " + call + " are not readable: " + ex),
+						false));
+			return SOUND;
+		}
+		enter(call, call.method().isAsynchronous());
+		Object result;
+		AtomicReference<@Nullable Object> returned = new AtomicReference<>();
+		try {
+			// the observer may return another stage, whose cancellation would stop
+			// nothing
+			result = observe(call, call.content().method(), () -> {
+				returned.setPlain(call.method().invoke(instance.entity(), arguments));
+				return returned.getPlain();
+			});
+		}
+		catch (Throwable ex) {
+			return reply(turn, call, null, ex);
+		}
+		return (result instanceof CompletionStage<?> stage) ? await(turn, call, stage, returned.getPlain())
+				: reply(turn, call, result, null);
+	}
+
+	private Outcome await(Turn turn, ReceivedCall call, CompletionStage<?> stage, @Nullable Object returned) {
+		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+		stage.handle(
+				(value, failure) -> (failure != null) ? result.completeExceptionally(failure) : result.complete(value));
+		return new Pending(result.handle((value, failure) -> reply(turn, call, value,
+				(failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure)),
+				() -> {
+					result.cancel(false);
+					if (returned instanceof CompletionStage<?> work) {
+						work.toCompletableFuture().cancel(true);
+					}
+				});
+	}
+
+	private static void enter(ReceivedCall call, boolean asynchronous) {
+		CallChain.setFrame(new CallChain.Frame(call.content().chain().entities(), call.content().entity(), call.depth(),
+				asynchronous));
+	}
+
+	private @Nullable Object observe(ReceivedCall call, String name, Callable<@Nullable Object> work) throws Exception {
+		return (this.observer == null) ? work.call()
+				: this.observer.handling(new IncomingMessage(call.content().arguments(),
+						MessageNames.of(Arguments.class), call.sender(), name, call.headers()),
+						(message) -> work.call());
+	}
+
+	private Ended reply(Turn turn, ReceivedCall call, @Nullable Object result, @Nullable Throwable failure) {
+		if (failure == null) {
+			call.onReply().accept(encode(turn, call, result));
+			return SOUND;
+		}
+		Ended ended = call.method().declares(failure) ? SOUND : discard(turn, failure);
+		call.onReply()
+			.accept(turn.isAborted()
+					? new Reply.Undelivered(Reason.STOPPED,
+							turn.mailbox() + " was interrupted, because its host has lost the shard or stops", true)
+					: toReply(failure));
+		return ended;
+	}
+
+	private Reply encode(Turn turn, ReceivedCall call, @Nullable Object result) {
+		try {
+			return new Reply.Value((result != null) ? call.method().encode(result) : null);
+		}
+		catch (Throwable ex) {
+			String detail = shorten(
+					turn.mailbox() + " was called, but the result of " + call + " cannot be encoded: " + ex);
+			this.log.log(Level.WARN, "result " + call.type().name(), detail, ex);
+			return new Reply.Undelivered(Reason.ANSWER_LOST, detail, true);
+		}
+	}
+
+	private Ended discard(Turn turn, Throwable failure) {
+		String activity = switch (turn.kind()) {
+			case ACTIVATE -> "Its activation";
+			case CALL -> "The run of " + turn.call();
+			case PASSIVATE -> "Its passivation";
+			case DISCARD -> "Its destruction";
+		};
+		// the loss of a shard has a line of its own
+		this.log.log(turn.isAborted() ? Level.DEBUG : Level.WARN, turn.mailbox().type() + turn.kind(),
+				"Entity discarded: " + turn.mailbox() + ". " + activity + " has failed with " + failure
+						+ ". The next call activates a new instance",
+				(failure instanceof UndeliveredException) ? null : failure);
+		return new Ended(toReply(failure));
+	}
+
+	/** A cycle has its full name, which no exception of the application can have. */
+	private static Reply toReply(Throwable failure) {
+		return new Reply.Failure((failure instanceof EntityCycleException) ? failure.getClass().getName()
+				: failure.getClass().getSimpleName(), shorten(String.valueOf(failure.getMessage())));
+	}
+
+	private static String shorten(String text) {
+		return text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
+	}
+
+	/** The state of a turn when its thread is free again. */
+	sealed interface Outcome {
+
+	}
+
+	/**
+	 * The turn has ended.
+	 *
+	 * @param failure why the instance must be discarded; null if it is sound
+	 */
+	record Ended(@Nullable Reply failure) implements Outcome {
+	}
+
+	/** The method has returned a stage, which occupies the entity. */
+	record Pending(CompletableFuture<Ended> end, Runnable cancel) implements Outcome {
+	}
+
+}

@@ -1,0 +1,82 @@
+package io.clusterboot.internal.ownership;
+
+/** The lock of a shard of entities, which this process waits for or holds. */
+public final class ShardClaim implements ClaimListener {
+
+	private static final String PREFIX = "clusterboot.shard/";
+
+	private final OwnershipRuntime runtime;
+
+	private final String key;
+
+	private final Runnable onChange;
+
+	private volatile long number;
+
+	private volatile long token;
+
+	private volatile boolean lost;
+
+	/**
+	 * Prepares a claim.
+	 * @param onChange runs after the grant or the loss, and must return at once
+	 */
+	public ShardClaim(OwnershipRuntime runtime, String name, Runnable onChange) {
+		this.runtime = runtime;
+		this.key = PREFIX + name;
+		this.onChange = onChange;
+	}
+
+	/** Whether the name of a lock is that of a shard. */
+	static boolean isShard(String lock) {
+		return lock.startsWith(PREFIX);
+	}
+
+	/** Asks the leader for the lock. */
+	public void start() {
+		this.number = this.runtime.claim(ClaimKind.LOCK, this.key, this);
+	}
+
+	public void release() {
+		this.runtime.release(this.number, null);
+	}
+
+	/** Returns the fencing token; 0 until the lock is granted. */
+	public long token() {
+		return this.token;
+	}
+
+	/** The lease is read first, because a loss always precedes the renewal after it. */
+	public boolean isHeld() {
+		return this.token != 0 && this.runtime.isValid() && !this.lost;
+	}
+
+	public boolean isLost() {
+		return this.lost;
+	}
+
+	@Override
+	public void onGranted(long token, Checkpoint checkpoint, boolean released) {
+		this.token = token;
+		this.runtime.afterSession(this.onChange);
+	}
+
+	@Override
+	public void onLost() {
+		this.lost = true;
+		this.runtime.afterSession(this.onChange);
+	}
+
+	@Override
+	public void onRefused() {
+		this.runtime.warnOfLoss("shard", "A shard of entities is not served: " + this.key
+				+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
+		onLost();
+	}
+
+	@Override
+	public void onStopped() {
+		onLost();
+	}
+
+}
