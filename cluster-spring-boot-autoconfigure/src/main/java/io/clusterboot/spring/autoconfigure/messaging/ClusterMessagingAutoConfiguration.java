@@ -1,8 +1,5 @@
 package io.clusterboot.spring.autoconfigure.messaging;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
@@ -49,8 +46,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.validation.Validator;
 
 /**
@@ -64,8 +59,6 @@ import org.springframework.validation.Validator;
 @EnableConfigurationProperties({ ClusterMessagingProperties.class, ClusterRouterProperties.class })
 @Import({ ClusterClientsRegistrar.class, ClusterRoutersRegistrar.class })
 public final class ClusterMessagingAutoConfiguration {
-
-	private static final String THREAD_NAME_PREFIX = "cluster-message-";
 
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
@@ -83,18 +76,7 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	MessageThreads clusterMessageThreads(Environment environment) {
-		if (Threading.VIRTUAL.isActive(environment)) {
-			return new MessageThreads(new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX), () -> {
-			});
-		}
-		ExecutorService pool = Executors.newCachedThreadPool(daemonThreads());
-		return new MessageThreads(pool, pool::shutdownNow);
-	}
-
-	private static CustomizableThreadFactory daemonThreads() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory(THREAD_NAME_PREFIX);
-		threads.setDaemon(true);
-		return threads;
+		return MessageThreads.create(Threading.VIRTUAL.isActive(environment));
 	}
 
 	@Bean

@@ -64,14 +64,18 @@ public final class StageLifecycle implements SmartLifecycle {
 		return this.running;
 	}
 
+	@Override
+	public int getPhase() {
+		return phaseOf(this.stage);
+	}
+
 	/**
 	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, when they can
 	 * still use locks and call other members. It starts and stops in
 	 * {@code DEFAULT_PHASE - 2048}, so a member always has its web server.
 	 */
-	@Override
-	public int getPhase() {
-		return switch (this.stage) {
+	public static int phaseOf(ShutdownStage stage) {
+		return switch (stage) {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
 			case ENTITIES -> DEFAULT_PHASE - 1400;

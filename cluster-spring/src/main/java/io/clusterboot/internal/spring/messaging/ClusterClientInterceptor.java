@@ -1,7 +1,5 @@
 package io.clusterboot.internal.spring.messaging;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
@@ -53,7 +51,7 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 		}
 		@Nullable Object[] arguments = invocation.getArguments();
 		if (method.isDefault() && invocation instanceof ProxyMethodInvocation call) {
-			Invocation body = defaultMethod(method, call.getProxy());
+			Invocation body = Invocation.ofDefault(method, call.getProxy());
 			return KotlinDetector.isSuspendingFunction(method) ? Coroutines.runDefault(method, body, arguments)
 					: body.invoke(arguments);
 		}
@@ -71,21 +69,6 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 		catch (HandlerFailedException ex) {
 			throw route.method.declaredException(ex);
 		}
-	}
-
-	private static Invocation defaultMethod(Method method, Object proxy) throws IllegalAccessException {
-		Class<?> declaring = method.getDeclaringClass();
-		MethodHandle body = MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
-			.unreflectSpecial(method, declaring)
-			.bindTo(proxy);
-		return (arguments) -> {
-			try {
-				return body.invokeWithArguments(arguments);
-			}
-			catch (Throwable ex) {
-				throw Invocation.rethrow(ex);
-			}
-		};
 	}
 
 	/** A method that the interface declares again has the route of that declaration. */

@@ -29,7 +29,7 @@ import org.springframework.util.ReflectionUtils;
  * {@link ClusterExchange @ClusterExchange} services, create their clients, and convert
  * their payloads.
  */
-final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistrationAotProcessor {
+public final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistrationAotProcessor {
 
 	@Override
 	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
@@ -53,7 +53,8 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 		registerPayloads(new Signature(method, bean), ListenerMethod::isPayload, hints);
 	}
 
-	private void registerService(Class<?> type, ReflectionHints hints) {
+	/** Registers what the callers and the implementation of an interface need. */
+	public static void registerService(Class<?> type, ReflectionHints hints) {
 		for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, Method::isDefault)) {
 			hints.registerMethod(method, ExecutableMode.INVOKE);
 		}
@@ -66,7 +67,7 @@ final class ClusterMessagingBeanRegistrationAotProcessor implements BeanRegistra
 		}
 	}
 
-	private void registerPayloads(Signature signature, Predicate<Parameter> isPayload, ReflectionHints hints) {
+	private static void registerPayloads(Signature signature, Predicate<Parameter> isPayload, ReflectionHints hints) {
 		PayloadHints payloads = new PayloadHints(hints);
 		Stream
 			.concat(signature.parameters().stream().filter(isPayload).map(signature::typeOf),

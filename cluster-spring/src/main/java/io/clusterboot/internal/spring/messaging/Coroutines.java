@@ -26,7 +26,7 @@ import org.springframework.core.MethodParameter;
  * Spring's {@code CoroutinesUtils} would replace an argument that is null by the default
  * value of its parameter.
  */
-final class Coroutines {
+public final class Coroutines {
 
 	private Coroutines() {
 	}
@@ -43,7 +43,7 @@ final class Coroutines {
 	}
 
 	/** Returns a mono that runs a function, and cancels it with its subscription. */
-	static Mono<Object> toMono(Invocation function, @Nullable Object[] arguments) {
+	public static Mono<Object> toMono(Invocation function, @Nullable Object[] arguments) {
 		return toMono(Dispatchers.getUnconfined(), function, arguments).filter((result) -> !(result instanceof Unit));
 	}
 
@@ -63,6 +63,17 @@ final class Coroutines {
 				Arrays.copyOf(arguments, arguments.length - 1));
 		return (new MethodParameter(method, -1).getParameterType() == Flow.class)
 				? result.flatMapMany(Coroutines::asFlux) : result;
+	}
+
+	/**
+	 * Suspends the caller of a function until its answer arrives. The answer sees the
+	 * Reactor context of the coroutine.
+	 * @param arguments the arguments, followed by the continuation of the caller
+	 */
+	@SuppressWarnings("unchecked")
+	public static @Nullable Object await(Mono<Object> answer, ServiceMethod function, @Nullable Object[] arguments) {
+		return MonoKt.awaitSingleOrNull(withUnit(answer, function.returnType().valueType()),
+				(Continuation<Object>) Objects.requireNonNull(arguments[arguments.length - 1]));
 	}
 
 	/** An empty answer is the result of a function that returns nothing. */

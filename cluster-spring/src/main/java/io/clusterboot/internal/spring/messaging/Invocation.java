@@ -1,5 +1,7 @@
 package io.clusterboot.internal.spring.messaging;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -8,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A method together with the object on which it is invoked. */
 @FunctionalInterface
-interface Invocation {
+public interface Invocation {
 
 	/**
 	 * Invokes the method.
@@ -23,6 +25,22 @@ interface Invocation {
 			}
 			catch (InvocationTargetException ex) {
 				throw rethrow(ex.getTargetException());
+			}
+		};
+	}
+
+	/** Returns the body of a default method, which runs on a proxy. */
+	static Invocation ofDefault(Method method, Object proxy) throws IllegalAccessException {
+		Class<?> declaring = method.getDeclaringClass();
+		MethodHandle body = MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
+			.unreflectSpecial(method, declaring)
+			.bindTo(proxy);
+		return (arguments) -> {
+			try {
+				return body.invokeWithArguments(arguments);
+			}
+			catch (Throwable ex) {
+				throw rethrow(ex);
 			}
 		};
 	}

@@ -34,12 +34,12 @@ final class ReactorReturnTypeAdapters {
 		}
 
 		@Override
-		Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
+		public Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
 			return Mono.fromFuture(call);
 		}
 
 		@Override
-		@Nullable Object toAnswer(@Nullable Object returnValue) {
+		public @Nullable Object toAnswer(@Nullable Object returnValue) {
 			return (returnValue != null) ? ((Mono<?>) returnValue).toFuture() : null;
 		}
 
@@ -57,6 +57,11 @@ final class ReactorReturnTypeAdapters {
 			return GenericTypes.listOf(valueType().resolved());
 		}
 
+		@Override
+		public boolean isStream() {
+			return true;
+		}
+
 		Flux<?> toFlux(Object returnValue) {
 			return (Flux<?>) returnValue;
 		}
@@ -66,7 +71,7 @@ final class ReactorReturnTypeAdapters {
 		}
 
 		@Override
-		@Nullable Object toAnswer(@Nullable Object returnValue) {
+		public @Nullable Object toAnswer(@Nullable Object returnValue) {
 			return (returnValue != null) ? toFlux(returnValue).collectList().toFuture() : null;
 		}
 

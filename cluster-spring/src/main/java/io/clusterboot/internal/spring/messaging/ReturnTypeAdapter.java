@@ -15,7 +15,7 @@ import org.springframework.util.ClassUtils;
  * Adapts the return type of a method to the single answer that travels between members.
  * Supports plain and optional values, futures and the publishers of Reactor.
  */
-class ReturnTypeAdapter {
+public class ReturnTypeAdapter {
 
 	private static final boolean REACTOR_PRESENT = ClassUtils.isPresent("reactor.core.publisher.Mono",
 			ReturnTypeAdapter.class.getClassLoader());
@@ -47,6 +47,11 @@ class ReturnTypeAdapter {
 		return this.valueType;
 	}
 
+	/** Whether the method returns many elements. */
+	public boolean isStream() {
+		return false;
+	}
+
 	/** Returns the type of what {@link #toAnswer} yields. */
 	Type answerType() {
 		return this.valueType.resolved();
@@ -56,7 +61,7 @@ class ReturnTypeAdapter {
 	 * Creates the return value of a client method.
 	 * @param call calls another member, each time it is invoked
 	 */
-	@Nullable Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
+	public @Nullable Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
 		return call.get();
 	}
 
@@ -64,7 +69,7 @@ class ReturnTypeAdapter {
 	 * Converts the return value of a handler method to the answer, or to a stage that
 	 * completes with it.
 	 */
-	@Nullable Object toAnswer(@Nullable Object returnValue) {
+	public @Nullable Object toAnswer(@Nullable Object returnValue) {
 		return returnValue;
 	}
 
@@ -76,7 +81,7 @@ class ReturnTypeAdapter {
 		}
 
 		@Override
-		@Nullable Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
+		public @Nullable Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
 			return Answers.await(call.get());
 		}
 
@@ -90,12 +95,12 @@ class ReturnTypeAdapter {
 		}
 
 		@Override
-		Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
+		public Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
 			return Optional.ofNullable(Answers.await(call.get()));
 		}
 
 		@Override
-		@Nullable Object toAnswer(@Nullable Object returnValue) {
+		public @Nullable Object toAnswer(@Nullable Object returnValue) {
 			return (returnValue instanceof Optional<?> optional) ? optional.orElse(null) : null;
 		}
 

@@ -21,10 +21,10 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A method of a {@link ClusterExchange @ClusterExchange} interface. The client uses it to
- * encode calls and to decode answers, and the service to handle calls.
+ * A method of a {@link ClusterExchange @ClusterExchange} interface or of an entity. The
+ * client uses it to encode calls and to decode answers, and the service to handle calls.
  */
-final class ServiceMethod {
+public final class ServiceMethod {
 
 	private final Class<?> type;
 
@@ -40,7 +40,7 @@ final class ServiceMethod {
 
 	private final int routingKeyIndex;
 
-	ServiceMethod(Class<?> type, Method method, Codecs codecs) {
+	public ServiceMethod(Class<?> type, Method method, Codecs codecs) {
 		this.type = type;
 		this.method = method;
 		this.codecs = codecs;
@@ -59,12 +59,12 @@ final class ServiceMethod {
 	}
 
 	/** Warns if a client cannot decode the answer. */
-	void checkClient() {
+	public void checkClient() {
 		SendableTypes.checkAnswer(this.answer.type, this.method, this.type, this.codecs);
 	}
 
 	/** Warns if the class of a bean cannot serve this method. */
-	void checkImplementation(Class<?> bean) {
+	public void checkImplementation(Class<?> bean) {
 		this.parameters.forEach((parameter) -> SendableTypes.checkDecoded(parameter.type, this.method, this.codecs));
 		values().forEach((value) -> SendableTypes.checkImplementation(value.type, this.method, bean, this.codecs));
 	}
@@ -79,7 +79,7 @@ final class ServiceMethod {
 	}
 
 	/** Returns the methods that other members can call: all except default methods. */
-	static List<Method> methods(Class<?> type) {
+	public static List<Method> methods(Class<?> type) {
 		return List
 			.of(ReflectionUtils.getUniqueDeclaredMethods(type, (method) -> Modifier.isAbstract(method.getModifiers())));
 	}
@@ -98,16 +98,21 @@ final class ServiceMethod {
 		if (exchange != null && !exchange.value().isEmpty()) {
 			return serviceName() + "." + exchange.value();
 		}
-		String parameters = String.join(",",
-				this.signature.parameters().stream().map((parameter) -> parameter.getType().getSimpleName()).toList());
-		return serviceName() + "." + this.method.getName() + "(" + parameters + ")";
+		return nameIn(serviceName());
 	}
 
-	ReturnTypeAdapter returnType() {
+	/** Returns the default name on the wire, for a service or a type of entities. */
+	public String nameIn(String owner) {
+		String parameters = String.join(",",
+				this.signature.parameters().stream().map((parameter) -> parameter.getType().getSimpleName()).toList());
+		return owner + "." + this.method.getName() + "(" + parameters + ")";
+	}
+
+	public ReturnTypeAdapter returnType() {
 		return this.signature.returnType();
 	}
 
-	boolean isSuspending() {
+	public boolean isSuspending() {
 		return this.signature.isSuspending();
 	}
 
@@ -115,7 +120,7 @@ final class ServiceMethod {
 		return (this.routingKeyIndex >= 0) ? arguments[this.routingKeyIndex] : null;
 	}
 
-	Arguments encodeArguments(@Nullable Object[] arguments) {
+	public Arguments encodeArguments(@Nullable Object[] arguments) {
 		List<byte @Nullable []> encoded = new ArrayList<>();
 		for (int i = 0; i < this.parameters.size(); i++) {
 			Object argument = arguments[i];
@@ -125,7 +130,11 @@ final class ServiceMethod {
 	}
 
 	@Nullable Object[] decodeArguments(IncomingMessage message) {
-		List<byte @Nullable []> encoded = ((Arguments) message.payload()).values();
+		return decodeArguments((Arguments) message.payload());
+	}
+
+	public @Nullable Object[] decodeArguments(Arguments received) {
+		List<byte @Nullable []> encoded = received.values();
 		if (encoded.size() != this.parameters.size()) {
 			throw new IllegalArgumentException(
 					this.method + " requires " + this.parameters.size() + " arguments but received " + encoded.size());
@@ -145,7 +154,7 @@ final class ServiceMethod {
 	}
 
 	/** Encodes the answer, or an element of a returned stream. */
-	byte[] encodeValue(Object value) {
+	public byte[] encodeValue(Object value) {
 		return this.answer.encode(value);
 	}
 
@@ -158,7 +167,7 @@ final class ServiceMethod {
 		return (value != null) ? encodeValue(value) : null;
 	}
 
-	@Nullable Object decodeAnswer(byte @Nullable [] answer) {
+	public @Nullable Object decodeAnswer(byte @Nullable [] answer) {
 		return (answer != null) ? decodeValue(answer) : null;
 	}
 
@@ -183,7 +192,7 @@ final class ServiceMethod {
 		return failure;
 	}
 
-	boolean hasRoutingKey() {
+	public boolean hasRoutingKey() {
 		return this.routingKeyIndex >= 0;
 	}
 

@@ -138,7 +138,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	 * A test with a {@code FakeCluster} has no other member that could run the work. Each
 	 * call searches all definitions.
 	 */
-	static boolean hasFakeCluster(ListableBeanFactory beans) {
+	public static boolean hasFakeCluster(ListableBeanFactory beans) {
 		if (hasOwnership(beans)) {
 			return false;
 		}
