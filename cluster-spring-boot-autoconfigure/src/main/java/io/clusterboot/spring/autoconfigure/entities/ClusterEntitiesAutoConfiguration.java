@@ -1,0 +1,191 @@
+package io.clusterboot.spring.autoconfigure.entities;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
+import io.clusterboot.internal.spring.entities.EntityGuard;
+import io.clusterboot.internal.spring.entities.EntityNode;
+import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
+import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
+import io.clusterboot.internal.spring.messaging.JsonCodec;
+import io.clusterboot.internal.spring.messaging.MessageThreads;
+import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.messaging.MessageObserver;
+import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.observation.ClusterHandleObservationConvention;
+import io.clusterboot.spring.observation.ClusterSendObservationConvention;
+import io.clusterboot.spring.observation.MicrometerMessageObserver;
+import io.micrometer.observation.ObservationRegistry;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.thread.Threading;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for entities. Without a cluster,
+ * they all run in this process.
+ */
+@AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
+		ClusterOwnershipAutoConfiguration.class })
+@EnableConfigurationProperties(ClusterEntityProperties.class)
+public final class ClusterEntitiesAutoConfiguration {
+
+	@Bean
+	static EntityGuard clusterEntityGuard() {
+		return new EntityGuard();
+	}
+
+	@Bean
+	@Lazy
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	ClusterEntities clusterEntities(EntityNode node, Codecs codecs) {
+		return new DefaultClusterEntities(node, codecs);
+	}
+
+	@Bean
+	@Lazy(false)
+	@Conditional(OnEntityCondition.class)
+	HostedEntities clusterHostedEntities(EntityGuard guard, EntityNode node, Codecs codecs,
+			ConfigurableListableBeanFactory beans) {
+		return new HostedEntities(guard, node, codecs, beans);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
+	static class MemberConfiguration {
+
+		/**
+		 * Spring closes it before the services and the threads, as it depends on them.
+		 */
+		@Bean
+		EntityNode clusterEntityNode(OwnershipServices services, MessageThreads threads, ClusterSettings cluster,
+				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
+			EntitySettings settings = properties.settings();
+			MessageObserver observer = observers.getIfAvailable();
+			return new EntityNode(cluster.roles()::contains,
+					() -> services.createEntities(settings, threads.executor(), observer));
+		}
+
+		@Bean
+		StageLifecycle clusterEntityLifecycle(ShutdownSequence shutdown, ContextEnd end, EntityNode node) {
+			return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, end, node::start);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
+	static class LocalConfiguration {
+
+		@Bean
+		EntityNode clusterLocalEntityNode(ConfigurableApplicationContext context, MessageThreads threads,
+				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer) {
+			EntitySettings settings = properties.settings();
+			return new EntityNode((role) -> true, () -> {
+				LocalEntityLifecycle.requireNoCluster(context);
+				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable());
+			});
+		}
+
+		@Bean
+		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ConfigurableApplicationContext context) {
+			return new LocalEntityLifecycle(node, context,
+					() -> Binder.get(context.getEnvironment())
+						.bind("clusterboot.shutdown-timeout", Duration.class)
+						.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout()));
+		}
+
+	}
+
+	/** Local calls are encoded and observed like those between members. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(MessageThreads.class)
+	static class WithoutMessagingConfiguration {
+
+		@Bean
+		MessageThreads clusterMessageThreads(Environment environment) {
+			return MessageThreads.create(Threading.VIRTUAL.isActive(environment));
+		}
+
+		@Bean
+		@Lazy
+		@ConditionalOnMissingBean
+		Codecs clusterCodecs(ObjectProvider<MessageCodec> codecs) {
+			return new Codecs(codecs.orderedStream().toList());
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(JsonMapper.class)
+		static class JsonConfiguration {
+
+			@Bean
+			@Lazy
+			@Order
+			MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper) {
+				return new JsonCodec(mapper.getIfAvailable());
+			}
+
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnBean(ObservationRegistry.class)
+		@ConditionalOnMissingBean(MessageObserver.class)
+		static class ObservationConfiguration {
+
+			@Bean
+			@Lazy
+			MessageObserver clusterMessageObserver(ObservationRegistry registry,
+					ObjectProvider<ClusterSendObservationConvention> send,
+					ObjectProvider<ClusterHandleObservationConvention> handle) {
+				return new MicrometerMessageObserver(registry, send.getIfAvailable(), handle.getIfAvailable());
+			}
+
+		}
+
+	}
+
+	/**
+	 * Unlike {@code @ConditionalOnBean}, it also counts beans that cannot be injected.
+	 */
+	static class OnEntityCondition implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return EntityGuard.hasEntities(Objects.requireNonNull(context.getBeanFactory()));
+		}
+
+	}
+
+}

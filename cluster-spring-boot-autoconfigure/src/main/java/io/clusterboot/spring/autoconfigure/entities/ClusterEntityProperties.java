@@ -1,0 +1,35 @@
+package io.clusterboot.spring.autoconfigure.entities;
+
+import java.time.Duration;
+
+import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.entities.protocol.MailboxLimits;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * {@link ConfigurationProperties Properties} for entities.
+ *
+ * @param timeout Time to wait for the result of a call, including the wait for a host.
+ * @param maxInstances Maximum number of instances on this member. The one that has been
+ * idle longest makes room for a new one.
+ * @param mailboxSize Maximum number of calls that wait for one entity.
+ * @param queueSize Maximum size of the calls that wait or run on this member.
+ * @param concurrency Maximum number of calls that run on this member at the same time.
+ * Nested calls count separately.
+ * @param activationConcurrency Maximum number of activations that run on this member at
+ * the same time.
+ */
+@ConfigurationProperties("clusterboot.entities")
+public record ClusterEntityProperties(@DefaultValue("15s") Duration timeout, @DefaultValue("100000") int maxInstances,
+		@DefaultValue("1000") int mailboxSize, @DefaultValue("32MB") DataSize queueSize,
+		@DefaultValue("256") int concurrency, @DefaultValue("32") int activationConcurrency) {
+
+	EntitySettings settings() {
+		return new EntitySettings(this.timeout, new MailboxLimits(this.maxInstances, this.mailboxSize,
+				this.queueSize.toBytes(), this.concurrency, this.activationConcurrency));
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.clusterboot.internal.entities.CallChain;
+import io.clusterboot.internal.entities.CallChain.Frame;
+import io.clusterboot.internal.entities.EntityCall;
+import io.clusterboot.internal.entities.EntityKey;
+import io.clusterboot.internal.messaging.Answers;
+import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
+import io.clusterboot.internal.spring.messaging.Coroutines;
+import io.clusterboot.internal.spring.messaging.ServiceMethod;
+import io.clusterboot.messaging.HandlerFailedException;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the calls of one method, and turns their answers into its return type. */
+final class CalledMethod {
+
+	private final Operation operation;
+
+	private final ServiceMethod service;
+
+	private final EntityNode node;
+
+	CalledMethod(Operation operation, EntityNode node) {
+		this.operation = operation;
+		this.service = operation.service();
+		this.node = node;
+	}
+
+	@Nullable Object invoke(EntityKey entity, @Nullable Object[] arguments) throws Throwable {
+		return switch (this.operation.style()) {
+			case BLOCKING -> await(entity, arguments);
+			case FUTURE -> start(entity, arguments);
+			case MONO -> ReactiveTurns.defer(() -> start(entity, arguments));
+			case SUSPEND ->
+				Coroutines.await(ReactiveTurns.defer(() -> start(entity, arguments)), this.service, arguments);
+		};
+	}
+
+	private @Nullable Object await(EntityKey entity, @Nullable Object[] arguments) throws Throwable {
+		if (this.node.needsCurrentThread()) {
+			throw new UndeliveredException(Reason.NO_ROUTEE, entity
+					+ " was not called: entities start after all beans are created, on the thread that would wait for this call. Call it from an ApplicationRunner or later",
+					false);
+		}
+		try {
+			Object answer = this.service.decodeAnswer(Answers.await(send(entity, arguments, true)));
+			return this.service.returnType().toReturnValue(() -> CompletableFuture.completedFuture(answer));
+		}
+		catch (HandlerFailedException ex) {
+			throw this.operation.exceptions().atCaller(ex);
+		}
+	}
+
+	/** The callbacks belong to the current turn only if that lasts beyond its method. */
+	private CompletableFuture<@Nullable Object> start(EntityKey entity, @Nullable Object[] arguments) {
+		Frame frame = CallChain.frame();
+		return MappedFuture.of(send(entity, arguments, false), this.service::decodeAnswer,
+				this.operation.exceptions()::atCaller, (frame != null && frame.asynchronous()) ? frame : null);
+	}
+
+	private CompletableFuture<byte @Nullable []> send(EntityKey entity, @Nullable Object[] arguments,
+			boolean blocking) {
+		return this.node.runtime()
+			.call(new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
+					CallChain.current(blocking)));
+	}
+
+}

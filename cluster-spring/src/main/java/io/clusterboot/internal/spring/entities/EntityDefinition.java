@@ -1,0 +1,150 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.OnOneMember;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * A bean with {@link ClusterEntity @ClusterEntity}. Its checks throw an
+ * {@link InvalidEntityException}.
+ *
+ * @param beanName the name of the bean
+ * @param beanClass its class, without a proxy
+ * @param annotation the annotation of that class
+ */
+record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annotation) {
+
+	/** Checks what is known before any bean exists. */
+	void check(ConfigurableListableBeanFactory beans) {
+		Class<?> type = this.annotation.value();
+		if (!type.isAssignableFrom(this.beanClass)) {
+			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
+		}
+		MailboxBypasses.check(this.beanClass);
+		if (!beans.containsBeanDefinition(this.beanName) || !definition(beans).isPrototype()
+				|| ScopedProxyUtils.isScopedTarget(this.beanName)) {
+			throw invalid("is declared as the bean '" + this.beanName + "', which is not a plain prototype",
+					"Remove its scope or its @Bean method, and let component scanning or @Import find the class");
+		}
+		if (beans.findAnnotationOnBean(this.beanName, OnOneMember.class, false) != null) {
+			throw invalid("has @OnOneMember on its @Bean method", "Remove it, as each id is on one member anyway");
+		}
+		EntityInterface.check(type);
+		for (Method method : type.getMethods()) {
+			checkMethod(method, definition(beans));
+		}
+	}
+
+	private void checkMethod(Method method, RootBeanDefinition definition) {
+		Method implementation = ClassUtils.getMostSpecificMethod(method, this.beanClass);
+		// the compiler of Kotlin adds overrides that only delegate
+		if (method.isDefault() && !method.isBridge() && !implementation.equals(method)
+				&& !KotlinDetector.isKotlinType(this.beanClass)) {
+			throw invalid("overrides the default method " + method.getName() + "(), which runs at the caller",
+					"Remove the body of that method from the interface");
+		}
+		if (method.getParameterCount() == 0 && isCallback(implementation, definition)) {
+			throw invalid("exposes the lifecycle method " + method.getName() + "() in its interface",
+					"Use different methods for callers and for the start and the end of an instance");
+		}
+	}
+
+	private boolean isCallback(Method method, RootBeanDefinition definition) {
+		List<String> names = Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
+			.filter(Objects::nonNull)
+			.flatMap(Stream::of)
+			.toList();
+		MergedAnnotations annotations = MergedAnnotations.from(method);
+		return names.contains(method.getName())
+				|| (names.contains(AbstractBeanDefinition.INFER_METHOD)
+						&& List.of("close", "shutdown").contains(method.getName()))
+				|| annotations.isPresent("jakarta.annotation.PostConstruct")
+				|| annotations.isPresent("jakarta.annotation.PreDestroy")
+				|| EntityInterface.LIFECYCLES.stream()
+					.anyMatch((lifecycle) -> lifecycle.isAssignableFrom(this.beanClass)
+							&& ClassUtils.hasMethod(lifecycle, method.getName()));
+	}
+
+	/**
+	 * Resolves the arguments of a sole constructor. Spring would notice a missing bean
+	 * only at the first call.
+	 */
+	void checkDependencies(ConfigurableListableBeanFactory beans) {
+		RootBeanDefinition definition = definition(beans);
+		Constructor<?>[] constructors = this.beanClass.getDeclaredConstructors();
+		if (constructors.length != 1 || definition.getFactoryMethodName() != null
+				|| definition.getInstanceSupplier() != null || definition.hasConstructorArgumentValues()) {
+			return;
+		}
+		for (int i = 0; i < constructors[0].getParameterCount(); i++) {
+			MethodParameter parameter = new MethodParameter(constructors[0], i);
+			Class<?> type = parameter.getParameterType();
+			boolean mayBeEmpty = type.isArray() || Collection.class.isAssignableFrom(type)
+					|| Map.class.isAssignableFrom(type);
+			try {
+				beans.resolveDependency(new DependencyDescriptor(parameter, !mayBeEmpty), this.beanName);
+			}
+			catch (NoSuchBeanDefinitionException ex) {
+				throw invalid("cannot be created: " + ex.getMessage(),
+						"Define one such bean. The id is passed to EntityLifecycle.activate, and ClusterEntities provides other entities");
+			}
+		}
+	}
+
+	/** Returns the role of the hosts; empty for all members. */
+	String role(ConfigurableListableBeanFactory beans) {
+		return resolve("role", this.annotation.role(), beans);
+	}
+
+	Duration idleTimeout(ConfigurableListableBeanFactory beans) {
+		String text = resolve("idleTimeout", this.annotation.idleTimeout(), beans);
+		try {
+			Duration timeout = DurationStyle.detectAndParse(text);
+			Assert.isTrue(TimeUnit.MILLISECONDS.convert(timeout) > 0, "it is below 1 ms");
+			return timeout;
+		}
+		catch (IllegalArgumentException ex) {
+			throw invalid("has the idleTimeout '" + text + "': " + ex.getMessage(),
+					"Use a positive duration, such as 30s or 2m");
+		}
+	}
+
+	private String resolve(String attribute, String text, ConfigurableListableBeanFactory beans) {
+		String resolved = Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "").strip();
+		if (resolved.contains("${")) {
+			throw invalid("has the " + attribute + " '" + resolved + "'", "Set the property of that placeholder");
+		}
+		return resolved;
+	}
+
+	private RootBeanDefinition definition(ConfigurableListableBeanFactory beans) {
+		return (RootBeanDefinition) beans.getMergedBeanDefinition(this.beanName);
+	}
+
+	InvalidEntityException invalid(String problem, String action) {
+		return new InvalidEntityException(this.beanClass, problem, action);
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.messaging.MessageNames;
+import io.clusterboot.spring.ClusterEntity;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds and checks the {@link ClusterEntity @ClusterEntity} beans, and lets only an
+ * activation create their instances. Each application has it, as the definition of a bean
+ * may hide its class.
+ */
+public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProcessor {
+
+	private static final ThreadLocal<@Nullable Activation> ACTIVATION = new ThreadLocal<>();
+
+	private final Set<Class<?>> otherClasses = ConcurrentHashMap.newKeySet();
+
+	private List<EntityDefinition> definitions = List.of();
+
+	/** Whether a bean is declared as an entity. It creates no bean. */
+	public static boolean hasEntities(ConfigurableListableBeanFactory beans) {
+		return !find(beans).isEmpty();
+	}
+
+	private static List<EntityDefinition> find(ConfigurableListableBeanFactory beans) {
+		List<EntityDefinition> found = new ArrayList<>();
+		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+			Class<?> type = beans.getType(name, false);
+			ClusterEntity annotation = (type != null) ? annotationOf(type) : null;
+			if (type != null && annotation != null) {
+				found.add(new EntityDefinition(name, ClassUtils.getUserClass(type), annotation));
+			}
+		}
+		return found;
+	}
+
+	static @Nullable ClusterEntity annotationOf(Class<?> type) {
+		return AnnotatedElementUtils.findMergedAnnotation(type, ClusterEntity.class);
+	}
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		this.definitions = find(beans);
+		Map<String, EntityDefinition> byName = new TreeMap<>();
+		for (EntityDefinition entity : this.definitions) {
+			entity.check(beans);
+			String name = MessageNames.of(entity.annotation().value());
+			EntityDefinition other = byName.put(name, entity);
+			if (other != null) {
+				throw entity.invalid("has the type '" + name + "', as does the bean '" + other.beanName() + "'",
+						"Keep one bean for each interface, and give interfaces different names with @MessageName");
+			}
+			if (beans.getBeanNamesForType(HostedEntities.class, true, false).length == 0) {
+				throw entity.invalid("is registered too late to be hosted",
+						"Register it before ClusterEntitiesAutoConfiguration");
+			}
+			beans.getBeanDefinition(entity.beanName()).setAutowireCandidate(false);
+		}
+	}
+
+	List<EntityDefinition> definitions() {
+		return this.definitions;
+	}
+
+	/** Creates an instance for an activation. */
+	static EntityBean create(String beanName, BeanFactory beans) {
+		Activation activation = new Activation(beanName);
+		ACTIVATION.set(activation);
+		try {
+			Object exposed = beans.getBean(beanName);
+			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed));
+		}
+		finally {
+			ACTIVATION.remove();
+		}
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String beanName) {
+		Activation activation = ACTIVATION.get();
+		if (activation != null && activation.beanName.equals(beanName)) {
+			activation.target = bean;
+		}
+		else if (!this.otherClasses.contains(bean.getClass())) {
+			if (annotationOf(bean.getClass()) != null) {
+				throw new InvalidEntityException(bean.getClass(),
+						"is requested as the bean '" + beanName + "', which would have no id and no mailbox",
+						"Let component scanning or @Import find the class, and call it through ClusterEntities.get");
+			}
+			this.otherClasses.add(bean.getClass());
+		}
+		return bean;
+	}
+
+	private static final class Activation {
+
+		private final String beanName;
+
+		private @Nullable Object target;
+
+		private Activation(String beanName) {
+			this.beanName = beanName;
+		}
+
+	}
+
+}

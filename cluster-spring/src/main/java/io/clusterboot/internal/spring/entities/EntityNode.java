@@ -1,0 +1,90 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.entities.EntityType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the runtime of an application context. It creates the runtime on first use, so
+ * that an application without entities has none. Safe for use by many threads.
+ */
+public final class EntityNode implements AutoCloseable {
+
+	private final long starter = Thread.currentThread().getId();
+
+	private final Predicate<String> roles;
+
+	private final Supplier<EntityRuntime> factory;
+
+	private volatile @Nullable EntityRuntime runtime;
+
+	private volatile boolean started;
+
+	private List<EntityType> types = List.of();
+
+	private boolean closed;
+
+	/**
+	 * Creates a node, on the thread that starts it later.
+	 * @param roles whether it hosts the entities of a role
+	 */
+	public EntityNode(Predicate<String> roles, Supplier<EntityRuntime> factory) {
+		this.roles = roles;
+		this.factory = factory;
+	}
+
+	boolean hasRole(String role) {
+		return this.roles.test(role);
+	}
+
+	synchronized void hostAtStart(List<EntityType> types) {
+		this.types = types;
+	}
+
+	public synchronized void start() {
+		if (!this.started && !this.types.isEmpty()) {
+			runtime().host(this.types);
+		}
+		this.started = true;
+	}
+
+	/** Whether the node cannot start while the current thread waits. */
+	boolean needsCurrentThread() {
+		return !this.started && Thread.currentThread().getId() == this.starter;
+	}
+
+	synchronized boolean hosts() {
+		return this.started && !this.types.isEmpty();
+	}
+
+	EntityRuntime runtime() {
+		EntityRuntime runtime = this.runtime;
+		return (runtime != null) ? runtime : createRuntime();
+	}
+
+	private synchronized EntityRuntime createRuntime() {
+		EntityRuntime runtime = this.runtime;
+		if (runtime == null) {
+			runtime = this.factory.get();
+			if (this.closed) {
+				runtime.close();
+			}
+			this.runtime = runtime;
+		}
+		return runtime;
+	}
+
+	@Override
+	public synchronized void close() {
+		this.closed = true;
+		EntityRuntime runtime = this.runtime;
+		if (runtime != null) {
+			runtime.close();
+		}
+	}
+
+}

@@ -1,0 +1,91 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.clusterboot.internal.entities.EntityMethod;
+import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.entities.EntityType;
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
+import io.clusterboot.messaging.MessageNames;
+import io.clusterboot.spring.ClusterEntity;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * The types of entities that this member hosts. The bean exists only in an application
+ * with a {@link ClusterEntity @ClusterEntity}.
+ */
+public final class HostedEntities implements SmartInitializingSingleton {
+
+	private final List<EntityDefinition> hosted = new ArrayList<>();
+
+	private final List<String> typeNames;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final EntityRuntime runtime;
+
+	public HostedEntities(EntityGuard guard, EntityNode node, Codecs codecs, ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+		this.runtime = node.runtime();
+		List<EntityType> types = new ArrayList<>();
+		for (EntityDefinition entity : guard.definitions()) {
+			EntityType type = read(entity, codecs, beans);
+			String role = entity.role(beans);
+			if (role.isEmpty() || node.hasRole(role)) {
+				this.hosted.add(entity);
+				types.add(type);
+			}
+			else {
+				Loggers.ENTITIES.info("Not hosting entities: {}. This member lacks the role '{}'", type.name(),
+						Printable.of(role));
+			}
+		}
+		this.typeNames = types.stream().map(EntityType::name).toList();
+		if (types.size() > EntityType.MAX_TYPES) {
+			throw new InvalidEntityException("A member can host up to " + EntityType.MAX_TYPES
+					+ " types of entities, but this one has " + this.typeNames,
+					"Combine some types, or spread them over members with different roles");
+		}
+		node.hostAtStart(types);
+	}
+
+	private static EntityType read(EntityDefinition entity, Codecs codecs, ConfigurableListableBeanFactory beans) {
+		Class<?> type = entity.annotation().value();
+		Map<String, EntityMethod> methods = new HashMap<>();
+		for (Operation operation : EntityInterface.operations(type, codecs)) {
+			operation.service().checkImplementation(entity.beanClass());
+			operation.exceptions().check();
+			methods.put(operation.name(), new HostedMethod(operation));
+		}
+		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans),
+				() -> EntityGuard.create(entity.beanName(), beans),
+				(instance) -> beans.destroyBean(entity.beanName(), ((EntityBean) instance).target()), methods);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.hosted.forEach((entity) -> entity.checkDependencies(this.beans));
+	}
+
+	/**
+	 * Returns the names of the types whose role this member has, also before it starts.
+	 */
+	public List<String> typeNames() {
+		return this.typeNames;
+	}
+
+	/** Returns the state of each type; empty until the member starts. */
+	public List<EntityStatistics> statistics() {
+		return this.runtime.statistics();
+	}
+
+}

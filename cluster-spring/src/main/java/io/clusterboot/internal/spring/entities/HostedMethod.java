@@ -1,0 +1,62 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.concurrent.CompletionStage;
+
+import io.clusterboot.internal.entities.EntityMethod;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
+import io.clusterboot.internal.spring.entities.EntityInterface.Style;
+import io.clusterboot.internal.spring.messaging.Coroutines;
+import io.clusterboot.internal.spring.messaging.Invocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ReflectionUtils;
+
+/** Invokes a method on the instances of an entity, through their proxies. */
+final class HostedMethod implements EntityMethod {
+
+	private final Operation operation;
+
+	HostedMethod(Operation operation) {
+		this.operation = operation;
+		ReflectionUtils.makeAccessible(operation.method());
+	}
+
+	@Override
+	public @Nullable Object[] decode(Arguments arguments) {
+		return this.operation.service().decodeArguments(arguments);
+	}
+
+	@Override
+	public @Nullable Object invoke(Object entity, @Nullable Object[] arguments) throws Exception {
+		Invocation method = Invocation.of(this.operation.method(), ((EntityBean) entity).exposed());
+		try {
+			Object answer = switch (this.operation.style()) {
+				case BLOCKING, FUTURE -> this.operation.service().returnType().toAnswer(method.invoke(arguments));
+				case MONO -> ReactiveTurns.subscribe(method.invoke(arguments));
+				case SUSPEND -> ReactiveTurns.subscribe(Coroutines.toMono(method, arguments));
+			};
+			return (answer instanceof CompletionStage<?> stage) ? MappedFuture.of(stage.toCompletableFuture(),
+					(value) -> value, this.operation.exceptions()::atHost, null) : answer;
+		}
+		catch (Exception ex) {
+			throw Invocation.rethrow(this.operation.exceptions().atHost(ex));
+		}
+	}
+
+	@Override
+	public byte[] encode(Object result) {
+		return this.operation.service().encodeValue(result);
+	}
+
+	@Override
+	public boolean declares(Throwable failure) {
+		return this.operation.exceptions().covers(failure);
+	}
+
+	@Override
+	public boolean isAsynchronous() {
+		return this.operation.style() != Style.BLOCKING;
+	}
+
+}

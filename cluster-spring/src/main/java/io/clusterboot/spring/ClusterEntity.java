@@ -1,0 +1,56 @@
+package io.clusterboot.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.messaging.MessageName;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.Scope;
+import org.springframework.stereotype.Component;
+
+/**
+ * Declares a component that has one instance for each id in the cluster. An instance
+ * handles one call at a time.
+ *
+ * <pre class="code">
+ * &#064;ClusterEntity(Auction.class)
+ * class RunningAuction implements Auction, EntityLifecycle { ... }
+ * </pre>
+ *
+ * The first call of an id creates its instance, with injection and proxies like any other
+ * bean. The class cannot be injected: call it through {@link ClusterEntities}. Implement
+ * {@link EntityLifecycle} to learn the id.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@Component
+@Scope(BeanDefinition.SCOPE_PROTOTYPE)
+public @interface ClusterEntity {
+
+	/**
+	 * The interface that callers use. Its simple name or its
+	 * {@link MessageName @MessageName} identifies the type on all members.
+	 * @return an interface that the class implements
+	 */
+	Class<?> value();
+
+	/**
+	 * The role of the members that host the entities. It may contain placeholders.
+	 * @return the role; by default all members that have the class host them
+	 */
+	String role() default "";
+
+	/**
+	 * The time without calls after which an instance is passivated, such as {@code 30s}.
+	 * It may contain placeholders.
+	 * @return the timeout
+	 */
+	String idleTimeout() default "2m";
+
+}
