@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.Cluster;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -101,6 +103,7 @@ class PropertiesPageTests {
 			case "clusterboot.cache", "clusterboot.websocket" -> "[Events, caches and live updates](events.md)";
 			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";
 			case "clusterboot.discovery" -> "[Discovery](discovery.md)";
+			case "clusterboot.entities" -> "[Entities](entities.md#limits)";
 			case "clusterboot.integration" -> "[Singletons and locks](singletons-and-locks.md)";
 			case "clusterboot.downing", "clusterboot.quorum" -> "[Split brain](split-brain.md)";
 			case "clusterboot.failure-detector" -> "[Failure detection](membership.md#failure-detection)";
