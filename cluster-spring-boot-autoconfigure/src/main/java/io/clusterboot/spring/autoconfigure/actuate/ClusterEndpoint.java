@@ -226,6 +226,10 @@ public class ClusterEndpoint {
 				? this.topics.statistics().stream().map(TopicDescriptor::of).toList() : List.of());
 	}
 
+	EntityHostDescriptor.Overview describeEntities() {
+		return EntitySurvey.take(this.cluster.state(), this.messenger);
+	}
+
 	JobDescriptor.Overview describeJobs() {
 		return new JobDescriptor.Overview(describe((this.jobs != null) ? this.jobs.jobs() : List.of(), false));
 	}

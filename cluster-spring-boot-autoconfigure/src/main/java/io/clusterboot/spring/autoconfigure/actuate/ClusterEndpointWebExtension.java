@@ -17,7 +17,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
-		TopicDescriptor.Overview.class, JobDescriptor.Overview.class })
+		TopicDescriptor.Overview.class, JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class,
+		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class })
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;
@@ -31,10 +32,10 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Describe a member, the history, the jobs, or the topics or the messages of this
-	 * node.
+	 * Describe a member, the history, the jobs, the entities, or the topics or the
+	 * messages of this node.
 	 * @param address the address of a member, {@code history}, {@code jobs},
-	 * {@code topics} or {@code traffic}
+	 * {@code entities}, {@code topics} or {@code traffic}
 	 * @return the description; null if there is no such member
 	 */
 	@ReadOperation

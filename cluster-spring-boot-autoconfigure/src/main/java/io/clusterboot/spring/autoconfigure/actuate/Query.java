@@ -27,6 +27,7 @@ sealed interface Query {
 				case "history" -> new History();
 				case "traffic" -> new Traffic();
 				case "topics" -> new Topics();
+				case "entities" -> new Entities();
 				case "jobs" -> new Jobs();
 				default -> new MemberAt(path[0]);
 			});
@@ -76,6 +77,16 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.describeTopics();
+		}
+
+	}
+
+	/** The entities and shards of each member. */
+	record Entities() implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.describeEntities();
 		}
 
 	}
