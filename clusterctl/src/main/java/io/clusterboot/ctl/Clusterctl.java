@@ -168,6 +168,22 @@ public final class Clusterctl {
 		return owners.size();
 	}
 
+	@Command(
+			description = "Lists the shards and entities of each type and member. Exits with 1 if a member does not answer.")
+	int entities() {
+		List<JsonObject> hosts = askAny((node) -> Report.list(readFromNewer(node, "entities"), "hosts"));
+		List<String> unanswered = hosts.stream()
+			.filter((host) -> host.has("noAnswer"))
+			.map((host) -> Report.text(host, "member") + " does not answer: " + Report.text(host, "noAnswer"))
+			.distinct()
+			.toList();
+		print(array(hosts),
+				hosts.isEmpty() ? List.of("The node knows no member that hosts entities")
+						: paragraphs(Report.table(hosts, "type", "member", "shards", "instances", "queued",
+								"rejections", "activations", "discards", "shardsLost"), unanswered));
+		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
+	}
+
 	@Command(description = "Moves a singleton to another member, after its running work has ended.")
 	void move(@Parameters(paramLabel = "SINGLETON") Name singleton, @Option(names = "--to", paramLabel = "ADDRESS",
 			description = "The next owner. Default: any other member") @Nullable Address to) {
@@ -229,12 +245,17 @@ public final class Clusterctl {
 	}
 
 	private static List<JsonObject> jobsOf(Node node) {
-		return Report.list(node.find("jobs").orElseThrow(() -> {
+		return Report.list(readFromNewer(node, "jobs"), "jobs");
+	}
+
+	/** Reads a path that the first release lacks. */
+	private static JsonObject readFromNewer(Node node, String path) {
+		return node.find(path).orElseThrow(() -> {
 			// fails with its own reason if the endpoint is missing altogether
 			node.call("", null);
-			return new CommandException(CommandException.NO_ANSWER,
-					node.name() + " is too old for this command: the first release reports no jobs. Ask a newer node");
-		}), "jobs");
+			return new CommandException(CommandException.NO_ANSWER, node.name()
+					+ " is too old for this command: the first release reports no " + path + ". Ask a newer node");
+		});
 	}
 
 	/** Returns no jobs for a node of the first release. */
@@ -305,7 +326,8 @@ public final class Clusterctl {
 			if (knows && members.stream().noneMatch(address::matches)) {
 				return null;
 			}
-			String work = RemainingWork.describe(address, cluster, () -> askAny(Clusterctl::jobsIfKnown));
+			String work = RemainingWork.describe(address, cluster, () -> askAny(Clusterctl::jobsIfKnown),
+					() -> askAny((node) -> node.find("entities")));
 			if (!work.equals(shown.getAndSet(work))) {
 				write(this.err, List.of(address.text + " waits for " + work));
 			}

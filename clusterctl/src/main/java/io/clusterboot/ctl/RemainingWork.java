@@ -2,6 +2,7 @@ package io.clusterboot.ctl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -13,14 +14,19 @@ final class RemainingWork {
 
 	private static final int MAX_NAMES = 10;
 
+	private static final String UNKNOWN_SHARDS = "any shards of entities, which the node does not know";
+
 	private RemainingWork() {
 	}
 
 	/**
 	 * Returns the work of a member as text.
 	 * @param jobs reads all jobs, if the member has a singleton
+	 * @param entities reads all entities, if the member hosts some; empty for a node of
+	 * the first release
 	 */
-	static String describe(Address member, JsonObject cluster, Supplier<List<JsonObject>> jobs) {
+	static String describe(Address member, JsonObject cluster, Supplier<List<JsonObject>> jobs,
+			Supplier<Optional<JsonObject>> entities) {
 		if (!Report.knowsOwners(cluster, "singletons")) {
 			return "its work, which no leader knows at the moment";
 		}
@@ -31,12 +37,40 @@ final class RemainingWork {
 			add(work, "running jobs", ownedBy(member, jobs.get()).stream().filter(JobReport::isRunning).toList());
 		}
 		add(work, "singletons", singletons);
+		if (Report.list(cluster, "members").stream().filter(member::matches).anyMatch(RemainingWork::hostsEntities)) {
+			entities.get()
+				.ifPresentOrElse((answer) -> addShards(work, member, Report.list(answer, "hosts")),
+						() -> work.add(UNKNOWN_SHARDS));
+		}
 		add(work, "locks", ownedBy(member, locks));
 		if (locks.size() >= Report.MAX_LOCKS) {
 			work.add("any locks beyond the " + Report.MAX_LOCKS + " that the node lists");
 		}
 		return work.isEmpty() ? "the shutdown delay or the other members; it has no singleton and no lock"
 				: String.join("; ", work);
+	}
+
+	private static boolean hostsEntities(JsonObject member) {
+		return member.get("metadata") instanceof JsonObject metadata && metadata.has("clusterboot.entities");
+	}
+
+	private static void addShards(List<String> work, Address member, List<JsonObject> hosts) {
+		List<JsonObject> types = hosts.stream()
+			.filter((host) -> Report.text(host, "member").equalsIgnoreCase(member.text()))
+			.toList();
+		for (JsonObject type : types) {
+			if (type.has("noAnswer")) {
+				work.add(UNKNOWN_SHARDS);
+				return;
+			}
+			int shards = type.get("shards").getAsInt();
+			if (shards > 0) {
+				work.add(shards + ((shards == 1) ? " shard" : " shards") + " of '" + Report.text(type, "type") + "'");
+			}
+			else if (type.get("instances").getAsInt() > 0) {
+				work.add("interrupted entities of '" + Report.text(type, "type") + "'");
+			}
+		}
 	}
 
 	private static List<JsonObject> ownedBy(Address member, List<JsonObject> owned) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the commands for jobs, singletons and locks against a web server with fixed
- * answers.
+ * Tests the commands for jobs, singletons, locks and entities against a web server with
+ * fixed answers.
  */
 class WorkCommandTests {
 
@@ -149,7 +149,7 @@ class WorkCommandTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill" })
+	@ValueSource(strings = { "jobs", "jobs bill", "run bill", "pause bill", "resume bill", "entities" })
 	void tellsANodeThatIsTooOldFromAWrongUrl(String command) {
 		this.answers.remove("/jobs");
 		assertThat(run(command)).isEqualTo(3);
@@ -179,6 +179,49 @@ class WorkCommandTests {
 		assertThat(run("drain a:1 --timeout 0s")).isEqualTo(1);
 		assertThat(this.err.toString()).contains("only the 100 locks", "waits for singletons 'bill'; locks",
 				"'invoice-9' and 90 more; any locks beyond the 100");
+	}
+
+	@Test
+	void listsEntitiesAndFailsIfAHostDoesNotAnswer() {
+		this.answers.put("/entities", """
+				{ "hosts": [
+				  { "type": "Auction", "member": "a:1", "shards": 1, "instances": 2, "queued": 3, "rejections": 4,
+				    "activations": 5, "discards": 6, "shardsLost": 7 },
+				  { "type": "Auction", "member": "b:1", "noAnswer": "it is unreachable" },
+				  { "type": "a\\nb", "member": "b:1", "noAnswer": "it is unreachable" } ] }""");
+		assertThat(run("entities")).isEqualTo(1);
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				TYPE     MEMBER  SHARDS  INSTANCES  QUEUED  REJECTIONS  ACTIVATIONS  DISCARDS  SHARDS-LOST
+				Auction  a:1     1       2          3       4           5            6         7
+				Auction  b:1     -       -          -       -           -            -         -
+				a\\nb     b:1     -       -          -       -           -            -         -
+
+				b:1 does not answer: it is unreachable
+				""");
+		this.answers.put("/entities", "{ \"hosts\": [] }");
+		assertThat(run("entities")).isZero();
+		assertThat(this.out.toString()).contains("no member that hosts entities");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			"shards": 3, "instances": 0 | 'bill'; 3 shards of 'Room'
+			"shards": 0, "instances": 1 | 'bill'; interrupted entities of 'Room'
+			"shards": 0, "instances": 0 | 'bill'
+			"noAnswer": "timed out"     | 'bill'; any shards of entities, which the node does not know
+			                            | 'bill'; any shards of entities, which the node does not know
+			""")
+	void drainNamesTheShardsOfAHost(String figures, String work) {
+		this.answers.put("", CLUSTER.formatted("")
+			.replace("\"reachable\"", "\"metadata\": { \"clusterboot.entities\": \"Room\" }, \"reachable\""));
+		if (figures != null) {
+			this.answers.put("/entities",
+					"""
+							{ "hosts": [ { "type": "Room", "member": "a:1", %s }, { "type": "Room", "member": "b:1", "shards": 9 } ] }"""
+						.formatted(figures));
+		}
+		assertThat(run("drain a:1 --timeout 0s")).isEqualTo(1);
+		assertThat(this.err.toString().strip()).endsWith(work);
 	}
 
 	private int run(String command) {
