@@ -91,6 +91,17 @@ groups:
           summary: "{{ $labels.instance }} of {{ $labels.name }} is {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
           runbook: docs/reference/troubleshooting.md#clustertopicbehind
 
+      # "for" is longer than the range, so one burst, as after a crash, causes no alert.
+      - alert: ClusterEntityCallsRejected
+        expr: >
+          sum by (namespace, job, name, type) (increase(clusterboot_entity_rejections_total[2m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} keeps rejecting calls to entities of the type {{ $labels.type }}"
+          runbook: docs/reference/troubleshooting.md#clusterentitycallsrejected
+
   # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
   # A node that has been outside the primary group for a minute does not count, because its view is outdated.
   - name: clusterboot-jobs
