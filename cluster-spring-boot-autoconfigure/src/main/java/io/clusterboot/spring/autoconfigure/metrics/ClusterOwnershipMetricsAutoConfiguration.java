@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure.metrics;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -12,9 +14,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for metrics of singletons and locks.
+ * {@link EnableAutoConfiguration Auto-configuration} for metrics of singletons, locks and
+ * entities.
  */
-@AutoConfiguration(after = ClusterOwnershipAutoConfiguration.class,
+@AutoConfiguration(after = { ClusterOwnershipAutoConfiguration.class, ClusterEntitiesAutoConfiguration.class },
 		afterName = { "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
@@ -24,6 +27,12 @@ public final class ClusterOwnershipMetricsAutoConfiguration {
 	@Bean
 	ClusterOwnershipMetrics clusterOwnershipMetrics(DefaultOwnership ownership, DefaultClusterLocks locks) {
 		return new ClusterOwnershipMetrics(ownership, locks);
+	}
+
+	@Bean
+	@ConditionalOnBean(HostedEntities.class)
+	ClusterEntityMetrics clusterEntityMetrics(HostedEntities entities) {
+		return new ClusterEntityMetrics(entities);
 	}
 
 }

@@ -1,0 +1,72 @@
+package io.clusterboot.spring.autoconfigure.metrics;
+
+import java.util.function.ToDoubleFunction;
+
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+/**
+ * {@link MeterBinder} for the entities that this node hosts. The only tag is the type,
+ * because callers choose the ids.
+ */
+final class ClusterEntityMetrics implements MeterBinder {
+
+	private static final String PREFIX = "clusterboot.entity.";
+
+	private final HostedEntities entities;
+
+	ClusterEntityMetrics(HostedEntities entities) {
+		this.entities = entities;
+	}
+
+	@Override
+	public void bindTo(MeterRegistry registry) {
+		this.entities.typeNames().forEach((type) -> new Meters(registry, this.entities, type).register());
+	}
+
+	private record Meters(MeterRegistry registry, HostedEntities entities, String type) {
+
+		void register() {
+			gauge("shards", EntityStatistics::shards, "Shards that this node holds");
+			gauge("instances", EntityStatistics::entities, "Entities in the memory of this node");
+			gauge("queued", EntityStatistics::queued, "Calls and timers that wait in mailboxes");
+			counter("activations", EntityStatistics::activations, "Instances that were activated");
+			counter("passivations", EntityStatistics::passivations, "Instances that were passivated");
+			counter("discards", EntityStatistics::discards, "Instances that ended after a failure");
+			counter("rejections", EntityStatistics::rejections,
+					"Calls that found no room, or whose time ended in a mailbox");
+			counter("shards.moved", EntityStatistics::shardsMoved, "Shards that this node has released in order");
+			counter("shards.lost", EntityStatistics::shardsLost,
+					"Shards whose entities were interrupted and discarded");
+		}
+
+		private void gauge(String name, ToDoubleFunction<EntityStatistics> value, String description) {
+			Gauge.builder(PREFIX + name, this.entities, reading(value))
+				.description(description)
+				.tag("type", this.type)
+				.register(this.registry);
+		}
+
+		private void counter(String name, ToDoubleFunction<EntityStatistics> value, String description) {
+			FunctionCounter.builder(PREFIX + name, this.entities, reading(value))
+				.description(description)
+				.tag("type", this.type)
+				.register(this.registry);
+		}
+
+		/** Each value is 0 until this node starts to host the type. */
+		private ToDoubleFunction<HostedEntities> reading(ToDoubleFunction<EntityStatistics> value) {
+			return (hosted) -> hosted.statistics()
+				.stream()
+				.filter((statistics) -> statistics.type().equals(this.type))
+				.mapToDouble(value)
+				.sum();
+		}
+
+	}
+
+}

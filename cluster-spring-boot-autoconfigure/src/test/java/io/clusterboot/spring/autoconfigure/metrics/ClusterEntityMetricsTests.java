@@ -1,0 +1,47 @@
+package io.clusterboot.spring.autoconfigure.metrics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/** Tests for {@link ClusterEntityMetrics}. Alerts rely on the names and the tags. */
+class ClusterEntityMetricsTests {
+
+	private final MeterRegistry registry = new SimpleMeterRegistry();
+
+	private final HostedEntities entities = mock();
+
+	@Test
+	void eachFigureOfEachTypeHasAMeter() {
+		given(this.entities.typeNames()).willReturn(List.of("Auction", "Room"));
+		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
+		given(this.entities.statistics()).willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9)));
+		assertThat(values("Auction").values()).hasSize(9).containsOnly(0.0);
+		assertThat(values("Room")).isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0,
+				"clusterboot.entity.instances GAUGE", 2.0, "clusterboot.entity.queued GAUGE", 3.0,
+				"clusterboot.entity.activations COUNTER", 4.0, "clusterboot.entity.passivations COUNTER", 5.0,
+				"clusterboot.entity.discards COUNTER", 6.0, "clusterboot.entity.rejections COUNTER", 7.0,
+				"clusterboot.entity.shards.moved COUNTER", 8.0, "clusterboot.entity.shards.lost COUNTER", 9.0));
+	}
+
+	private Map<String, Double> values(String type) {
+		return Search.in(this.registry)
+			.tag("type", type)
+			.meters()
+			.stream()
+			.collect(Collectors.toMap((meter) -> meter.getId().getName() + " " + meter.getId().getType(),
+					(meter) -> meter.measure().iterator().next().getValue()));
+	}
+
+}
