@@ -1,4 +1,4 @@
-import { EventList, absentVoters, drawDetails, drawMembers, drawOwners, drawTopics, drawVotes } from "./panels.js";
+import { EventList, absentVoters, drawDetails, drawEntities, drawMembers, drawOwners, drawTopics, drawVotes } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
@@ -12,6 +12,9 @@ const TOPICS_INTERVAL_MILLIS = 2_000;
 const JOBS_INTERVAL_MILLIS = 1_000;
 /** The answer grows with the number of jobs, so the page asks less often. */
 const INTERVAL_PER_JOB_MILLIS = 2;
+const ENTITIES_INTERVAL_MILLIS = 1_000;
+/** The node asks each host of entities, so this limits it to 20 asks per second. */
+const INTERVAL_PER_HOST_MILLIS = 50;
 
 const byId = (id) => document.getElementById(id);
 
@@ -56,6 +59,16 @@ async function refreshTopics() {
 		drawTopics(byId("topic-card"), byId("topics").tBodies[0], answer.topics);
 	}
 	setTimeout(refreshTopics, TOPICS_INTERVAL_MILLIS);
+}
+
+async function refreshEntities() {
+	const hosts = cluster?.members.filter((member) => "clusterboot.entities" in member.metadata).length ?? 0;
+	const answer = (hosts > 0) ? await read("entities").catch(() => null) : { hosts: [] };
+	byId("entity-card").toggleAttribute("data-stale", !answer);
+	if (answer) {
+		drawEntities(byId("entity-card"), byId("entities").tBodies[0], answer.hosts);
+	}
+	setTimeout(refreshEntities, ENTITIES_INTERVAL_MILLIS + hosts * INTERVAL_PER_HOST_MILLIS);
 }
 
 async function refreshTraffic() {
@@ -194,7 +207,7 @@ byId("why").addEventListener("submit", async (event) => {
 	setText("answer", await read(byId("address").value.trim(), "why").then(({ answer }) => answer, (error) => error.message));
 });
 refreshHistory();
-refreshCluster();
+refreshCluster().then(refreshEntities);
 refreshJobs();
 refreshTopics();
 refreshTraffic();

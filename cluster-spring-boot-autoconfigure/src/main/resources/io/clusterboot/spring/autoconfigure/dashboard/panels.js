@@ -1,5 +1,5 @@
 /**
- * Shows the details of a member, the history, the votes, the topics and the table of members.
+ * Shows the details of a member, the history, the votes, the entities, the topics and the table of members.
  */
 
 import { COMMANDS_ALLOWED, moveSingleton } from "./commands.js";
@@ -99,12 +99,25 @@ export function drawOwners(body, hint, { singletons, locks, keysWait }) {
 
 /** Shows the totals of each topic, and nothing if this node has opened none. */
 export function drawTopics(card, body, topics) {
-	const number = (value, isBad, unit = "") => element("td", isBad ? "number bad" : "number", value.toLocaleString("en") + unit);
 	card.hidden = topics.length === 0;
 	drawItems(body, topics.map(({ behindMillis, ...topic }) => ({ ...topic, behind: Math.floor(behindMillis / 1_000) })),
 		(topic) => row(topic.name, number(topic.published), number(topic.received), number(topic.gaps), number(topic.skipped),
 			number(topic.failed), number(topic.retainedBytes), number(topic.laggingMembers, topic.laggingMembers > 0),
 			number(topic.behind, topic.behind >= FAR_BEHIND_SECONDS, " s")));
+}
+
+/** Shows each type of entities at each of its hosts, and nothing if the cluster has none. */
+export function drawEntities(card, body, hosts) {
+	const figures = ["shards", "instances", "queued", "rejections", "activations", "discards", "shardsLost"];
+	const cells = (host) => host.noAnswer
+		? [Object.assign(element("td", "bad", `does not answer: ${host.noAnswer}`), { colSpan: figures.length })]
+		: figures.map((figure) => number(host[figure]));
+	card.hidden = hosts.length === 0;
+	drawItems(body, hosts, (host) => row(host.type, element("td", "", code(host.member)), ...cells(host)));
+}
+
+function number(value, isBad, unit = "") {
+	return element("td", isBad ? "number bad" : "number", value.toLocaleString("en") + unit);
 }
 
 export function row(header, ...cells) {

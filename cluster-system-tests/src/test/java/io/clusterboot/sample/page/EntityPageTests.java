@@ -1,0 +1,122 @@
+package io.clusterboot.sample.page;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route.FulfillOptions;
+import io.clusterboot.Cluster;
+import io.clusterboot.sample.SampleApplication;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.system.Chromium;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.annotation.DirtiesContext;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests in a browser what a member without entities shows of a real host. */
+@SpringBootTest(classes = SampleApplication.class, webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = { "clusterboot.port=0", "clusterboot.host=127.0.0.1", "clusterboot.seed-nodes=",
+				"spring.test.metrics.export=true" })
+@DirtiesContext
+@Tag("long")
+@Tag("turn-39")
+class EntityPageTests {
+
+	@RegisterExtension
+	static final Chromium chromium = new Chromium();
+
+	@Autowired
+	private ApplicationContext viewer;
+
+	@Test
+	void showsEntitiesOnlyWhileAMemberHostsThem() {
+		Page page = chromium.open();
+		List<String> requests = new CopyOnWriteArrayList<>();
+		page.onRequest((request) -> requests.add(request.url()));
+		page.navigate(actuator(this.viewer) + "/cluster/dashboard");
+		page.waitForCondition(() -> requests.stream().filter((url) -> url.endsWith("/cluster")).count() >= 3);
+		assertThat(requests).noneMatch((url) -> url.endsWith("/entities"));
+		assertThat(page.locator("#entity-card")).isHidden();
+		try (ConfigurableApplicationContext host = new SpringApplicationBuilder(SampleApplication.class, OpenRoom.class)
+			.run("--rooms=true", "--server.port=0", "--clusterboot.port=0", "--clusterboot.host=127.0.0.1",
+					"--clusterboot.seed-nodes=" + address(this.viewer))) {
+			assertThat(this.viewer.getBean(ClusterEntities.class).get(Room.class, "lobby").enter()).isOne();
+			assertThat(page.locator("#entities tbody tr > *"))
+				.hasText(new String[] { "Room", address(host), "1", "1", "0", "0", "1", "0", "0" });
+			assertThat(page.locator("#owners")).not().containsText("Room");
+			assertThat(meters(page, this.viewer)).contains("clusterboot_node").doesNotContain("clusterboot_entity_");
+			assertThat(meters(page, host)).contains("clusterboot_locks_held_locks 0.0",
+					"clusterboot_entity_shards{type=\"Room\"} 1.0", "clusterboot_entity_instances{type=\"Room\"} 1.0",
+					"clusterboot_entity_queued{type=\"Room\"} 0.0",
+					"clusterboot_entity_activations_total{type=\"Room\"} 1.0",
+					"clusterboot_entity_discards_total{type=\"Room\"} 0.0",
+					"clusterboot_entity_rejections_total{type=\"Room\"} 0.0");
+			showsASilentHostAndMarkupAsText(page);
+			page.route("**/entities", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
+			assertThat(page.locator("#entity-card[data-stale]")).isVisible();
+		}
+		assertThat(page.locator("#entity-card")).isHidden();
+	}
+
+	private static void showsASilentHostAndMarkupAsText(Page page) {
+		page.route("**/entities", (route) -> route.fulfill(new FulfillOptions().setBody("""
+				{ "hosts": [
+				  { "type": "<b>Room", "member": "10.0.0.5:7946", "shards": 131, "instances": 51200, "queued": 3,
+				    "rejections": 4, "activations": 74000, "discards": 6, "shardsLost": 7 },
+				  { "type": "<b>Room", "member": "10.0.0.6:7946", "noAnswer": "<i>timed out" } ] }""")));
+		assertThat(page.locator("#entities .bad")).hasText("does not answer: <i>timed out");
+		assertThat(page.locator("#entities tbody tr:first-child > *"))
+			.hasText(new String[] { "<b>Room", "10.0.0.5:7946", "131", "51,200", "3", "4", "74,000", "6", "7" });
+		assertThat(new AxeBuilder(page).include("#entity-card").analyze().getViolations()).isEmpty();
+		page.screenshot(
+				new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-entities.png")).setFullPage(true));
+	}
+
+	private static String meters(Page page, ApplicationContext node) {
+		return page.request().get(actuator(node) + "/prometheus").text();
+	}
+
+	private static String actuator(ApplicationContext node) {
+		return "http://localhost:" + node.getEnvironment().getProperty("local.server.port") + "/actuator";
+	}
+
+	private static String address(ApplicationContext node) {
+		return node.getBean(Cluster.class).self().address().toString();
+	}
+
+	interface Room {
+
+		int enter();
+
+	}
+
+	/** The condition keeps it out of the other samples that scan this package. */
+	@ClusterEntity(Room.class)
+	@ConditionalOnProperty("rooms")
+	static class OpenRoom implements Room {
+
+		private int guests;
+
+		@Override
+		public int enter() {
+			return ++this.guests;
+		}
+
+	}
+
+}
