@@ -102,6 +102,11 @@
 		</dependency>
 		<dependency>
 			<groupId>org.apache.pekko</groupId>
+			<artifactId>pekko-cluster-sharding_2.13</artifactId>
+			<version>${pekko.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.pekko</groupId>
 			<artifactId>pekko-cluster-tools_2.13</artifactId>
 			<version>${pekko.version}</version>
 		</dependency>

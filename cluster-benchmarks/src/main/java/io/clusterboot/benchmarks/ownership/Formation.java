@@ -7,7 +7,7 @@ import io.clusterboot.standalone.ClusterNode;
 /**
  * Waits for the formation of a cluster, during which the leader can change.
  */
-final class Formation {
+public final class Formation {
 
 	private Formation() {
 	}
@@ -28,7 +28,8 @@ final class Formation {
 		return state.self().equals(state.leader()) ? Role.leader : Role.follower;
 	}
 
-	private static boolean isComplete(ClusterState state, int members) {
+	/** Returns whether all members are UP and agree on a state with a leader. */
+	public static boolean isComplete(ClusterState state, int members) {
 		return state.agreed() && state.leader() != null
 				&& state.members().stream().filter((member) -> member.status() == MemberStatus.UP).count() == members;
 	}

@@ -1,0 +1,110 @@
+package io.clusterboot.benchmarks.entities;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+import io.clusterboot.internal.entities.protocol.Shards;
+import org.jspecify.annotations.Nullable;
+
+/** Calls entities from one thread, and checks their answers. */
+final class Caller {
+
+	/** The number of the first entity of each shard. */
+	static final List<Integer> ONE_PER_SHARD = onePerShard();
+
+	private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+
+	/** Counts are compared as a sum, because overlapping calls may change places. */
+	private final LongAdder countError = new LongAdder();
+
+	private final BiFunction<String, byte[], CompletionStage<byte[]>> target;
+
+	private final int[] counts;
+
+	private final int inFlight;
+
+	private final Semaphore permits;
+
+	private int next;
+
+	Caller(BiFunction<String, byte[], CompletionStage<byte[]>> target, int entities, int inFlight) {
+		this.target = target;
+		this.counts = new int[entities];
+		this.inFlight = inFlight;
+		this.permits = new Semaphore(inFlight);
+	}
+
+	private static List<Integer> onePerShard() {
+		Map<Integer, Integer> first = new HashMap<>();
+		for (int entity = 0; first.size() < Shards.COUNT; entity++) {
+			first.putIfAbsent(Shards.of(Payload.id(entity)), entity);
+		}
+		return List.copyOf(first.values());
+	}
+
+	/** Calls all entities in turn, and returns the calls per second. */
+	long rate(Duration duration) throws InterruptedException {
+		long start = System.nanoTime();
+		long calls = 0;
+		do {
+			send(this.next);
+			this.next = (this.next + 1) % this.counts.length;
+			calls++;
+		}
+		while (System.nanoTime() - start < duration.toNanos());
+		awaitAnswers();
+		return Math.round(calls * 1e9 / (System.nanoTime() - start));
+	}
+
+	/** Calls the given entities, and returns the total time in ns. */
+	long call(IntStream entities) throws InterruptedException {
+		long start = System.nanoTime();
+		PrimitiveIterator.OfInt numbers = entities.iterator();
+		while (numbers.hasNext()) {
+			send(numbers.nextInt());
+		}
+		awaitAnswers();
+		return System.nanoTime() - start;
+	}
+
+	private void send(int entity) throws InterruptedException {
+		acquire(1);
+		int count = ++this.counts[entity];
+		this.target.apply(Payload.id(entity), Payload.of(entity, count)).whenComplete((answer, failure) -> {
+			if (answer != null && answer.length == Payload.BYTES && Payload.entity(answer) == entity) {
+				this.countError.add((long) Payload.count(answer) - count);
+			}
+			else {
+				this.failure.compareAndSet(null, (failure != null) ? failure
+						: new IllegalStateException("Wrong answer from " + Payload.id(entity)));
+			}
+			this.permits.release();
+		});
+	}
+
+	private void awaitAnswers() throws InterruptedException {
+		acquire(this.inFlight);
+		this.permits.release(this.inFlight);
+		if (this.countError.sum() != 0) {
+			throw new IllegalStateException("An entity has lost its state or repeated a call");
+		}
+	}
+
+	private void acquire(int calls) throws InterruptedException {
+		this.permits.acquire(calls);
+		Throwable failure = this.failure.get();
+		if (failure != null) {
+			throw new IllegalStateException("A call failed, so the measurement is invalid", failure);
+		}
+	}
+
+}

@@ -1,0 +1,120 @@
+package io.clusterboot.benchmarks.entities;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.ClusterExchange;
+import io.clusterboot.spring.ImportClusterServices;
+
+import org.springframework.boot.Banner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/** Two Spring Boot applications, which use only the public API. */
+abstract class SpringPair implements Pair {
+
+	final ConfigurableApplicationContext caller;
+
+	private final ConfigurableApplicationContext host;
+
+	private SpringPair(Class<?> hostedBean) throws InterruptedException {
+		this.caller = application(Client.class).run();
+		Cluster first = this.caller.getBean(Cluster.class);
+		this.host = application(hostedBean).run("--clusterboot.roles=host",
+				"--clusterboot.seed-nodes=" + first.self().address());
+		Pair.awaitFormation(first, this.host.getBean(Cluster.class));
+	}
+
+	private static SpringApplicationBuilder application(Class<?> bean) {
+		return new SpringApplicationBuilder(Application.class, bean).bannerMode(Banner.Mode.OFF)
+			.properties("clusterboot.host=127.0.0.1", "clusterboot.port=0");
+	}
+
+	@Override
+	public void close() {
+		this.host.close();
+		this.caller.close();
+	}
+
+	/** Calls of a service. */
+	static final class Exchange extends SpringPair {
+
+		private final Echo echo = this.caller.getBean(Echo.class);
+
+		Exchange() throws InterruptedException {
+			super(EchoService.class);
+		}
+
+		@Override
+		public CompletionStage<byte[]> call(String id, byte[] payload) {
+			return this.echo.call(payload);
+		}
+
+	}
+
+	/** Calls of entities, each with a new reference. */
+	static final class Entities extends SpringPair {
+
+		private final ClusterEntities entities = this.caller.getBean(ClusterEntities.class);
+
+		Entities() throws InterruptedException {
+			super(CountingEntity.class);
+		}
+
+		@Override
+		public CompletionStage<byte[]> call(String id, byte[] payload) {
+			return this.entities.get(Counting.class, id).call(payload);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportClusterServices(Echo.class)
+	static class Client {
+
+	}
+
+	@ClusterExchange(role = "host")
+	interface Echo {
+
+		CompletableFuture<byte[]> call(byte[] payload);
+
+	}
+
+	static class EchoService implements Echo {
+
+		@Override
+		public CompletableFuture<byte[]> call(byte[] payload) {
+			return CompletableFuture.completedFuture(payload);
+		}
+
+	}
+
+	interface Counting {
+
+		CompletableFuture<byte[]> call(byte[] payload);
+
+	}
+
+	@ClusterEntity(Counting.class)
+	static class CountingEntity extends Counter implements Counting {
+
+		@Override
+		public CompletableFuture<byte[]> call(byte[] payload) {
+			return CompletableFuture.completedFuture(count(payload));
+		}
+
+	}
+
+}
