@@ -30,12 +30,16 @@ final class EntityInterface {
 	private EntityInterface() {
 	}
 
+	static boolean canBeProxied(Class<?> type) {
+		return type.isInterface() && !type.isSealed() && !type.isAnnotation();
+	}
+
 	/**
 	 * Checks an interface, apart from the types of its methods.
 	 * @throws InvalidEntityException if no entity can have it
 	 */
 	static void check(Class<?> type) {
-		if (!type.isInterface() || type.isSealed() || type.isAnnotation()) {
+		if (!canBeProxied(type)) {
 			throw new InvalidEntityException(type, "is not an interface that a proxy can implement",
 					"Use an interface that is not sealed, in @ClusterEntity and in ClusterEntities.get");
 		}
