@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
@@ -94,7 +95,7 @@ public final class ClusterEntitiesAutoConfiguration {
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 			EntitySettings settings = properties.settings();
 			MessageObserver observer = observers.getIfAvailable();
-			return new EntityNode(cluster.roles()::contains,
+			return new EntityNode(Set.copyOf(cluster.roles())::contains, Duration.ZERO,
 					() -> services.createEntities(settings, threads.executor(), observer));
 		}
 
@@ -113,7 +114,7 @@ public final class ClusterEntitiesAutoConfiguration {
 		EntityNode clusterLocalEntityNode(ConfigurableApplicationContext context, MessageThreads threads,
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer) {
 			EntitySettings settings = properties.settings();
-			return new EntityNode((role) -> true, () -> {
+			return new EntityNode((role) -> true, settings.timeout(), () -> {
 				LocalEntityLifecycle.requireNoCluster(context);
 				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable());
 			});

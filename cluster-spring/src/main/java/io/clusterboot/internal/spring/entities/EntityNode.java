@@ -1,11 +1,16 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.entities.EntityCall;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
+import io.clusterboot.messaging.UndeliveredException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +23,13 @@ public final class EntityNode implements AutoCloseable {
 
 	private final Predicate<String> roles;
 
+	private final Duration startWait;
+
 	private final Supplier<EntityRuntime> factory;
 
 	private volatile @Nullable EntityRuntime runtime;
 
-	private volatile boolean started;
+	private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
 	private List<EntityType> types = List.of();
 
@@ -31,8 +38,11 @@ public final class EntityNode implements AutoCloseable {
 	/**
 	 * Creates a node, on the thread that starts it later.
 	 * @param roles whether it hosts the entities of a role
+	 * @param startWait how long an early call waits for the start; zero if the runtime
+	 * itself waits for a host
 	 */
-	public EntityNode(Predicate<String> roles, Supplier<EntityRuntime> factory) {
+	public EntityNode(Predicate<String> roles, Duration startWait, Supplier<EntityRuntime> factory) {
+		this.startWait = startWait;
 		this.roles = roles;
 		this.factory = factory;
 	}
@@ -46,19 +56,33 @@ public final class EntityNode implements AutoCloseable {
 	}
 
 	public synchronized void start() {
-		if (!this.started && !this.types.isEmpty()) {
+		if (!this.started.isDone() && !this.types.isEmpty()) {
 			runtime().host(this.types);
 		}
-		this.started = true;
+		this.started.complete(true);
 	}
 
 	/** Whether the node cannot start while the current thread waits. */
 	boolean needsCurrentThread() {
-		return !this.started && Thread.currentThread().getId() == this.starter;
+		return !this.started.isDone() && Thread.currentThread().getId() == this.starter;
 	}
 
 	synchronized boolean hosts() {
-		return this.started && !this.types.isEmpty();
+		return this.started.isDone() && !this.types.isEmpty();
+	}
+
+	/** See {@link EntityRuntime#call}. */
+	CompletableFuture<byte @Nullable []> call(EntityCall call) {
+		EntityRuntime runtime = runtime();
+		if (this.started.isDone() || this.startWait.isZero()) {
+			return runtime.call(call);
+		}
+		return this.started.copy()
+			.completeOnTimeout(false, this.startWait.toMillis(), TimeUnit.MILLISECONDS)
+			.thenCompose((inTime) -> inTime ? runtime.call(call) : CompletableFuture
+				.failedFuture(new UndeliveredException(UndeliveredException.Reason.NO_ROUTEE, call.entity()
+						+ " was not called: the application has not started within clusterboot.entities.timeout",
+						false)));
 	}
 
 	EntityRuntime runtime() {
