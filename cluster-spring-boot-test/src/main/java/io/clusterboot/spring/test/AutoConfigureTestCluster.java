@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  *
  * <p>
  * One member is the application context of the test itself. Before each test method, all
- * members run again and are UP.
+ * members run again and are UP, and their entities are passivated.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -21,10 +21,13 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.entities.ActiveEntities;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import org.assertj.core.api.AssertProvider;
 
 import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The cluster of a test with {@link AutoConfigureTestCluster}. All members are seed
@@ -135,6 +138,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 	public void crash(TestMember member) {
 		requireOther(member);
 		resume(member);
+		member.getBean(ActiveEntities.class).onCrash();
 		runtime(member).close();
 		stop(member);
 	}
@@ -299,6 +303,10 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 			awaitUp(others().toArray(TestMember[]::new));
 			heal();
 			awaitUp();
+		}
+		for (TestMember member : this.members) {
+			await("The entities of an earlier test are still busy",
+					member.getBean(ActiveEntities.class).passivateAll()::isDone);
 		}
 	}
 

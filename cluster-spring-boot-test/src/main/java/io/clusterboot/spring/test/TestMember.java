@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.spring.entities.ActiveEntities;
 import io.clusterboot.internal.spring.topics.TopicReadiness;
 import io.clusterboot.spring.autoconfigure.ClusterChannelCustomizer;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,7 @@ public final class TestMember {
 						"clusterboot.bind-port", this.address.port(), "clusterboot.seed-nodes", seedNodes,
 						"clusterboot.shutdown-delay", "0s"));
 		context.getBeanFactory().registerSingleton("testClusterNetwork", this.network);
+		context.getBeanFactory().registerSingleton("testClusterEntities", new ActiveEntities());
 		// the members start one after the other, so the first one would wait alone
 		context.addBeanFactoryPostProcessor(
 				(beans) -> List.of(beans.getBeanNamesForType(TopicReadiness.class, true, false))

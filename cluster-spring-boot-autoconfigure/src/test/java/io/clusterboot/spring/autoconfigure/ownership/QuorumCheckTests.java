@@ -7,9 +7,11 @@ import io.clusterboot.internal.spring.ownership.QuorumCheck;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.metrics.ClusterOwnershipMetricsAutoConfiguration;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,12 @@ class QuorumCheckTests {
 	}
 
 	@Test
+	void warnsAnApplicationWithAnEntity(CapturedOutput output) {
+		assertThat(line(this.runner.withConfiguration(AutoConfigurations.of(ClusterEntitiesAutoConfiguration.class))
+			.withBean(Device.class), output)).contains("WARN");
+	}
+
+	@Test
 	void runsAtTheStart(CapturedOutput output) {
 		this.runner.withPropertyValues("clusterboot.quorum.keys-after-expiry=true")
 			.run((context) -> assertThat(output).containsOnlyOnce("keys-after-expiry is true"));
@@ -70,6 +78,11 @@ class QuorumCheckTests {
 		runner.run((context) -> new QuorumCheck(settings, context.getBean(Singletons.class), context.getBeanFactory())
 			.afterSingletonsInstantiated());
 		return output.getAll().lines().filter((line) -> line.contains("depend on one seed")).findFirst().orElseThrow();
+	}
+
+	@ClusterEntity(Runnable.class)
+	abstract static class Device implements Runnable {
+
 	}
 
 	record Payments(ClusterLocks locks) {

@@ -55,6 +55,12 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		if (beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent
+				&& parent.getBeanNamesForType(EntityGuard.class, true, false).length == 0 && hasEntities(parent)) {
+			throw find(parent).get(0)
+				.invalid("is in a parent context, which cannot host it",
+						"Move it to the context that has the auto-configuration");
+		}
 		this.definitions = find(beans);
 		Map<String, EntityDefinition> byName = new TreeMap<>();
 		for (EntityDefinition entity : this.definitions) {
@@ -78,12 +84,12 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 	}
 
 	/** Creates an instance for an activation. */
-	static EntityBean create(String beanName, BeanFactory beans) {
+	static EntityBean create(String beanName, BeanFactory beans, @Nullable ActiveEntities active) {
 		Activation activation = new Activation(beanName);
 		ACTIVATION.set(activation);
 		try {
 			Object exposed = beans.getBean(beanName);
-			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed));
+			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed), active);
 		}
 		finally {
 			ACTIVATION.remove();

@@ -9,10 +9,9 @@ import io.clusterboot.internal.entities.EntityMethod;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
+import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 
@@ -40,14 +39,12 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		for (EntityDefinition entity : guard.definitions()) {
 			EntityType type = read(entity, codecs, beans);
 			String role = entity.role(beans);
+			beans.getBeanProvider(Singletons.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
 			if (role.isEmpty() || node.hasRole(role)) {
 				this.hosted.add(entity);
 				types.add(type);
 			}
-			else {
-				Loggers.ENTITIES.info("Not hosting entities: {}. This member lacks the role '{}'", type.name(),
-						Printable.of(role));
-			}
+
 		}
 		this.typeNames = types.stream().map(EntityType::name).toList();
 		if (types.size() > EntityType.MAX_TYPES) {
@@ -66,9 +63,10 @@ public final class HostedEntities implements SmartInitializingSingleton {
 			operation.exceptions().check();
 			methods.put(operation.name(), new HostedMethod(operation));
 		}
+		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
 		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans),
-				() -> EntityGuard.create(entity.beanName(), beans),
-				(instance) -> beans.destroyBean(entity.beanName(), ((EntityBean) instance).target()), methods);
+				() -> EntityGuard.create(entity.beanName(), beans, active),
+				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods);
 	}
 
 	@Override

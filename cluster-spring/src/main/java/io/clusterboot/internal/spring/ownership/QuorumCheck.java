@@ -8,13 +8,14 @@ import io.clusterboot.internal.runtime.QuorumWarnings;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.ClusterEntities;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Logs the {@link QuorumWarnings} of an application once its beans exist, which show
- * whether it has jobs or locks.
+ * whether it has jobs, locks or entities.
  */
 public final class QuorumCheck implements SmartInitializingSingleton {
 
@@ -45,7 +46,7 @@ public final class QuorumCheck implements SmartInitializingSingleton {
 	}
 
 	private boolean usesKeys() {
-		return !this.singletons.isEmpty() || Stream.of(ClusterLocks.class, Ownership.class)
+		return !this.singletons.isEmpty() || Stream.of(ClusterLocks.class, Ownership.class, ClusterEntities.class)
 			.flatMap((type) -> Stream.of(this.beans.getBeanNamesForType(type, false, false)))
 			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
 			.anyMatch((dependent) -> !INFRASTRUCTURE.contains(dependent));

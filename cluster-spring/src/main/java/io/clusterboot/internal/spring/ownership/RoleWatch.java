@@ -67,9 +67,8 @@ final class RoleWatch {
 		if (isMissing(role, present) && this.warned.add(singleton)) {
 			Set<String> known = new TreeSet<>();
 			present.members().stream().map(Member::roles).forEach(known::addAll);
-			Loggers.OWNERSHIP.warn(
-					"No member can run '{}', because none has the role '{}'. The members have the roles "
-							+ "{}. Start a member with this role (clusterboot.roles), or correct @OnOneMember",
+			Loggers.OWNERSHIP.warn("No member can run '{}', because none has the role '{}'. The members have the roles "
+					+ "{}. Start a member with this role (clusterboot.roles), or correct @OnOneMember or @ClusterEntity",
 					singleton, role, known);
 		}
 	}

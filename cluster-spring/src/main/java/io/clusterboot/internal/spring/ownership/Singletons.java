@@ -43,6 +43,12 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 
 	private final Set<String> retired = new HashSet<>();
 
+	/**
+	 * The role of each type of entities, which the checks of the start treat like a
+	 * singleton.
+	 */
+	private final Map<String, String> entityRoles = new HashMap<>();
+
 	private int schedules;
 
 	private @Nullable ConfigurableBeanFactory beans;
@@ -206,8 +212,13 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 		}
 	}
 
+	/** Includes a type of entities in the warnings about the quorum and about roles. */
+	public synchronized void addEntityType(String name, String role) {
+		this.entityRoles.put(name, role);
+	}
+
 	synchronized boolean isEmpty() {
-		return this.byName.isEmpty();
+		return this.byName.isEmpty() && this.entityRoles.isEmpty();
 	}
 
 	synchronized Set<String> disabled() {
@@ -216,7 +227,8 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 
 	/** Returns the role of each singleton that has work and needs one. */
 	synchronized Map<String, String> roles() {
-		Map<String, String> roles = new TreeMap<>();
+		Map<String, String> roles = new TreeMap<>(this.entityRoles);
+		roles.values().removeIf(String::isEmpty);
 		this.byName.values()
 			.stream()
 			.filter((singleton) -> singleton.hasWork() && !singleton.role().isEmpty())
