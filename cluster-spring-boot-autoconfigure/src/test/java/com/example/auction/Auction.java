@@ -1,0 +1,7 @@
+package com.example.auction;
+
+interface Auction {
+
+	void bid(long amount) throws BidTooLowException;
+
+}

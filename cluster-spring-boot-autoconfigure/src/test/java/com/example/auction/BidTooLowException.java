@@ -1,0 +1,9 @@
+package com.example.auction;
+
+class BidTooLowException extends Exception {
+
+	BidTooLowException(String message) {
+		super(message);
+	}
+
+}
