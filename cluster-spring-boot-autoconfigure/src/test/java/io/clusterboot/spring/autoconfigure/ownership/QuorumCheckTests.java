@@ -38,7 +38,7 @@ class QuorumCheckTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
 				ClusterOwnershipMetricsAutoConfiguration.class, EndpointAutoConfiguration.class,
-				ClusterEndpointAutoConfiguration.class))
+				ClusterEndpointAutoConfiguration.class, ClusterEntitiesAutoConfiguration.class))
 		.withPropertyValues("clusterboot.port=0", "spring.jmx.enabled=true",
 				"management.endpoints.jmx.exposure.include=cluster");
 
@@ -62,8 +62,7 @@ class QuorumCheckTests {
 
 	@Test
 	void warnsAnApplicationWithAnEntity(CapturedOutput output) {
-		assertThat(line(this.runner.withConfiguration(AutoConfigurations.of(ClusterEntitiesAutoConfiguration.class))
-			.withBean(Device.class), output)).contains("WARN");
+		assertThat(line(this.runner.withBean(Device.class), output)).contains("WARN");
 	}
 
 	@Test
