@@ -1,9 +1,6 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +25,8 @@ final class Announcements {
 
 	private final Path file;
 
+	private final AppendedLines lines;
+
 	private final List<String> topics;
 
 	private final Map<String, Long> processOfNode = new HashMap<>();
@@ -47,8 +46,6 @@ final class Announcements {
 
 	private final List<Route> gaps = new ArrayList<>();
 
-	private long bytesRead;
-
 	private long received;
 
 	/**
@@ -58,6 +55,7 @@ final class Announcements {
 	Announcements(String name, String... topics) throws IOException {
 		Path directory = Files.createDirectories(Path.of("target", "announcements").toAbsolutePath());
 		this.file = Files.writeString(directory.resolve(name), "");
+		this.lines = new AppendedLines(this.file);
 		this.topics = List.of(topics);
 	}
 
@@ -139,17 +137,7 @@ final class Announcements {
 	}
 
 	private Announcements read() {
-		try (InputStream in = Files.newInputStream(this.file)) {
-			in.skipNBytes(this.bytesRead);
-			String text = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-			// A process may be in the middle of the last line.
-			String lines = text.substring(0, text.lastIndexOf('\n') + 1);
-			this.bytesRead += lines.length();
-			lines.lines().forEach(this::onLine);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		this.lines.read().forEach(this::onLine);
 		assertThat(this.violations.stream().limit(10)).as("violations in %s", this.file).isEmpty();
 		return this;
 	}

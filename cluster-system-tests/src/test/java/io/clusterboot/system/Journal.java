@@ -2,10 +2,8 @@ package io.clusterboot.system;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -31,10 +29,11 @@ final class Journal {
 
 	private final Map<String, Work> work = new LinkedHashMap<>();
 
-	private long bytesRead;
+	private final AppendedLines lines;
 
 	Journal(Path file) {
 		this.file = file;
+		this.lines = new AppendedLines(file);
 	}
 
 	/** Records that this process begins a hold of a lock, or a run with a due time. */
@@ -47,20 +46,10 @@ final class Journal {
 
 	/** Returns the work of all processes. */
 	synchronized List<Work> read() {
-		try (InputStream in = Files.newInputStream(this.file)) {
-			in.skipNBytes(this.bytesRead);
-			String text = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-			// A process may be in the middle of the last line.
-			String lines = text.substring(0, text.lastIndexOf('\n') + 1);
-			this.bytesRead += lines.length();
-			lines.lines()
-				.map((line) -> line.split(" "))
-				.forEach((fields) -> this.work.put(fields[0] + " " + fields[1] + " " + fields[5], work(fields)));
-			return List.copyOf(this.work.values());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		this.lines.read()
+			.map((line) -> line.split(" "))
+			.forEach((fields) -> this.work.put(fields[0] + " " + fields[1] + " " + fields[5], work(fields)));
+		return List.copyOf(this.work.values());
 	}
 
 	private static Work work(String[] fields) {
