@@ -122,6 +122,7 @@ class KotlinAndAgentsIT {
 			SINGLETONS.forEach((singleton) -> awaitBegin(singleton, fleet.nodes(), Instant.MIN));
 			SINGLETONS.forEach((singleton) -> move(singleton, other));
 			SINGLETONS.forEach((singleton) -> awaitBegin(singleton, List.of(other), Instant.MIN));
+			assertEntitiesAnswer(seed);
 			Instant stopped = Instant.now();
 			stop(other);
 			SINGLETONS.forEach((singleton) -> awaitBegin(singleton, List.of(seed), stopped));
@@ -131,6 +132,13 @@ class KotlinAndAgentsIT {
 			CRON_JOBS.forEach((job) -> assertEachDueTimeOnce(job, fleet.nodes()));
 			return fleet.nodes();
 		}
+	}
+
+	private static void assertEntitiesAnswer(ClusterProcess node) {
+		assertThat(Shop.send(node, "GET", "/wallets", "").body().lines()).satisfiesExactly(
+				(line) -> assertThat(line).isEqualTo("one at a time: [1, 2, 3]"),
+				(line) -> assertThat(line).isEqualTo("nested: 3"),
+				(line) -> assertThat(line).matches("cycle: EntityCycleException: .*bob.* -> .*eve.* -> .*bob.*"));
 	}
 
 	private static void move(String singleton, ClusterProcess to) {
