@@ -4,6 +4,8 @@ import java.time.LocalDate;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 
@@ -45,9 +47,37 @@ public class ShopApplication {
 		};
 	}
 
+	@Bean
+	@ConditionalOnProperty(name = "clusterboot.roles", havingValue = "checkout")
+	ApplicationRunner fillCart(ClusterEntities entities) {
+		return (args) -> {
+			entities.get(Cart.class, "ann").add(2);
+			System.out.println("items in the cart: " + entities.get(Cart.class, "ann").add(3));
+		};
+	}
+
 	private static boolean isFormed(ClusterState state) {
 		return state.leader() != null && !state.upMembers("pricing").isEmpty()
 				&& !state.upMembers("checkout").isEmpty();
+	}
+
+	interface Cart {
+
+		int add(int items);
+
+	}
+
+	@ClusterEntity(value = Cart.class, role = "pricing")
+	static class OpenCart implements Cart {
+
+		private int items;
+
+		@Override
+		public int add(int items) {
+			this.items += items;
+			return this.items;
+		}
+
 	}
 
 	record QuoteRequested(String symbol, LocalDate day) {
