@@ -72,12 +72,21 @@ final class Deployment implements AutoCloseable {
 			nodes().forEach((node) -> node.withSeeds(nodes().subList(0, 3)));
 		}
 		else {
+			provideDatabase();
+			String addresses = String.join(",", nodes().stream().map(ClusterProcess::address).toList());
+			nodes().forEach(
+					(node) -> node.with("--clusterboot.quorum.mode=witness", "--replica.contact-points=" + addresses));
+		}
+	}
+
+	/** Gives the replicas a database unless they have one, and returns its URL. */
+	String provideDatabase() throws IOException, InterruptedException {
+		if (this.database == null) {
 			this.database = PostgresServer.start(this.network.machine().address())
 				.orElseGet(() -> Assumptions.abort("PostgreSQL is not installed"));
-			String addresses = String.join(",", nodes().stream().map(ClusterProcess::address).toList());
-			nodes().forEach((node) -> node.with("--clusterboot.quorum.mode=witness",
-					"--replica.database=" + database().url(), "--replica.contact-points=" + addresses));
+			nodes().forEach((node) -> node.with("--replica.database=" + database().url()));
 		}
+		return database().url();
 	}
 
 	List<ClusterProcess> nodes() {
@@ -86,6 +95,10 @@ final class Deployment implements AutoCloseable {
 
 	List<ClusterProcess> without(ClusterProcess node) {
 		return this.fleet.without(node);
+	}
+
+	List<Freeze> freezes() {
+		return this.freezes;
 	}
 
 	History history() {

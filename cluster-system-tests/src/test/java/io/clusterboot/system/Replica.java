@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableScheduling
-@Import({ Workload.class, Checkout.class, TopicAnnouncer.class, EventAnnouncer.class, Flood.class })
+@Import({ Workload.class, Checkout.class, TopicAnnouncer.class, EventAnnouncer.class, Flood.class, Accounts.class })
 public class Replica {
 
 	public static void main(String[] args) {
