@@ -56,3 +56,21 @@ tests:
       - expr: count by (name, instance, topic) (max_over_time(ALERTS{alertname="ClusterTopicBehind", alertstate="firing"}[9m]))
         eval_time: 9m
         exp_samples: [ { labels: '{name="shop", instance="a", topic="blocked"}', value: 1 } ]
+
+  - name: a type of entities has one alert if its hosts keep rejecting calls, and none for a burst
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_node{job="pods", namespace="prod", instance="b", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_entity_rejections_total{job="pods", namespace="prod", instance="a", type="Hot"}
+        values: 0+5x9
+      - series: clusterboot_entity_rejections_total{job="pods", namespace="prod", instance="b", type="Hot"}
+        values: 0+5x9
+      - series: clusterboot_entity_rejections_total{job="pods", namespace="prod", instance="a", type="Burst"}
+        values: 0x2 900x6
+    promql_expr_test:
+      - expr: count by (name, type) (max_over_time(ALERTS{alertname="ClusterEntityCallsRejected", alertstate="firing"}[9m]))
+        eval_time: 9m
+        exp_samples: [ { labels: '{name="shop", type="Hot"}', value: 1 } ]

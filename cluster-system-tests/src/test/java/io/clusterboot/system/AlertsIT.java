@@ -106,7 +106,9 @@ class AlertsIT {
 			// A job is overdue after a real minute, which passes during the other alerts.
 			startBilling();
 			for (String expression : GrafanaDashboard.expressions("shop", "", "processes")) {
-				assertThat(query(expression)).as(expression).isNotEmpty();
+				// The sample has no entities. EntityPageTests checks these names.
+				assertThat(query(expression).isEmpty()).as(expression)
+					.isEqualTo(expression.contains("clusterboot_entity_"));
 			}
 
 			authority.install("node", authority.issue("node", 3));
@@ -132,6 +134,7 @@ class AlertsIT {
 		// On loopback no keys wait, no firewall blocks one direction, and no listener of
 		// the sample blocks. The tests with promtool provoke these.
 		onProvoked("ClusterTopicBehind");
+		onProvoked("ClusterEntityCallsRejected");
 		onProvoked("ClusterKeysWait");
 		onProvoked("ClusterMembersUncallable");
 		assertThat(Pattern.compile("alert: (\\w+)")
