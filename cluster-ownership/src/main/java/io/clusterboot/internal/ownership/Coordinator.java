@@ -314,7 +314,7 @@ public final class Coordinator {
 		claim.session.remove(claim);
 		if (claim.isOwner()) {
 			key.free(released);
-			if (key.isLock()) {
+			if (key.isLock() && !key.isShard()) {
 				this.freed.onFreed(key.id.name(), now);
 			}
 		}
@@ -345,7 +345,7 @@ public final class Coordinator {
 		}
 		boolean wasPostponed = this.postponed.remove(key);
 		key.giveTo(next, ++this.highest, now);
-		this.grantedLock |= key.isLock();
+		this.grantedLock |= key.isLock() && !key.isShard();
 		next.grantDue = true;
 		next.announce();
 		if (wasPostponed || !key.isLock()) {
@@ -458,7 +458,7 @@ public final class Coordinator {
 		}
 		List<Message.KeyState> states = new ArrayList<>();
 		for (Key key : this.keys.values()) {
-			if (key.owner != null && !(key.isLock() && ShardClaim.isShard(key.id.name()))) {
+			if (key.owner != null && !key.isShard()) {
 				states.add(key.toMessage(key.owner, now));
 			}
 		}

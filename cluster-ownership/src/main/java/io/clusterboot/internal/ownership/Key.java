@@ -51,6 +51,10 @@ final class Key {
 		return this.id.kind == ClaimKind.LOCK;
 	}
 
+	boolean isShard() {
+		return isLock() && ShardClaim.isShard(this.id.name);
+	}
+
 	/** Chooses the next owner among the claims of living processes; null for none. */
 	@Nullable RemoteClaim next(Predicate<RemoteSession> isAlive) {
 		if (isLock()) {
