@@ -147,6 +147,7 @@ final class ClusteredNetwork implements EntityNetwork {
 		}
 	}
 
+	@SuppressWarnings("FutureReturnValueIgnored") // the messenger awaits a stage
 	private static Object onRequest(EntityHost host, IncomingMessage message) {
 		EntityRequest request = (EntityRequest) message.payload();
 		EntityCall call;

@@ -17,12 +17,12 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.HostedType;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Mailbox;
-import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.messaging.MessageObserver;
@@ -57,12 +57,15 @@ final class EntityHost {
 
 	private final Executor executor;
 
-	EntityHost(List<EntityType> types, EntityNetwork network, MailboxLimits limits, Executor executor,
+	private final long timeoutMs;
+
+	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer) {
 		this.network = network;
 		this.executor = executor;
+		this.timeoutMs = settings.timeout().toMillis();
 		this.timer.setRemoveOnCancelPolicy(true);
-		this.workers = new EntityWorkers(new Mailboxes(limits, this::wake), this.timer, executor,
+		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), this.timer, executor,
 				new TurnRunner(observer));
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
@@ -133,6 +136,7 @@ final class EntityHost {
 			}
 			if (periodic) {
 				this.workers.run(this.workers.mailboxes::tick);
+				warnOfLongTurn();
 			}
 			if (drained && !this.drained.isDone()) {
 				// the next stage of the shutdown follows on that thread
@@ -141,7 +145,16 @@ final class EntityHost {
 		}
 		catch (RuntimeException | Error ex) {
 			// an exception would silently end all further ticks
-			this.log.log(Level.ERROR, "tick", "The placement of entities has failed, and is tried again", ex);
+			this.workers.onInternalFailure(ex);
+		}
+	}
+
+	private void warnOfLongTurn() {
+		Turn turn = this.workers.call((now) -> this.workers.mailboxes.nextTurnBefore(now - this.timeoutMs));
+		if (turn != null) {
+			this.log.log(Level.WARN, "blocked", "Entity blocked: " + turn.mailbox() + " is busy with " + turn
+					+ " for more than " + this.timeoutMs
+					+ " ms (clusterboot.entities.timeout). Its other calls time out, and its shard cannot move");
 		}
 	}
 

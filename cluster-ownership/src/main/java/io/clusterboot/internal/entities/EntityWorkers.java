@@ -21,12 +21,6 @@ import org.slf4j.event.Level;
  */
 final class EntityWorkers {
 
-	/**
-	 * A cancelled future may not stop its work, which gets the time of an interrupted
-	 * one.
-	 */
-	private static final long CANCEL_GRACE_MS = 1500;
-
 	final Mailboxes mailboxes;
 
 	final ScheduledExecutorService timer;
@@ -85,9 +79,20 @@ final class EntityWorkers {
 			startThread();
 		}
 		for (Runnable action : afterwards) {
-			action.run();
+			try {
+				action.run();
+			}
+			catch (RuntimeException | Error ex) {
+				// the other actions, and a turn that the input has started, must still
+				// run
+				onInternalFailure(ex);
+			}
 		}
 		return result;
+	}
+
+	void onInternalFailure(Throwable failure) {
+		this.runner.log.log(Level.ERROR, "internal", "A task of the entities failed: " + failure, failure);
 	}
 
 	private void defer(Runnable action) {
@@ -147,15 +152,9 @@ final class EntityWorkers {
 	@SuppressWarnings("FutureReturnValueIgnored") // the end of a turn never fails
 	private void await(Turn turn, TurnRunner.Pending pending) {
 		turn.interruptWith(() -> defer(() -> this.executor.execute(pending.cancel())));
-		defer(() -> pending.end().thenAccept((ended) -> {
-			Runnable end = () -> run((now) -> this.mailboxes.onEnded(turn, ended.failure(), now));
-			if (turn.isAborted()) {
-				this.timer.schedule(end, CANCEL_GRACE_MS, TimeUnit.MILLISECONDS);
-			}
-			else {
-				end.run();
-			}
-		}));
+		this.mailboxes.onPending(turn);
+		defer(() -> pending.end()
+			.thenAccept((ended) -> run((now) -> this.mailboxes.onEnded(turn, ended.failure(), now))));
 	}
 
 }

@@ -156,24 +156,34 @@ final class TurnRunner {
 	}
 
 	private Ended discard(Turn turn, Throwable failure) {
-		String activity = switch (turn.kind()) {
-			case ACTIVATE -> "Its activation";
-			case CALL -> "The run of " + turn.call();
-			case PASSIVATE -> "Its passivation";
-			case DISCARD -> "Its destruction";
-		};
-		// the loss of a shard has a line of its own
-		this.log.log(turn.isAborted() ? Level.DEBUG : Level.WARN, turn.mailbox().type() + turn.kind(),
-				"Entity discarded: " + turn.mailbox() + ". " + activity + " has failed with " + failure
-						+ ". The next call activates a new instance",
-				(failure instanceof UndeliveredException) ? null : failure);
+		try {
+			// the loss of a shard has a line of its own
+			this.log.log(turn.isAborted() ? Level.DEBUG : Level.WARN, turn.mailbox().type() + turn.kind(),
+					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
+							+ ". The next call activates a new instance",
+					(failure instanceof UndeliveredException) ? null : failure);
+		}
+		catch (RuntimeException ex) {
+			// an exception of the application may fail to describe itself
+			this.log.log(Level.WARN, "unprintable", "Entity discarded: " + turn.mailbox() + ", because of a "
+					+ failure.getClass().getName() + " that cannot be printed", ex);
+		}
 		return new Ended(toReply(failure));
 	}
 
 	/** A cycle has its full name, which no exception of the application can have. */
 	private static Reply toReply(Throwable failure) {
 		return new Reply.Failure((failure instanceof EntityCycleException) ? failure.getClass().getName()
-				: failure.getClass().getSimpleName(), shorten(String.valueOf(failure.getMessage())));
+				: failure.getClass().getSimpleName(), messageOf(failure));
+	}
+
+	private static String messageOf(Throwable failure) {
+		try {
+			return shorten(String.valueOf(failure.getMessage()));
+		}
+		catch (RuntimeException ex) {
+			return "its message has failed with " + ex.getClass().getName();
+		}
 	}
 
 	private static String shorten(String text) {

@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests entities with threads, messages and locks. */
 @Timeout(60)
+@SuppressWarnings("FutureReturnValueIgnored") // the host awaits the futures of scripts
 class EntityRuntimeTests {
 
 	private final EntityNodes nodes = new EntityNodes();
@@ -78,6 +79,20 @@ class EntityRuntimeTests {
 			.hasMessageContaining("StackOverflowError");
 		assertThat(host.call("a", (probe) -> probe.count)).isEqualTo("0");
 		assertThat(this.nodes.events).containsExactly("activate a", "destroy a", "activate a");
+	}
+
+	@Test
+	void anExceptionWithoutAReadableMessageEndsItsCall() {
+		Node host = this.nodes.startHost();
+		RuntimeException unreadable = new RuntimeException() {
+			@Override
+			public String getMessage() {
+				throw new IllegalStateException();
+			}
+		};
+		assertThatThrownBy(() -> host.call("a", (probe) -> CompletableFuture.failedFuture(unreadable)))
+			.isInstanceOf(HandlerFailedException.class);
+		assertThat(host.call("a", (probe) -> "served")).isEqualTo("served");
 	}
 
 	@Test

@@ -11,8 +11,7 @@ public interface Call {
 
 	/**
 	 * Returns 0 for a call from outside, and otherwise one more than the depth of the
-	 * turn that has made it. So a turn waits only for deeper ones, and no limit that
-	 * favours the deeper call can cause a deadlock.
+	 * turn that has made it.
 	 */
 	int depth();
 

@@ -17,4 +17,14 @@ final class Lane {
 		return this.limit - this.running;
 	}
 
+	/** Returns how many turns could start. */
+	int startable() {
+		return Math.min(this.waiting.size(), room());
+	}
+
+	/** Returns this lane if it can start a turn, and otherwise the other one. */
+	Lane or(Lane other) {
+		return (startable() > 0) ? this : other;
+	}
+
 }

@@ -6,8 +6,8 @@ package io.clusterboot.internal.entities.protocol;
  * @param instances the instances that exist
  * @param queuedCalls the calls that wait for one entity
  * @param bytes the size of the calls that wait or run
- * @param calls the calls of one depth that run
- * @param activations the activations of one depth that run, and the passivations
+ * @param calls the calls from outside that have a thread
+ * @param activations the activations for such calls that run, and the passivations
  */
 public record MailboxLimits(int instances, int queuedCalls, long bytes, int calls, int activations) {
 

@@ -1,7 +1,6 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -16,13 +15,19 @@ import org.jspecify.annotations.Nullable;
  * A turn starts only under a valid lease, and a call only before its deadline.
  * <p>
  * A mailbox with work is in one list: it runs a turn, it waits in a {@link Lane}, or it
- * is parked until its shard admits a call. Each {@linkplain Call#depth depth} has lanes
- * of its own, so calls that wait for nested ones cannot use up their room.
+ * is parked until its shard admits a call. Nested calls have wider lanes of their own, so
+ * the calls that wait for them cannot use up their room.
  */
 public final class Mailboxes {
 
 	/** Idle instances end in portions, so that a hand-over does not wait behind them. */
 	private static final int MAX_IDLE_ENDINGS = 512;
+
+	/** Each call may wait for a chain of this many nested ones. */
+	private static final int NESTED_FACTOR = 16;
+
+	/** After about this time, a passivation counts as blocked. */
+	private static final long OVERDUE_MS = 1000;
 
 	private final MailboxLimits limits;
 
@@ -30,9 +35,13 @@ public final class Mailboxes {
 
 	private final List<HostedType> types = new ArrayList<>();
 
-	private final Lane[] calls = new Lane[Call.MAX_DEPTH + 1];
+	private final Lane calls;
 
-	private final Lane[] activations = new Lane[Call.MAX_DEPTH + 1];
+	private final Lane nestedCalls;
+
+	private final Lane activations;
+
+	private final Lane nestedActivations;
 
 	/** For instances that end while no call waits for them. */
 	private final Lane endings;
@@ -41,19 +50,17 @@ public final class Mailboxes {
 
 	private final MailboxList parked = new MailboxList();
 
-	/** The lanes beyond this depth have never been used. */
-	private int deepest;
-
 	/** Includes those that are being activated. */
 	private int instances;
 
 	private int endingInstances;
 
 	/**
-	 * Those of them that have outlasted a tick. They may block, so no activation relies
-	 * on them.
+	 * Those of them that may be blocked. No activation relies on their end.
 	 */
 	private int overdueEndings;
+
+	private long overdueAt = Long.MIN_VALUE;
 
 	private long bytes;
 
@@ -65,8 +72,10 @@ public final class Mailboxes {
 		this.limits = limits;
 		this.placementDue = placementDue;
 		this.endings = new Lane(limits.activations());
-		Arrays.setAll(this.calls, (depth) -> new Lane(limits.calls()));
-		Arrays.setAll(this.activations, (depth) -> new Lane(limits.activations()));
+		this.calls = new Lane(limits.calls());
+		this.nestedCalls = new Lane(NESTED_FACTOR * limits.calls());
+		this.activations = new Lane(limits.activations());
+		this.nestedActivations = new Lane(NESTED_FACTOR * limits.activations());
 	}
 
 	public HostedType addType(String name, long idleTimeoutMs) {
@@ -96,7 +105,6 @@ public final class Mailboxes {
 		else {
 			mailbox.add(call);
 			countBytes(mailbox, call.bytes());
-			this.deepest = Math.max(this.deepest, call.depth());
 			if (shard.state == Shard.State.FREE) {
 				this.placementDue.run();
 			}
@@ -150,13 +158,16 @@ public final class Mailboxes {
 					: lane(mailbox, depth).waiting;
 		}
 		if (mailbox.instance != null && (mailbox.ending != null || shard.state == Shard.State.PASSIVATING)) {
-			return this.endings.waiting;
+			return (shard.lapsed && mailbox.ending != Turn.Kind.DISCARD) ? this.parked : this.endings.waiting;
 		}
 		return (mailbox.size() > 0) ? this.parked : null;
 	}
 
 	private Lane lane(Mailbox mailbox, int depth) {
-		return (mailbox.instance != null) ? this.calls[depth] : this.activations[depth];
+		if (mailbox.instance == null) {
+			return (depth > 0) ? this.nestedActivations : this.activations;
+		}
+		return (depth > 0) ? this.nestedCalls : this.calls;
 	}
 
 	/** Whether {@link #next} is likely to return a turn. */
@@ -180,29 +191,20 @@ public final class Mailboxes {
 	}
 
 	private @Nullable Mailbox nextMailbox(long now) {
-		if (this.instances >= this.limits.instances()) {
+		boolean full = this.instances >= this.limits.instances();
+		if (full) {
 			makeRoom(now);
 		}
-		Mailbox next = firstIn(this.endings);
-		for (int depth = this.deepest; next == null && depth >= 0; depth--) {
-			next = (this.instances < this.limits.instances()) ? firstIn(this.activations[depth]) : null;
-			next = (next != null) ? next : firstIn(this.calls[depth]);
-		}
-		return next;
-	}
-
-	private static @Nullable Mailbox firstIn(Lane lane) {
-		return (lane.room() > 0) ? lane.waiting.first() : null;
+		Lane lane = this.endings.or(this.nestedCalls);
+		lane = (full ? lane : lane.or(this.nestedActivations).or(this.activations)).or(this.calls);
+		return (lane.startable() > 0) ? lane.waiting.first() : null;
 	}
 
 	/**
 	 * Passivates one of the longest idle instances for each activation that could start.
 	 */
 	private void makeRoom(long now) {
-		int needed = 0;
-		for (int depth = 0; depth <= this.deepest; depth++) {
-			needed += Math.min(this.activations[depth].waiting.size(), this.activations[depth].room());
-		}
+		int needed = this.activations.startable() + this.nestedActivations.startable();
 		while (this.endingInstances - this.overdueEndings < needed
 				&& this.endings.waiting.size() < this.endings.room()) {
 			Mailbox oldest = null;
@@ -226,7 +228,8 @@ public final class Mailboxes {
 			return null;
 		}
 		if (mailbox.ending != Turn.Kind.DISCARD && !mailbox.shard.lock().isHeld()) {
-			mailbox.place.moveToEndOf(this.parked);
+			mailbox.shard.lapsed = true;
+			schedule(mailbox, now);
 			return null;
 		}
 		if (call == null) {
@@ -234,7 +237,7 @@ public final class Mailboxes {
 		}
 		Turn.Kind kind = (mailbox.instance == null) ? Turn.Kind.ACTIVATE
 				: Objects.requireNonNullElse(mailbox.ending, Turn.Kind.CALL);
-		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : this.endings);
+		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : this.endings, now);
 		if (kind == Turn.Kind.CALL) {
 			mailbox.remove(turn.call());
 		}
@@ -257,6 +260,25 @@ public final class Mailboxes {
 			}
 		}
 		return null;
+	}
+
+	/** A call has returned a stage. It still occupies its entity, but needs no thread. */
+	public void onPending(Turn turn) {
+		turn.pending = true;
+		turn.lane.running--;
+		Shard shard = turn.mailbox().shard;
+		shard.pendingTurns++;
+		shard.mayStillWork |= turn.isAborted();
+	}
+
+	/** Returns a turn that runs since before a time, each one once; null for none. */
+	public @Nullable Turn nextTurnBefore(long time) {
+		Mailbox oldest = this.running.first((mailbox) -> mailbox.turn != null && !mailbox.turn.reported);
+		if (oldest == null || oldest.turn == null || oldest.turn.startedAt >= time) {
+			return null;
+		}
+		oldest.turn.reported = true;
+		return oldest.turn;
 	}
 
 	/**
@@ -291,7 +313,12 @@ public final class Mailboxes {
 		}
 		mailbox.turn = null;
 		shard.countTurn(turn.depth(), -1);
-		turn.lane.running--;
+		if (turn.pending) {
+			shard.pendingTurns--;
+		}
+		else {
+			turn.lane.running--;
+		}
 		schedule(mailbox, now);
 		if (shard.state != Shard.State.SERVING
 				&& (shard.instances == 0 || (shard.state == Shard.State.FINISHING && !shard.runsCalls()))) {
@@ -367,13 +394,15 @@ public final class Mailboxes {
 	 * Ends overdue calls and idle instances, and retries what is parked. Call it often.
 	 */
 	public void tick(long now) {
-		this.overdueEndings = this.endingInstances;
-		List<Mailbox> busy = new ArrayList<>();
-		Stream.of(this.parked, this.running, this.endings.waiting).forEach((list) -> list.copyTo(busy));
-		for (int depth = 0; depth <= this.deepest; depth++) {
-			this.calls[depth].waiting.copyTo(busy);
-			this.activations[depth].waiting.copyTo(busy);
+		if (now >= this.overdueAt) {
+			this.overdueAt = now + OVERDUE_MS;
+			this.overdueEndings = this.endingInstances;
 		}
+		List<Mailbox> busy = new ArrayList<>();
+		this.parked.copyTo(busy);
+		this.running.copyTo(busy);
+		Stream.of(this.endings, this.calls, this.nestedCalls, this.activations, this.nestedActivations)
+			.forEach((lane) -> lane.waiting.copyTo(busy));
 		for (Mailbox mailbox : busy) {
 			expireCalls(mailbox, now);
 			schedule(mailbox, now);
@@ -401,8 +430,7 @@ public final class Mailboxes {
 		}
 		String cause = "its host was busy with other entities (clusterboot.entities.concurrency, activation-concurrency and max-instances)";
 		if (mailbox.turn != null) {
-			cause = (mailbox.turn.kind() == Turn.Kind.CALL) ? "it was busy with " + mailbox.turn.call()
-					: "its activation or passivation had not ended";
+			cause = "it was busy with " + mailbox.turn;
 		}
 		else if (mailbox.place.isIn(this.parked)) {
 			cause = (shard.state == Shard.State.SERVING) ? "its last activation had failed"

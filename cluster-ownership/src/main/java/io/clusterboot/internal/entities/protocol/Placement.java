@@ -21,10 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class Placement {
 
 	/** How long the hosts must be unchanged before shards move without need. */
-	public static final long STABLE_MS = 10_000;
+	private static final long STABLE_MS = 10_000;
 
-	/** How long a rebalance may hold back the calls of a shard. */
-	static final long HAND_OVER_MS = 1000;
+	/** How long a rebalance waits for running calls. */
+	private static final long FINISH_MS = 1000;
+
+	/** How long a rebalance waits for passivations: well below the timeout of a call. */
+	private static final long PASSIVATE_MS = 5000;
+
+	/** How long a hand-over that is stuck admits further calls. */
+	private static final long UNBLOCK_MS = 50;
 
 	/** Longer than a new leader withholds keys. */
 	private static final long OFFER_MS = 10_000;
@@ -111,6 +117,7 @@ public final class Placement {
 	public void abort(long now) {
 		drain(0, now);
 		this.type.shards.stream().filter(Shard::isOwned).forEach((shard) -> abort(shard, Long.MAX_VALUE, now));
+		this.type.shards.forEach((shard) -> updateRedirect(shard, now));
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
@@ -167,6 +174,10 @@ public final class Placement {
 		if (shard.isOwned() && shard.lock().isLost()) {
 			abort(shard, now + ABORT_MS, now);
 		}
+		if (shard.lapsed && shard.isOwned() && shard.lock().isHeld()) {
+			shard.lapsed = false;
+			this.mailboxes.onShardChanged(shard, now);
+		}
 		switch (shard.state) {
 			case FREE -> {
 				if (now >= shard.until && (shard.queued > 0 || this.peers.isOffered(shard.number)) && mayClaim(shard)) {
@@ -178,7 +189,7 @@ public final class Placement {
 			case SERVING -> stepServing(shard, now);
 			case FINISHING, PASSIVATING -> stepHandOver(shard, now);
 			case ABORTING -> {
-				if (shard.instances == 0 || now >= shard.until) {
+				if ((shard.instances == 0 && !shard.mayStillWork) || now >= shard.until) {
 					release(shard, now, now);
 				}
 			}
@@ -190,7 +201,7 @@ public final class Placement {
 	}
 
 	private void stepClaiming(Shard shard, long now) {
-		if (shard.lock().isLost()) {
+		if (shard.lock().isLost() || (shard.probe != null && shard.probe.isLost())) {
 			release(shard, now + CLAIM_RETRY_MS, now);
 		}
 		else if (shard.lock().token() != 0) {
@@ -216,7 +227,7 @@ public final class Placement {
 				shard.until = now + MOVE_RETRY_MS;
 			}
 			else if (this.peers.of(successor).accepted().get(shard.number)) {
-				enter(shard, Shard.State.FINISHING, now + HAND_OVER_MS, now);
+				enter(shard, Shard.State.FINISHING, now + FINISH_MS, now);
 			}
 		}
 	}
@@ -236,7 +247,14 @@ public final class Placement {
 			enter(shard, Shard.State.SERVING, now + MOVE_RETRY_MS, now);
 		}
 		else if (shard.state == Shard.State.FINISHING && !shard.runsCalls()) {
-			enter(shard, Shard.State.PASSIVATING, shard.until, now);
+			enter(shard, Shard.State.PASSIVATING, now + PASSIVATE_MS, now);
+		}
+		else if (now >= shard.unblockAt) {
+			// A turn may wait for an entity that is busy with a call into this shard.
+			// The pauses double, so that turns that are merely slow can all end.
+			shard.unblocking = !shard.unblocking;
+			shard.unblockAt = now + (shard.unblocking ? UNBLOCK_MS : now - shard.since);
+			this.mailboxes.onShardChanged(shard, now);
 		}
 	}
 
@@ -269,6 +287,7 @@ public final class Placement {
 	private void abort(Shard shard, long until, long now) {
 		this.type.shardsLost++;
 		setSuccessor(shard, null);
+		shard.mayStillWork = shard.pendingTurns > 0;
 		enter(shard, Shard.State.ABORTING, until, now);
 	}
 
@@ -296,6 +315,9 @@ public final class Placement {
 	private void enter(Shard shard, Shard.State state, long until, long now) {
 		shard.state = state;
 		shard.until = until;
+		shard.since = now;
+		shard.unblocking = false;
+		shard.unblockAt = now + FINISH_MS;
 		this.changed = true;
 		this.mailboxes.onShardChanged(shard, now);
 	}

@@ -38,6 +38,23 @@ final class Shard {
 	/** The answer to all calls; null if this host queues them. */
 	Reply.@Nullable Redirect redirect;
 
+	/** Whether a turn has found the lease invalid, so that the others need not ask. */
+	boolean lapsed;
+
+	/** Whether a stage was cancelled, which does not prove that its work has ended. */
+	boolean mayStillWork;
+
+	/** When the present state began. */
+	long since;
+
+	/** Whether a hand-over that is stuck admits further calls for a moment. */
+	boolean unblocking;
+
+	/** When {@link #unblocking} changes. */
+	long unblockAt;
+
+	int pendingTurns;
+
 	int instances;
 
 	int queued;
@@ -75,7 +92,12 @@ final class Shard {
 	 * the shard becomes quiet under any load.
 	 */
 	boolean admits(int depth) {
-		return this.state == State.SERVING || (isOwned() && this.instances > 0 && depth > lowestDepth());
+		if (this.lapsed || this.state == State.SERVING) {
+			return !this.lapsed;
+		}
+		// a call from the continuation of a stage looks like one from outside
+		return isOwned() && this.instances > 0
+				&& (depth > lowestDepth() || (this.unblocking && (depth > 0 || this.pendingTurns > 0)));
 	}
 
 	private int lowestDepth() {

@@ -9,6 +9,14 @@ public final class Turn {
 
 	final Lane lane;
 
+	final long startedAt;
+
+	/** See {@link Mailboxes#onPending}. */
+	boolean pending;
+
+	/** See {@link Mailboxes#nextTurnBefore}. */
+	boolean reported;
+
 	private final @Nullable Call call;
 
 	private final Kind kind;
@@ -23,7 +31,8 @@ public final class Turn {
 
 	private @Nullable Runnable interrupt;
 
-	Turn(Kind kind, Mailbox mailbox, @Nullable Call call, Lane lane) {
+	Turn(Kind kind, Mailbox mailbox, @Nullable Call call, Lane lane, long now) {
+		this.startedAt = now;
 		this.kind = kind;
 		this.mailbox = mailbox;
 
@@ -80,6 +89,16 @@ public final class Turn {
 		if (this.interrupt != null) {
 			this.interrupt.run();
 		}
+	}
+
+	@Override
+	public String toString() {
+		return switch (this.kind) {
+			case ACTIVATE -> "its activation";
+			case CALL -> call().toString();
+			case PASSIVATE -> "its passivation";
+			case DISCARD -> "its destruction";
+		};
 	}
 
 	/** What a turn does. */

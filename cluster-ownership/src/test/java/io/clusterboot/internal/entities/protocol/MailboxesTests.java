@@ -1,0 +1,328 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the mailboxes and the placement of a single host, under virtual time. */
+class MailboxesTests {
+
+	private final List<Reply> refusals = new ArrayList<>();
+
+	private final List<Lock> locks = new ArrayList<>();
+
+	private Mailboxes mailboxes;
+
+	private HostedType type;
+
+	private Placement placement;
+
+	private boolean leaseValid = true;
+
+	private long now;
+
+	@BeforeEach
+	void useDefaults() {
+		use(MailboxLimits.DEFAULT);
+	}
+
+	@Test
+	void theShardOfAnIdNeverChanges() {
+		assertThat(Stream.of("a", "lot-12", "K\u00f6ln", "\uD83D\uDE00", "x".repeat(255)).map(Shards::of))
+			.containsExactly(170, 148, 124, 234, 149);
+	}
+
+	@Test
+	void aFullMailboxRefusesOnlyItsOwnCalls() {
+		IntStream.range(0, 10_000).forEach((i) -> call("hot", 0, 1));
+		assertThat(reasons()).hasSize(9000).containsOnly(Reason.QUEUE_FULL);
+		IntStream.range(0, 100).forEach((i) -> call("large", 0, 1 << 20));
+		call("other", 0, 1 << 20);
+		assertThat(runAll()).contains("CALL other").filteredOn("CALL large"::equals).hasSize(16);
+	}
+
+	@Test
+	void theLongestIdleInstanceMakesRoom() {
+		use(new MailboxLimits(2, 10, 1000, 1, 1));
+		Stream.of("a", "b", "a").forEach(this::serve);
+		assertThat(serve("c")).containsExactly("PASSIVATE b", "ACTIVATE c", "CALL c");
+	}
+
+	@Test
+	void aBlockedPassivationDelaysNoActivation() {
+		use(new MailboxLimits(2, 10, 1000, 2, 2));
+		Stream.of("a", "b").forEach(this::serve);
+		call("c", 0, 1);
+		assertThat(name(next())).isEqualTo("PASSIVATE a");
+		advance(25);
+		assertThat(runAll()).containsExactly("PASSIVATE b", "ACTIVATE c", "CALL c");
+	}
+
+	@Test
+	void nothingRemainsOfManyIds() {
+		use(new MailboxLimits(100, 10, 1000, 1, 1));
+		IntStream.range(0, 5000).forEach((i) -> serve("id-" + i));
+		assertThat(mailboxCount()).isEqualTo(100);
+		advance(59_999);
+		assertThat(runAll()).isEmpty();
+		advance(1);
+		assertThat(runAll()).hasSize(100);
+		assertThat(mailboxCount()).isZero();
+	}
+
+	@Test
+	void aNestedCallOvertakesCallsThatWaitForRoom() {
+		use(new MailboxLimits(10, 10, 1000, 1, 1));
+		Stream.of("a", "b").forEach(this::serve);
+		begin("a", 0);
+		call("b", 0, 1);
+		assertThat(next()).isNull();
+		assertThat(begin("b", 1).depth()).isOne();
+	}
+
+	@Test
+	void aFailedActivationFailsItsCallsAndBacksOff() {
+		Reply failure = new Reply.Failure("Boom", "");
+		for (long pause : List.of(100L, 200L, 400L)) {
+			this.refusals.clear();
+			call("a", 0, 1);
+			this.mailboxes.onEnded(begin("a", 0), failure, this.now);
+			assertThat(this.refusals).hasSizeGreaterThan(1).containsOnly(failure);
+			assertThat(serve("a")).containsExactly("DISCARD a");
+			advance(pause - 1);
+			assertThat(next()).isNull();
+			advance(1);
+		}
+		assertThat(runAll()).containsExactly("ACTIVATE a", "CALL a");
+	}
+
+	@Test
+	void anInstanceThatAsksForItsEndInItsActivationServesOneCall() {
+		Turn activation = begin("a", 0);
+		this.mailboxes.passivate(activation.mailbox(), activation.instance(), this.now);
+		this.mailboxes.onEnded(activation, null, this.now);
+		assertThat(runAll()).containsExactly("CALL a", "PASSIVATE a");
+	}
+
+	@Test
+	void nothingStartsWithoutALeaseOrAfterItsDeadline() {
+		serve("a");
+		this.leaseValid = false;
+		assertThat(serve("a")).isEmpty();
+		advance(15_000);
+		this.leaseValid = true;
+		call("a", 0, 1);
+		this.now += 15_000;
+		assertThat(runAll()).isEmpty();
+		assertThat(reasons()).containsExactly(Reason.NO_ROUTEE, Reason.TIMEOUT);
+	}
+
+	@Test
+	void anEntityThatIgnoresItsInterruptBlocksOnlyItself() {
+		Stream.of("a", neighbour(0)).forEach(this::serve);
+		Turn stuck = begin("a", 0);
+		this.locks.get(0).lost = true;
+		assertThat(serve("a")).containsExactly("DISCARD " + neighbour(0));
+		assertThat(stuck.isAborted()).isTrue();
+		advance(1500);
+		assertThat(this.locks.get(0).released).isFalse();
+		advance(500);
+		assertThat(serve(neighbour(0))).containsExactly("ACTIVATE " + neighbour(0), "CALL " + neighbour(0));
+		this.mailboxes.onEnded(stuck, null, this.now);
+		assertThat(runAll()).containsExactly("DISCARD a", "ACTIVATE a", "CALL a");
+	}
+
+	@Test
+	void aHandOverAdmitsOnlyCallsThatARunningOneMayWaitFor() {
+		Stream.of("a", neighbour(0), neighbour(1)).forEach(this::serve);
+		Turn outer = begin("a", 0);
+		this.placement.drain(0, this.now);
+		assertThat(serve(neighbour(0))).isEmpty();
+		Turn nested = begin(neighbour(0), 1);
+		this.mailboxes.onEnded(outer, null, this.now);
+		assertThat(begin(neighbour(1), 1)).isNull();
+		assertThat(this.locks.get(0).released).isFalse();
+		this.mailboxes.onEnded(nested, null, this.now);
+		assertThat(runAll()).hasSize(3).allMatch((turn) -> turn.startsWith("PASSIVATE"));
+		assertThat(this.refusals).containsExactly(new Reply.Redirect(null), new Reply.Redirect(null));
+		assertThat(this.placement.isDrained()).isTrue();
+	}
+
+	@Test
+	void aDrainThatIsStuckAdmitsNestedCallsForAMoment() {
+		Stream.of("a", neighbour(0)).forEach(this::serve);
+		begin("a", 1);
+		this.placement.drain(0, this.now);
+		call(neighbour(0), 0, 1);
+		assertThat(begin(neighbour(0), 1)).isNull();
+		advance(1000);
+		assertThat(runAll()).containsExactly("CALL " + neighbour(0));
+		advance(50);
+		assertThat(begin(neighbour(0), 1)).isNull();
+	}
+
+	@Test
+	void aStageNeedsNoThreadAndItsContinuationMayCallDuringADrain() {
+		use(new MailboxLimits(10, 10, 1000, 1, 1));
+		Stream.of("a", neighbour(0)).forEach(this::serve);
+		Turn pending = begin("a", 0);
+		this.mailboxes.onPending(pending);
+		this.placement.drain(0, this.now);
+		assertThat(serve(neighbour(0))).isEmpty();
+		advance(1000);
+		assertThat(runAll()).containsExactly("CALL " + neighbour(0));
+		assertThat(this.mailboxes.nextTurnBefore(1)).isSameAs(pending);
+		assertThat(this.mailboxes.nextTurnBefore(1)).isNull();
+	}
+
+	@Test
+	void aShutdownKeepsTheLockOfACancelledStageAndRedirectsAtOnce() {
+		serve("a");
+		Turn pending = begin("a", 0);
+		this.mailboxes.onPending(pending);
+		call("a", 0, 1);
+		this.placement.abort(this.now);
+		assertThat(this.refusals).containsExactly(new Reply.Redirect(null));
+		this.mailboxes.onEnded(pending, null, this.now);
+		assertThat(runAll()).containsExactly("DISCARD a");
+		advance(60_000);
+		assertThat(this.locks.get(0).released).isFalse();
+	}
+
+	/** Returns another id in the shard of "a". */
+	private static String neighbour(int number) {
+		return IntStream.range(0, 100_000)
+			.mapToObj(String::valueOf)
+			.filter((id) -> Shards.of(id) == Shards.of("a"))
+			.skip(number)
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private void use(MailboxLimits limits) {
+		this.mailboxes = new Mailboxes(limits, () -> {
+		});
+		this.type = this.mailboxes.addType("Account", 60_000);
+		this.placement = new Placement(this.type, this.mailboxes, Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)),
+				new GrantingOutput(), 0);
+	}
+
+	private void call(String id, int depth, int bytes) {
+		this.mailboxes.onCall(this.type, id, new TestCall(depth, bytes, this.now + 15_000, false, this.refusals::add),
+				this.now);
+	}
+
+	private Turn begin(String id, int depth) {
+		call(id, depth, 1);
+		return next();
+	}
+
+	private List<String> serve(String id) {
+		call(id, 0, 1);
+		return runAll();
+	}
+
+	private Turn next() {
+		this.placement.tick(this.now);
+		return this.mailboxes.next(this.now, (activation) -> new Object());
+	}
+
+	private List<String> runAll() {
+		List<String> turns = new ArrayList<>();
+		for (Turn turn = next(); turn != null; turn = next()) {
+			turns.add(name(turn));
+			this.mailboxes.onEnded(turn, null, this.now);
+		}
+		return turns;
+	}
+
+	private static String name(Turn turn) {
+		return turn.kind() + " " + turn.mailbox().id();
+	}
+
+	private void advance(long millis) {
+		this.now += millis;
+		this.placement.tick(this.now);
+		this.mailboxes.tick(this.now);
+	}
+
+	private List<Reason> reasons() {
+		return this.refusals.stream().map((reply) -> ((Reply.Undelivered) reply).reason()).toList();
+	}
+
+	private int mailboxCount() {
+		return this.type.shards.stream().mapToInt((shard) -> shard.mailboxes.size()).sum();
+	}
+
+	private record TestCall(int depth, int bytes, long deadline, boolean isTimer,
+			Consumer<Reply> onRefused) implements Call {
+
+		@Override
+		public void refuse(Reply reply) {
+			this.onRefused.accept(reply);
+		}
+
+	}
+
+	private final class GrantingOutput implements Placement.Output {
+
+		@Override
+		public ShardLock claim(String name) {
+			Lock lock = new Lock();
+			MailboxesTests.this.locks.add(lock);
+			return lock;
+		}
+
+		@Override
+		public void send(NodeId to, ShardAnnouncement announcement) {
+			throw new AssertionError("There is no other host");
+		}
+
+		@Override
+		public void onMovePostponed(Mailbox busy) {
+			throw new AssertionError("There is no other host");
+		}
+
+	}
+
+	private final class Lock implements ShardLock {
+
+		private final long token = MailboxesTests.this.locks.size() + 1L;
+
+		private boolean lost;
+
+		private boolean released;
+
+		@Override
+		public long token() {
+			return this.token;
+		}
+
+		@Override
+		public boolean isHeld() {
+			return MailboxesTests.this.leaseValid && !this.lost;
+		}
+
+		@Override
+		public boolean isLost() {
+			return this.lost;
+		}
+
+		@Override
+		public void release() {
+			this.released = true;
+		}
+
+	}
+
+}
