@@ -1,0 +1,215 @@
+package io.clusterboot.simulator.entities;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.Routes;
+import io.clusterboot.internal.entities.protocol.Shards;
+import io.clusterboot.simulator.cluster.Setup;
+import io.clusterboot.simulator.cluster.SimulatedCluster;
+import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs entities on the real membership and the real locks. {@link EntityProcess} checks
+ * the invariants of safety throughout.
+ */
+class EntitiesTests {
+
+	/**
+	 * A call with a nested one, an eviction and a move has about 50 steps of up to 2 ms.
+	 */
+	private static final long QUICK_MS = 150;
+
+	private SimulatedCluster cluster;
+
+	private EntitySimulation entities;
+
+	@Test
+	void aRollingRestartFailsAndDelaysNoCall() {
+		forSeeds(1, 4, () -> {
+			this.cluster.nodes().forEach((node) -> restart(node, this.entities.random.nextInt(12_000)));
+			assertQuick(endedCalls());
+			assertConverges();
+		});
+	}
+
+	@Test
+	void aHolderKeepsServingWhileANewLeaderWithholdsKeys() {
+		forSeeds(1, 4, () -> {
+			this.entities.losesHandovers = true;
+			SimulatedNode leader = this.cluster
+				.node(SimulatedCluster.indexOf(this.cluster.node(0).state().leader().address()));
+			restart(leader, 1000);
+			long from = this.cluster.now();
+			restart(this.cluster.without(leader).get(2), 0);
+			assertThat(this.cluster.now() - from).as("the drain has waited for the leader").isGreaterThan(5000);
+			assertQuick(endedCalls());
+		});
+	}
+
+	@Test
+	void aBlockedEntityDelaysOnlyItsShardWhileThatMoves() {
+		forSeeds(1, 4, () -> {
+			SimulatedNode node = this.cluster.node(3);
+			int shard = Shards.of(this.entities.process(node).instances.keySet()
+				.stream()
+				.filter((id) -> id.startsWith("id-"))
+				.findFirst()
+				.orElseThrow());
+			String id = IntStream.range(0, 100_000)
+				.mapToObj((i) -> "blocked-" + i)
+				.filter((name) -> Shards.of(name) == shard)
+				.findFirst()
+				.orElseThrow();
+			restart(node, 0);
+			this.entities.blocked.add(id);
+			SimulatedCall blocked = this.entities.process(node).call(id, 0, () -> {
+			});
+			this.cluster.runFor(25_000);
+			assertThat(this.entities.running().stream().mapToInt((process) -> process.postponed).sum()).isEqualTo(2);
+			this.entities.calls.remove(blocked);
+			List<SimulatedCall> calls = endedCalls();
+			assertThat(calls).allMatch((call) -> call.outcome instanceof Reply.Value && call.millis < 1000 + QUICK_MS);
+			assertQuick(calls.stream().filter((call) -> Shards.of(call.id) != shard).toList());
+			this.entities.blocked.clear();
+			assertConverges();
+		});
+	}
+
+	@Test
+	void shardsWithSlowPassivationsMove() {
+		forSeeds(1, 4, () -> {
+			restart(this.cluster.node(3), 9000);
+			this.entities.passivationMs = 1200;
+			EntityProcess added = this.entities.process(this.cluster.node(3));
+			this.cluster.runUntil("moved", 9000, () -> added.type.statistics().shards() > 5);
+		});
+	}
+
+	@Test
+	void entitiesAreUniqueUnderRandomFaults() {
+		forSeeds(2, 4, this::injectRandomFaults);
+	}
+
+	@Test
+	@Tag("slow")
+	void entitiesAreUniqueUnderManyRandomFaults() {
+		forSeeds(15, 5, this::injectRandomFaults);
+	}
+
+	@Test
+	@Tag("slow")
+	void fiftyHostsConverge() {
+		forSeeds(1, 50, () -> {
+			this.cluster.node(7).crash();
+			restart(this.cluster.node(20), 0);
+			assertConverges();
+		});
+	}
+
+	private void injectRandomFaults() {
+		SplittableRandom random = this.entities.random;
+		this.entities.unreliable = this.cluster.setup().seed() % 2 == 0;
+		for (int i = 0; i < 12; i++) {
+			SimulatedNode node = this.cluster.node(random.nextInt(this.cluster.nodes().size()));
+			List<SimulatedNode> others = this.cluster.without(node);
+			switch (random.nextInt(10)) {
+				case 0 -> node.crash();
+				// the guarantee excludes a majority of the seed nodes that leaves
+				case 1 -> this.cluster.node(Math.max(2, node.index())).leave();
+				case 2 -> node.pause();
+				case 3 -> this.cluster.network().cutBothWays(List.of(node), others);
+				case 4 -> this.cluster.network().cut(List.of(node), others.subList(0, 1));
+				case 5 -> {
+					this.cluster.network().refuse(List.of(node), others);
+					this.cluster.network().refuse(others, List.of(node));
+				}
+				default -> repair();
+			}
+			this.cluster.runFor(random.nextInt(random.nextBoolean() ? 300 : 25_000));
+		}
+		this.entities.unreliable = false;
+		repair();
+		this.cluster.runFor(45_000);
+		repair();
+		assertConverges();
+	}
+
+	private void repair() {
+		this.cluster.network().heal();
+		this.cluster.nodes().forEach(SimulatedNode::resume);
+		this.cluster.nodes().forEach(SimulatedNode::start);
+	}
+
+	private void restart(SimulatedNode node, long pause) {
+		node.leave();
+		this.cluster.runUntil("left", 60_000, () -> !node.isRunning());
+		node.start();
+		awaitAgreement();
+		this.cluster.runFor(pause);
+	}
+
+	private void awaitAgreement() {
+		List<SimulatedNode> running = this.cluster.nodes().stream().filter(SimulatedNode::isRunning).toList();
+		this.cluster.runUntil("agreed", 120_000, () -> this.cluster.agreedOn(running));
+	}
+
+	/**
+	 * Each shard ends at its preferred host, no claim is left over, and the hosts are
+	 * silent.
+	 */
+	private void assertConverges() {
+		awaitAgreement();
+		this.cluster.runFor(30_000);
+		this.entities.calls.clear();
+		this.entities.announcements = 0;
+		this.cluster.runFor(1000);
+		assertQuick(endedCalls());
+		assertThat(this.entities.announcements).isZero();
+		Routes routes = new Routes(EntitySimulation.TYPE);
+		for (EntityProcess process : this.entities.running()) {
+			assertThat(process.instances.keySet())
+				.allMatch((id) -> process.node.id().equals(routes.choose(Shards.of(id), process.hosts)));
+			assertThat(process.locks.claims()).isEqualTo(process.type.statistics().shards());
+		}
+	}
+
+	private List<SimulatedCall> endedCalls() {
+		List<SimulatedCall> calls = List.copyOf(this.entities.calls);
+		this.cluster.runFor(2000);
+		return calls;
+	}
+
+	private static void assertQuick(List<SimulatedCall> calls) {
+		assertThat(calls).hasSizeGreaterThan(100);
+		assertThat(calls.stream()
+			.filter((call) -> !(call.outcome instanceof Reply.Value) || call.millis > QUICK_MS)
+			.limit(5)).isEmpty();
+	}
+
+	private void forSeeds(int count, int nodes, Runnable test) {
+		for (long seed = 1; seed <= Integer.getInteger("entities.seeds", count); seed++) {
+			this.cluster = new SimulatedCluster(Setup.of(seed, nodes, 3,
+					(settings) -> settings.metadata(Map.of(Hosts.METADATA_KEY, EntitySimulation.TYPE))));
+			this.entities = new EntitySimulation(this.cluster);
+			try {
+				this.cluster.startAll();
+				this.cluster.runFor(20_000);
+				this.entities.calls.clear();
+				test.run();
+			}
+			catch (AssertionError | RuntimeException ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+	}
+
+}

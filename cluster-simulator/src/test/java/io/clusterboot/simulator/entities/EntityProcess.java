@@ -1,0 +1,308 @@
+package io.clusterboot.simulator.entities;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.HostedType;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Mailbox;
+import io.clusterboot.internal.entities.protocol.MailboxLimits;
+import io.clusterboot.internal.entities.protocol.Mailboxes;
+import io.clusterboot.internal.entities.protocol.Placement;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.Routes;
+import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.ownership.ProcessWatch;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.simulator.cluster.SimulatedNode;
+
+/** A process that hosts and calls entities. It checks the invariants at each turn. */
+final class EntityProcess implements Placement.Output {
+
+	private static final long TICK_MS = 25;
+
+	/** Low enough for evictions and full lanes. */
+	private static final MailboxLimits LIMITS = new MailboxLimits(25, 1000, 1 << 20, 4, 2);
+
+	final SimulatedNode node;
+
+	final EntitySimulation simulation;
+
+	final SimulatedLocks locks;
+
+	final Routes routes = new Routes(EntitySimulation.TYPE);
+
+	final Mailboxes mailboxes = new Mailboxes(LIMITS, this::wake);
+
+	final HostedType type = this.mailboxes.addType(EntitySimulation.TYPE, 5000);
+
+	/** The token of each instance. */
+	final Map<String, Long> instances = new HashMap<>();
+
+	Hosts hosts;
+
+	int postponed;
+
+	private final Map<String, Turn> turns = new HashMap<>();
+
+	private final Set<Queued> queued = new HashSet<>();
+
+	private final Deque<Runnable> whilePaused = new ArrayDeque<>();
+
+	private final long number;
+
+	private final Placement placement;
+
+	private boolean waking;
+
+	private long resumedAt = Long.MIN_VALUE;
+
+	private int openCalls;
+
+	private Runnable leave;
+
+	private boolean left;
+
+	EntityProcess(SimulatedNode node, EntitySimulation simulation) {
+		this.node = node;
+		this.simulation = simulation;
+		this.number = node.process();
+		this.locks = new SimulatedLocks(this);
+		this.hosts = new Hosts(new NodeId(node.address(), 1), false, Set.of(), Map.of(), List.of());
+		this.placement = new Placement(this.type, this.mailboxes, this.hosts, this, now());
+		node.setBeforeLeaving((leave) -> this.leave = leave);
+		after(TICK_MS, this::tick);
+	}
+
+	long now() {
+		return this.node.monotonicTime();
+	}
+
+	boolean isRunning() {
+		return this.node.isRunning() && this.node.process() == this.number;
+	}
+
+	void after(long millis, Runnable action) {
+		this.simulation.cluster.at(this.simulation.cluster.now() + millis, () -> input(action));
+	}
+
+	void input(Runnable action) {
+		if (isRunning() && this.node.isPaused()) {
+			this.whilePaused.add(action);
+		}
+		else if (isRunning()) {
+			action.run();
+			for (Turn turn = nextTurn(); turn != null; turn = nextTurn()) {
+				check(turn);
+				run(turn);
+			}
+		}
+	}
+
+	private Turn nextTurn() {
+		return this.mailboxes.next(now(), Turn::token);
+	}
+
+	/** Threads resume in any order, so a call may come before the overdue tick. */
+	void onResumed() {
+		this.resumedAt = this.simulation.cluster.now();
+		while (!this.whilePaused.isEmpty()) {
+			input(this.simulation.random.nextBoolean() ? this.whilePaused.removeFirst()
+					: this.whilePaused.removeLast());
+		}
+	}
+
+	void onState(ClusterState state) {
+		input(() -> {
+			this.locks.session.onState(state, now());
+			this.locks.coordinator.onState(state, now());
+			this.hosts = Hosts.of(state, EntitySimulation.TYPE);
+			this.placement.onHosts(this.hosts, now());
+			wake();
+		});
+	}
+
+	void onSettled() {
+		if (this.node.keyTerm() != null) {
+			this.locks.coordinator.onTerm(this.node.keyTerm(), now());
+		}
+	}
+
+	void wake() {
+		if (!this.waking) {
+			this.waking = true;
+			after(this.simulation.random.nextInt(2), () -> {
+				this.waking = false;
+				this.placement.tick(now());
+			});
+		}
+	}
+
+	private void tick() {
+		this.locks.session.tick(now());
+		this.locks.coordinator.tick(now());
+		this.placement.tick(now());
+		this.mailboxes.tick(now());
+		this.queued.forEach((call) -> require(now() < call.deadline(), "a call outlasts its deadline", call));
+		if (this.leave == null) {
+			if (this.hosts.up().contains(this.hosts.self()) && this.openCalls < 50) {
+				this.openCalls++;
+				call("id-" + this.simulation.random.nextInt(EntitySimulation.IDS), 0, () -> this.openCalls--);
+			}
+		}
+		else if (this.openCalls == 0 && !this.left) {
+			this.placement.drain(8000, now());
+			if (this.placement.isDrained()) {
+				this.left = true;
+				this.node.putMetadata(ProcessWatch.RELEASED);
+				// a real node answers the calls that are on their way after it has left
+				after(1000, this.leave);
+				// the process ends even if its node could not leave
+				after(11_000, this.node::crash);
+			}
+		}
+		after(TICK_MS, this::tick);
+	}
+
+	SimulatedCall call(String id, int depth, Runnable onEnd) {
+		return new SimulatedCall(this, id, depth, onEnd);
+	}
+
+	void onCall(SimulatedCall call, long leftMs, Consumer<Reply> onReply) {
+		Queued queued = new Queued(this, call, now() + leftMs, onReply);
+		this.queued.add(queued);
+		this.mailboxes.onCall(this.type, call.id, queued, now());
+	}
+
+	private void check(Turn turn) {
+		String id = turn.mailbox().id();
+		require(this.turns.put(id, turn) == null, "turns overlap", id);
+		if (turn.kind() == Turn.Kind.DISCARD) {
+			return;
+		}
+		require(this.locks.holds(turn.token()), "a turn starts without a lease", id);
+		require(turn.instance().equals(turn.token()), "an instance outlives its token", id);
+		require(turn.token() == this.simulation.tokens.merge(id, turn.token(), Math::max), "a token falls", id);
+		require((this.instances.put(id, turn.token()) == null) == (turn.kind() == Turn.Kind.ACTIVATE),
+				"an activation is missing or repeated", id);
+		require(this.instances.size() <= LIMITS.instances(), "too many instances", id);
+		for (EntityProcess other : this.simulation.running()) {
+			Long token = other.equals(this) ? null : other.instances.get(id);
+			if (token != null) {
+				require(!other.locks.holds(token), "two instances have valid leases", id);
+				require(other.node.isPaused() || other.resumedAt > this.simulation.cluster.now() - 2000,
+						"two instances exist without a pause", id);
+			}
+		}
+	}
+
+	private void run(Turn turn) {
+		SplittableRandom random = this.simulation.random;
+		String id = turn.mailbox().id();
+		turn.interruptWith(() -> after(random.nextInt(1400), () -> end(turn)));
+		if (turn.kind() == Turn.Kind.CALL) {
+			Queued call = (Queued) turn.call();
+			call.call().runs++;
+			require(this.queued.remove(call) && call.call().runs == 1, "a call runs twice", call);
+			require(now() < call.deadline(), "a call starts late", call);
+			if (this.simulation.blocked.contains(id)) {
+				endWhenUnblocked(turn);
+				return;
+			}
+		}
+		if (turn.kind() == Turn.Kind.PASSIVATE && this.simulation.passivationMs > 0) {
+			after(this.simulation.passivationMs, () -> end(turn));
+		}
+		else if (turn.kind() != Turn.Kind.DISCARD && id.startsWith("id-") && random.nextInt(5) == 0) {
+			call("total-" + random.nextInt(3), turn.depth() + 1, () -> after(0, () -> end(turn)));
+		}
+		else {
+			after(random.nextInt(3), () -> end(turn));
+		}
+	}
+
+	private void endWhenUnblocked(Turn turn) {
+		after(TICK_MS,
+				this.simulation.blocked.contains(turn.mailbox().id()) ? () -> endWhenUnblocked(turn) : () -> end(turn));
+	}
+
+	private void end(Turn turn) {
+		if (this.turns.remove(turn.mailbox().id(), turn)) {
+			if (turn.kind() == Turn.Kind.CALL) {
+				((Queued) turn.call()).onReply()
+					.accept(turn.isAborted() ? new Reply.Undelivered(Reason.STOPPED, "interrupted", true)
+							: new Reply.Value(null));
+			}
+			else if (turn.kind() != Turn.Kind.ACTIVATE) {
+				this.instances.remove(turn.mailbox().id());
+			}
+			this.mailboxes.onEnded(turn, null, now());
+		}
+	}
+
+	private void require(boolean condition, String violation, Object subject) {
+		if (!condition) {
+			throw new AssertionError(violation + " at " + this.node.address() + " after "
+					+ this.simulation.cluster.now() + " ms: " + subject);
+		}
+	}
+
+	@Override
+	public ShardLock claim(String name) {
+		return this.locks.claim(name);
+	}
+
+	@Override
+	public void send(NodeId to, ShardAnnouncement announcement) {
+		NodeId self = this.node.id();
+		this.simulation.announcements++;
+		this.simulation.sendUnreliably(this.node, to, (target) -> {
+			target.placement.onAnnouncement(self, announcement, target.now());
+			target.wake();
+		});
+	}
+
+	@Override
+	public void onMovePostponed(Mailbox busy) {
+		this.postponed++;
+	}
+
+	private record Queued(EntityProcess host, SimulatedCall call, long deadline,
+			Consumer<Reply> onReply) implements Call {
+
+		@Override
+		public int depth() {
+			return this.call.depth;
+		}
+
+		@Override
+		public int bytes() {
+			return 100;
+		}
+
+		@Override
+		public boolean isTimer() {
+			return false;
+		}
+
+		@Override
+		public void refuse(Reply reply) {
+			this.host.require(this.host.queued.remove(this), "a call has two outcomes", this);
+			this.onReply.accept(reply);
+		}
+
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.clusterboot.simulator.entities;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.ownership.ClaimKind;
+import io.clusterboot.internal.ownership.Coordinator;
+import io.clusterboot.internal.ownership.Message;
+import io.clusterboot.internal.ownership.Session;
+import io.clusterboot.internal.ownership.SessionOutput;
+
+/** The session and the coordinator of a process. */
+final class SimulatedLocks {
+
+	final Session session;
+
+	final Coordinator coordinator;
+
+	private final EntityProcess process;
+
+	private final Map<Long, Lock> claims = new HashMap<>();
+
+	SimulatedLocks(EntityProcess process) {
+		this.process = process;
+		long startedAt = process.now();
+		this.session = new Session(process.simulation.random.nextLong(), () -> startedAt, this::perform);
+		this.coordinator = new Coordinator(this::send, process.node::onTokensUsed);
+		process.node.setKeysFree(this.coordinator::areKeysFree);
+	}
+
+	ShardLock claim(String name) {
+		Lock lock = new Lock(this.session.claim(ClaimKind.LOCK, name, this.process.now()));
+		this.claims.put(lock.number, lock);
+		return lock;
+	}
+
+	int claims() {
+		return this.claims.size();
+	}
+
+	/** Whether the lock with a token has a valid lease. */
+	boolean holds(long token) {
+		return this.claims.values().stream().anyMatch((lock) -> lock.token == token && lock.isHeld());
+	}
+
+	private void perform(SessionOutput output) {
+		if (output instanceof SessionOutput.Send send) {
+			send(send.to(), send.report());
+		}
+		else if (output instanceof SessionOutput.Granted granted) {
+			this.claims.get(granted.claim()).token = granted.token();
+			this.process.wake();
+		}
+		else if (output instanceof SessionOutput.Lost lost) {
+			this.claims.get(lost.claim()).lost = true;
+			this.process.wake();
+		}
+	}
+
+	private void send(NodeId to, Message message) {
+		NodeId self = this.process.node.id();
+		this.process.simulation.sendUnreliably(this.process.node, to, (target) -> target.locks.receive(self, message));
+	}
+
+	private void receive(NodeId from, Message message) {
+		if (message instanceof Message.Report report) {
+			this.coordinator.onReport(from, report, this.process.now());
+		}
+		else if (message instanceof Message.Answer answer) {
+			this.session.onAnswer(from, answer, this.process.now());
+		}
+		else if (message instanceof Message.Registration registration) {
+			this.session.onRegistration(from, registration, this.process.now());
+		}
+		else if (!this.process.simulation.losesHandovers) {
+			this.coordinator.onHandover((Message.Handover) message, this.process.now());
+		}
+	}
+
+	private final class Lock implements ShardLock {
+
+		private final long number;
+
+		private long token;
+
+		private boolean lost;
+
+		private Lock(long number) {
+			this.number = number;
+		}
+
+		@Override
+		public long token() {
+			return this.token;
+		}
+
+		@Override
+		public boolean isHeld() {
+			return this.token != 0 && !this.lost
+					&& SimulatedLocks.this.session.isValid(SimulatedLocks.this.process.now());
+		}
+
+		@Override
+		public boolean isLost() {
+			return this.lost;
+		}
+
+		@Override
+		public void release() {
+			SimulatedLocks.this.session.release(this.number, null, SimulatedLocks.this.process.now());
+			SimulatedLocks.this.claims.remove(this.number);
+		}
+
+	}
+
+}
