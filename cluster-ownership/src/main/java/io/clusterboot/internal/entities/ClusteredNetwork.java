@@ -212,6 +212,11 @@ final class ClusteredNetwork implements EntityNetwork {
 		}
 
 		@Override
+		public boolean hasLease() {
+			return this.claim.hasLease();
+		}
+
+		@Override
 		public boolean isLost() {
 			return this.claim.isLost();
 		}

@@ -148,7 +148,7 @@ final class EntityCaller {
 		private String whyNoHost() {
 			if (this.host != null) {
 				return "no host has taken the call. The last choice, " + this.host.address()
-						+ ", drains, accepts no connection, or names a holder that this node cannot reach";
+						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this node cannot reach";
 			}
 			if (!EntityCaller.this.network.isMember()) {
 				return "this node is in no cluster";

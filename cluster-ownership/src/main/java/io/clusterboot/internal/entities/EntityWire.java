@@ -123,7 +123,7 @@ final class EntityWire {
 			.setVersion(announcement.version())
 			.setSeen(announcement.seen())
 			.setUnconfirmed(announcement.unconfirmed())
-			.setDraining(content.draining())
+			.setRefusing(content.refusing())
 			.setHeld(ByteString.copyFrom(content.held().toByteArray()))
 			.setOffered(ByteString.copyFrom(content.offered().toByteArray()))
 			.setAccepted(ByteString.copyFrom(content.accepted().toByteArray()))
@@ -132,7 +132,7 @@ final class EntityWire {
 
 	static ShardAnnouncement fromWire(EntityAnnouncement wire) {
 		return new ShardAnnouncement(wire.getVersion(), wire.getSeen(), wire.getUnconfirmed(),
-				new ShardAnnouncement.Content(wire.getDraining(), shards(wire.getHeld()), shards(wire.getOffered()),
+				new ShardAnnouncement.Content(wire.getRefusing(), shards(wire.getHeld()), shards(wire.getOffered()),
 						shards(wire.getAccepted())));
 	}
 

@@ -90,6 +90,11 @@ final class LocalNetwork implements EntityNetwork {
 		}
 
 		@Override
+		public boolean hasLease() {
+			return true;
+		}
+
+		@Override
 		public boolean isLost() {
 			return false;
 		}

@@ -34,12 +34,12 @@ final class ShardLog {
 		}
 		if (present.shardsMoved() > this.logged.shardsMoved()) {
 			Loggers.ENTITIES.info(
-					"Shards released: {} of {}. Their entities were passivated. This member holds {} of {}",
+					"Shards released: {} of type {}, for a rebalance or because this member stops. It now holds {} of {}",
 					present.shardsMoved() - this.logged.shardsMoved(), present.type(), present.shards(), Shards.COUNT);
 		}
 		if (present.shardsLost() > this.logged.shardsLost()) {
 			Loggers.ENTITIES.warn(
-					"Shards lost: {} of {}. The leader did not renew their lease in time, or this process was paused or stops. "
+					"Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
 							+ "Their entities were interrupted and discarded, and start again with their next call",
 					present.shardsLost() - this.logged.shardsLost(), present.type());
 		}

@@ -51,6 +51,10 @@ public final class ShardClaim implements ClaimListener {
 		return this.token != 0 && this.runtime.isValid() && !this.lost;
 	}
 
+	public boolean hasLease() {
+		return this.runtime.isValid();
+	}
+
 	public boolean isLost() {
 		return this.lost;
 	}

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
@@ -80,6 +81,24 @@ class EntitiesTests {
 			assertThat(calls).allMatch((call) -> call.outcome instanceof Reply.Value && call.millis < 1000 + QUICK_MS);
 			assertQuick(calls.stream().filter((call) -> Shards.of(call.id) != shard).toList());
 			this.entities.blocked.clear();
+			assertConverges();
+		});
+	}
+
+	@Test
+	void othersServeTheShardsOfAHostThatGetsNoLease() {
+		forSeeds(1, 4, () -> {
+			NodeId leader = this.cluster.node(0).state().leader();
+			this.entities.withoutLeader = this.cluster.nodes()
+				.stream()
+				.filter((node) -> !node.id().equals(leader))
+				.findFirst()
+				.orElseThrow();
+			this.cluster.runFor(12_000);
+			this.entities.calls.clear();
+			this.cluster.runFor(20_000);
+			assertQuick(endedCalls());
+			this.entities.withoutLeader = null;
 			assertConverges();
 		});
 	}

@@ -47,6 +47,9 @@ final class EntitySimulation implements SimulationListener {
 
 	long passivationMs;
 
+	/** A node whose messages about locks are lost, although it is reachable. */
+	SimulatedNode withoutLeader;
+
 	private final Map<SimulatedNode, EntityProcess> processes = new LinkedHashMap<>();
 
 	private final Map<List<Integer>, Long> lastArrival = new HashMap<>();

@@ -60,6 +60,9 @@ final class SimulatedLocks {
 	}
 
 	private void send(NodeId to, Message message) {
+		if (this.process.node.equals(this.process.simulation.withoutLeader)) {
+			return;
+		}
 		NodeId self = this.process.node.id();
 		this.process.simulation.sendUnreliably(this.process.node, to, (target) -> target.locks.receive(self, message));
 	}
@@ -100,6 +103,11 @@ final class SimulatedLocks {
 		public boolean isHeld() {
 			return this.token != 0 && !this.lost
 					&& SimulatedLocks.this.session.isValid(SimulatedLocks.this.process.now());
+		}
+
+		@Override
+		public boolean hasLease() {
+			return SimulatedLocks.this.session.isValid(SimulatedLocks.this.process.now());
 		}
 
 		@Override

@@ -47,6 +47,17 @@ public final class Placement {
 	 */
 	private static final long ABORT_MS = 2000;
 
+	/**
+	 * After this time without a lease, a host takes no shards. An election takes less.
+	 */
+	private static final long NO_LEASE_MS = 3000;
+
+	/** All hosts have a lease again within this time after the first one. */
+	private static final long RECOVERY_MS = 1000;
+
+	/** Spreads the activations of a rebalance, whose target has often just started. */
+	private static final long OFFER_PAUSE_MS = 50;
+
 	private static final int MAX_MOVES = 8;
 
 	private final HostedType type;
@@ -62,7 +73,15 @@ public final class Placement {
 
 	private final @Nullable NodeId[] preferred = new NodeId[Shards.COUNT];
 
-	private long stableAt;
+	private long candidatesSince;
+
+	private long offerAt = Long.MIN_VALUE;
+
+	/** When this host last had a lease, or needed none. */
+	private long leaseAt;
+
+	/** A private claim while this host has no lease, by which it notices the next one. */
+	private @Nullable ShardLock leaseProbe;
 
 	private boolean draining;
 
@@ -79,6 +98,7 @@ public final class Placement {
 		this.type = type;
 		this.mailboxes = mailboxes;
 		this.output = output;
+		this.leaseAt = now;
 		this.peers = new PeerHosts(hosts, output::send);
 		updateCandidates(now);
 	}
@@ -130,11 +150,11 @@ public final class Placement {
 		Hosts hosts = this.peers.hosts();
 		List<NodeId> candidates = hosts.up()
 			.stream()
-			.filter((host) -> !(host.equals(hosts.self()) ? this.draining : this.peers.of(host).draining()))
+			.filter((host) -> !(host.equals(hosts.self()) ? refusesShards() : this.peers.of(host).refusing()))
 			.toList();
 		if (!candidates.equals(this.candidates)) {
 			this.candidates = candidates;
-			this.stableAt = now + STABLE_MS;
+			this.candidatesSince = now;
 			Arrays.fill(this.preferred, null);
 		}
 	}
@@ -148,6 +168,7 @@ public final class Placement {
 
 	/** Does what is due. Call it after inputs, after a change of a lock, and often. */
 	public void tick(long now) {
+		watchLease(now);
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
 			Shard.State before;
@@ -164,10 +185,40 @@ public final class Placement {
 			this.changed = false;
 			this.accepted = accepted;
 			BitSet held = shards(Shard::isOwned);
-			this.peers.update((peer) -> new ShardAnnouncement.Content(this.draining, held,
+			this.peers.update((peer) -> new ShardAnnouncement.Content(refusesShards(), held,
 					shards((shard) -> peer.equals(shard.successor)), accepted));
 		}
 		this.peers.flush(now);
+	}
+
+	/**
+	 * A host that callers reach may not reach the leader. It must then send them to
+	 * others, or the shards that prefer it would have no holder.
+	 */
+	private void watchLease(long now) {
+		ShardLock probe = this.leaseProbe;
+		ShardLock any = (probe != null) ? probe
+				: this.type.shards.stream()
+					.filter((shard) -> shard.lock != null)
+					.findFirst()
+					.map(Shard::lock)
+					.orElse(null);
+		if (any == null || any.hasLease() || this.draining || (probe != null && probe.isLost())) {
+			this.leaseAt = now;
+		}
+		if ((now >= this.leaseAt + NO_LEASE_MS) != (probe != null)) {
+			if (probe != null) {
+				probe.release();
+			}
+			this.leaseProbe = (probe != null) ? null
+					: this.output.claim(this.type.name + "/" + this.peers.hosts().self());
+			this.changed = true;
+			updateCandidates(now);
+		}
+	}
+
+	private boolean refusesShards() {
+		return this.draining || this.leaseProbe != null;
 	}
 
 	private void step(Shard shard, long now) {
@@ -197,7 +248,7 @@ public final class Placement {
 	}
 
 	private boolean mayClaim(Shard shard) {
-		return !this.draining && (this.peers.isOffered(shard.number) || this.peers.holder(shard.number) == null);
+		return !refusesShards() && (this.peers.isOffered(shard.number) || this.peers.holder(shard.number) == null);
 	}
 
 	private void stepClaiming(Shard shard, long now) {
@@ -260,12 +311,14 @@ public final class Placement {
 
 	private void offerShards(long now) {
 		for (Shard shard : this.type.shards) {
-			boolean due = this.draining || now >= Math.max(this.stableAt, shard.until);
+			boolean due = this.draining
+					|| (now >= this.candidatesSince + STABLE_MS && now >= shard.until && now >= this.offerAt);
 			if (due && this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null) {
 				NodeId preferred = preferredHost(shard);
 				if (preferred != null && !preferred.equals(this.peers.hosts().self())) {
 					setSuccessor(shard, preferred);
 					shard.until = now + OFFER_MS;
+					this.offerAt = now + OFFER_PAUSE_MS;
 				}
 			}
 		}
@@ -274,8 +327,10 @@ public final class Placement {
 	private void updateRedirect(Shard shard, long now) {
 		Reply.Redirect redirect = null;
 		NodeId holder = this.peers.holder(shard.number);
-		if (!shard.isOwned() && (holder != null || this.draining)) {
-			NodeId next = (holder != null) ? holder : preferredHost(shard);
+		if (!shard.isOwned() && (holder != null || refusesShards())) {
+			// the first host that has a lease after an outage must not get all shards
+			boolean settled = this.draining || now >= this.candidatesSince + RECOVERY_MS;
+			NodeId next = (holder == null && settled) ? preferredHost(shard) : holder;
 			redirect = new Reply.Redirect((next != null) ? next.address() : null);
 		}
 		if (!Objects.equals(redirect, shard.redirect)) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Routes {
 
-	private static final long LONGEST_PAUSE_MS = 100;
+	private static final long LONGEST_PAUSE_MS = 250;
 
 	private final String type;
 

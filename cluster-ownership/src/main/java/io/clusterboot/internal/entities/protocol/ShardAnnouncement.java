@@ -16,12 +16,12 @@ public record ShardAnnouncement(long version, long seen, boolean unconfirmed, Co
 	/**
 	 * The state of a host. The sets of shards must not be changed.
 	 *
-	 * @param draining whether it takes no further shards
+	 * @param refusing whether it takes no further shards, as it drains or has no lease
 	 * @param held the shards that it holds
 	 * @param offered the shards that it wants to hand over to the receiver
 	 * @param accepted the shards that it gets as soon as their holder releases them
 	 */
-	public record Content(boolean draining, BitSet held, BitSet offered, BitSet accepted) {
+	public record Content(boolean refusing, BitSet held, BitSet offered, BitSet accepted) {
 
 		static final Content EMPTY = new Content(false, new BitSet(), new BitSet(), new BitSet());
 

@@ -9,6 +9,9 @@ public interface ShardLock {
 	/** Whether the lease is valid at this moment, so that work may start. */
 	boolean isHeld();
 
+	/** Whether a leader renews the lease of this process, even if the claim waits. */
+	boolean hasLease();
+
 	/**
 	 * Whether the claim has ended without a release, so that work must be interrupted.
 	 */

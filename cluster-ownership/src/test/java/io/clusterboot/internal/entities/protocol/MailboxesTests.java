@@ -314,6 +314,11 @@ class MailboxesTests {
 		}
 
 		@Override
+		public boolean hasLease() {
+			return MailboxesTests.this.leaseValid;
+		}
+
+		@Override
 		public boolean isLost() {
 			return this.lost;
 		}
