@@ -3,6 +3,7 @@ package io.clusterboot.internal.entities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +14,10 @@ import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.entities.EntityTimer;
 import io.clusterboot.internal.entities.EntityNodes.Node;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
+import io.clusterboot.internal.entities.v1.EntityRequest;
+import io.clusterboot.internal.entities.v1.EntityResponse;
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -225,6 +229,19 @@ class EntityRuntimeTests {
 		caller.cluster.down(before.address()).join();
 		EntityNodes.await(() -> caller.cluster.state().member(before).isEmpty());
 		assertThat(caller.call("a", (probe) -> probe.node.cluster.self().equals(before))).isEqualTo("false");
+	}
+
+	@Test
+	void aHostRefusesMalformedRequests() {
+		Node host = this.nodes.startHost();
+		for (EntityRequest request : List.of(EntityRequest.getDefaultInstance(),
+				EntityRequest.newBuilder().setId("a").setDepth(-1).build())) {
+			EntityResponse response = host.messenger
+				.<EntityResponse>ask(host.cluster.self(), InternalHandlers.ENTITIES, request, Map.of(),
+						EntityResponse.class, Duration.ofSeconds(10))
+				.join();
+			assertThat(response.getUndelivered().getReason()).isEqualTo("MALFORMED");
+		}
 	}
 
 	@Test
