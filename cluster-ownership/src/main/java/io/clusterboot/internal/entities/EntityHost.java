@@ -208,9 +208,9 @@ final class EntityHost {
 				this.placement.onHosts(hosts, now);
 				this.placement.tick(now);
 				EntityStatistics statistics = this.state.statistics();
-				boolean drained = this.placement.isDrained();
-				EntityHost.this.workers.later.execute(() -> this.shardLog.update(statistics, drained, now));
-				return drained;
+				boolean draining = this.placement.isDraining();
+				EntityHost.this.workers.later.execute(() -> this.shardLog.update(statistics, draining, now));
+				return this.placement.isDrained();
 			});
 		}
 

@@ -22,20 +22,21 @@ final class ShardLog {
 
 	/**
 	 * Handles the present state.
-	 * @param drained whether no further change follows
+	 * @param draining whether this host gives up all shards
 	 */
-	void update(EntityStatistics present, boolean drained, long now) {
+	void update(EntityStatistics present, boolean draining, long now) {
 		if (present.shardsMoved() != this.last.shardsMoved() || present.shardsLost() != this.last.shardsLost()) {
 			this.changedAt = now;
 		}
 		this.last = present;
+		boolean drained = draining && present.shards() == 0;
 		if (!drained && now - this.changedAt < QUIET_MS) {
 			return;
 		}
 		if (present.shardsMoved() > this.logged.shardsMoved()) {
-			Loggers.ENTITIES.info(
-					"Shards released: {} of type {}, for a rebalance or because this member stops. It now holds {} of {}",
-					present.shardsMoved() - this.logged.shardsMoved(), present.type(), present.shards(), Shards.COUNT);
+			Loggers.ENTITIES.info("Shards released: {} of type {}, {}. This member now holds {} of {}",
+					present.shardsMoved() - this.logged.shardsMoved(), present.type(),
+					draining ? "to go out of service" : "for a rebalance", present.shards(), Shards.COUNT);
 		}
 		if (present.shardsLost() > this.logged.shardsLost()) {
 			Loggers.ENTITIES.warn(

@@ -140,6 +140,10 @@ public final class Placement {
 		this.type.shards.forEach((shard) -> updateRedirect(shard, now));
 	}
 
+	public boolean isDraining() {
+		return this.draining;
+	}
+
 	/** Whether this host has drained, and has neither locks nor instances. */
 	public boolean isDrained() {
 		return this.draining && this.type.shards.stream()
