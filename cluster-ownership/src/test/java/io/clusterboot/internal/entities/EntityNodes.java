@@ -165,7 +165,7 @@ final class EntityNodes implements AutoCloseable {
 
 		final EntityRuntime entities;
 
-		private final ShutdownSequence shutdown;
+		final ShutdownSequence shutdown;
 
 		private final MessagingServices messaging;
 

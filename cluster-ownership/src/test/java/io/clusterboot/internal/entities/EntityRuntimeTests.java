@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.entities.EntityTimer;
+import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.EntityNodes.Node;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.internal.entities.v1.EntityRequest;
@@ -186,7 +187,7 @@ class EntityRuntimeTests {
 		}
 		stopped.join();
 		assertThat(first.statistics().passivations()).isEqualTo(first.statistics().activations());
-		assertThat(second.statistics().shards()).isGreaterThanOrEqualTo((int) first.statistics().shardsMoved());
+		EntityNodes.await(() -> second.statistics().shards() >= first.statistics().shardsMoved());
 		assertThat(Long.parseLong(caller.call("id-0", (probe) -> probe.context.token()))).isGreaterThan(token);
 	}
 
@@ -200,11 +201,11 @@ class EntityRuntimeTests {
 				(probe) -> this.nodes.events.add("runs") ? new CompletableFuture<>().get() : null);
 		CompletableFuture<String> pending = caller.send("b", (probe) -> never);
 		EntityNodes.await(() -> this.nodes.events.contains("runs") && never.getNumberOfDependents() > 0);
-		host.stop();
+		host.shutdown.stop(ShutdownStage.ENTITIES).join();
 		assertUndelivered(blocking, Reason.STOPPED, true);
 		assertUndelivered(pending, Reason.STOPPED, true);
-		assertThat(never).isCancelled();
-		assertThat(this.nodes.events).contains("destroy a").doesNotContain("passivate a", "passivate b");
+		EntityNodes.await(() -> never.isCancelled() && host.statistics().entities() == 0);
+		assertThat(this.nodes.events).contains("destroy a", "destroy b").doesNotContain("passivate a", "passivate b");
 	}
 
 	@Test
