@@ -15,6 +15,7 @@ import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
+import io.clusterboot.internal.spring.entities.UnhostedEntityCheck;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
@@ -66,6 +67,11 @@ public final class ClusterEntitiesAutoConfiguration {
 	@Bean
 	static EntityGuard clusterEntityGuard() {
 		return new EntityGuard();
+	}
+
+	@Bean
+	static UnhostedEntityCheck clusterUnhostedEntityCheck(ConfigurableApplicationContext context) {
+		return new UnhostedEntityCheck(context);
 	}
 
 	@Bean

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -39,6 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.local;
 import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.member;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests for what fails the start of an application with entities. */
 class InvalidEntityTests {
@@ -88,6 +90,43 @@ class InvalidEntityTests {
 	void refusesAnEntityOfAParentContext() {
 		new ApplicationContextRunner().withUserConfiguration(Counting.class)
 			.run((parent) -> assertRefused(local().withParent(parent.getSourceApplicationContext()), "parent context"));
+	}
+
+	@Test
+	void refusesAnEntityOfAGrandparentContext() {
+		new ApplicationContextRunner().withUserConfiguration(Counting.class)
+			.run((root) -> childOf(root)
+				.run((parent) -> assertRefused(local().withParent(parent.getSourceApplicationContext()),
+						"cannot host it")));
+	}
+
+	@Test
+	void refusesAnEntityOfAChildContext() {
+		local(Counting.class).run((parent) -> {
+			childOf(parent).run((child) -> assertThat(child).hasNotFailed());
+			assertRefused(childOf(parent).withUserConfiguration(Twin.class), "cannot host it");
+		});
+	}
+
+	@Test
+	void refusesAnEntityOfASiblingContext() {
+		new ApplicationContextRunner().run((root) -> local().withParent(root.getSourceApplicationContext())
+			.run((sibling) -> assertRefused(childOf(root).withUserConfiguration(Counting.class), "cannot host it")));
+	}
+
+	@Test
+	void explainsHowASearchForBeansSkipsEntities() {
+		local(Counting.class).run((context) -> {
+			assertThatThrownBy(() -> context.getBeansOfType(Object.class))
+				.hasMessageContaining("getBeansOfType(type, false, true)");
+			assertThat(context.getBeansOfType(Object.class, false, true).values())
+				.hasAtLeastOneElementOfType(Journal.class)
+				.doesNotHaveAnyElementsOfTypes(Counter.class);
+		});
+	}
+
+	private static ApplicationContextRunner childOf(AssertableApplicationContext parent) {
+		return new ApplicationContextRunner().withParent(parent.getSourceApplicationContext());
 	}
 
 	private static void assertRefused(ApplicationContextRunner runner, String problem) {

@@ -37,7 +37,7 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		return !find(beans).isEmpty();
 	}
 
-	private static List<EntityDefinition> find(ConfigurableListableBeanFactory beans) {
+	static List<EntityDefinition> find(ConfigurableListableBeanFactory beans) {
 		List<EntityDefinition> found = new ArrayList<>();
 		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = beans.getType(name, false);
@@ -55,12 +55,6 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent
-				&& parent.getBeanNamesForType(EntityGuard.class, true, false).length == 0 && hasEntities(parent)) {
-			throw find(parent).get(0)
-				.invalid("is in a parent context, which cannot host it",
-						"Move it to the context that has the auto-configuration");
-		}
 		this.definitions = find(beans);
 		Map<String, EntityDefinition> byName = new TreeMap<>();
 		for (EntityDefinition entity : this.definitions) {
@@ -104,9 +98,11 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		}
 		else if (!this.otherClasses.contains(bean.getClass())) {
 			if (annotationOf(bean.getClass()) != null) {
+				boolean declared = this.definitions.stream().anyMatch((entity) -> entity.beanName().equals(beanName));
 				throw new InvalidEntityException(bean.getClass(),
-						"is requested as the bean '" + beanName + "', which would have no id and no mailbox",
-						"Let component scanning or @Import find the class, and call it through ClusterEntities.get");
+						"is requested as the bean '" + beanName + "', which would have no id and no mailbox", declared
+								? "Call it through ClusterEntities.get. A search for beans must skip prototypes, as getBeansOfType(type, false, true) does"
+								: "Let component scanning or @Import find the class, and call it through ClusterEntities.get");
 			}
 			this.otherClasses.add(bean.getClass());
 		}

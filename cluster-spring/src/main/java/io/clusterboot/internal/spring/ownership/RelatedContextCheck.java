@@ -97,7 +97,7 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 	}
 
 	/** Returns the ancestors of a context, and their other descendants. */
-	private static List<ConfigurableApplicationContext> relatives(ApplicationContext context) {
+	public static List<ConfigurableApplicationContext> relatives(ApplicationContext context) {
 		if (context.getParent() == null) {
 			return List.of();
 		}
@@ -115,7 +115,8 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 		return relatives;
 	}
 
-	private static ApplicationContext root(ApplicationContext context) {
+	/** Returns the topmost ancestor of a context, or else the context itself. */
+	public static ApplicationContext root(ApplicationContext context) {
 		ApplicationContext parent = context.getParent();
 		return (parent != null) ? root(parent) : context;
 	}

@@ -1,0 +1,64 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.util.List;
+
+import io.clusterboot.internal.spring.ownership.RelatedContextCheck;
+
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Fails the start if a related context declares an entity that it cannot host, as an
+ * {@link EntityGuard} sees only its own context.
+ */
+public final class UnhostedEntityCheck implements BeanFactoryPostProcessor {
+
+	private final ApplicationContext context;
+
+	public UnhostedEntityCheck(ApplicationContext context) {
+		this.context = context;
+	}
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		RelatedContextCheck.relatives(this.context).forEach(UnhostedEntityCheck::verify);
+		if (RelatedContextCheck.root(this.context) instanceof ConfigurableApplicationContext root) {
+			root.addApplicationListener(LaterContexts.INSTANCE);
+		}
+	}
+
+	private static void verify(ConfigurableApplicationContext context) {
+		if (context.isActive() && context.getBeanNamesForType(EntityGuard.class, true, false).length == 0) {
+			List<EntityDefinition> entities = EntityGuard.find(context.getBeanFactory());
+			if (!entities.isEmpty()) {
+				throw entities.get(0)
+					.invalid("is in a child, sibling or parent context, which cannot host it",
+							"Move it to the context that has the auto-configuration");
+			}
+		}
+	}
+
+	/** The root context receives the events of all its descendants. */
+	private enum LaterContexts implements ApplicationListener<ContextRefreshedEvent> {
+
+		INSTANCE;
+
+		@Override
+		public void onApplicationEvent(ContextRefreshedEvent event) {
+			if (event.getApplicationContext() instanceof ConfigurableApplicationContext started) {
+				verify(started);
+			}
+		}
+
+		@Override
+		public boolean supportsAsyncExecution() {
+			return false;
+		}
+
+	}
+
+}
