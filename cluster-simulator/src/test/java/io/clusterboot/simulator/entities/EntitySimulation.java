@@ -47,7 +47,7 @@ final class EntitySimulation implements SimulationListener {
 
 	long passivationMs;
 
-	/** A node whose messages about locks are lost, although it is reachable. */
+	/** A node whose messages to the leader about locks and shards are lost. */
 	SimulatedNode withoutLeader;
 
 	private final Map<SimulatedNode, EntityProcess> processes = new LinkedHashMap<>();
@@ -89,6 +89,9 @@ final class EntitySimulation implements SimulationListener {
 	}
 
 	void sendUnreliably(SimulatedNode from, NodeId to, Consumer<EntityProcess> delivery) {
+		if (from.equals(this.withoutLeader) && to.equals(from.state().leader())) {
+			return;
+		}
 		int fate = this.unreliable ? this.random.nextInt(50) : -1;
 		if (fate == 0 || fate == 1) {
 			transmit(from, to, delivery, this.cluster.now() + this.random.nextInt(20_000));

@@ -60,9 +60,6 @@ final class SimulatedLocks {
 	}
 
 	private void send(NodeId to, Message message) {
-		if (this.process.node.equals(this.process.simulation.withoutLeader)) {
-			return;
-		}
 		NodeId self = this.process.node.id();
 		this.process.simulation.sendUnreliably(this.process.node, to, (target) -> target.locks.receive(self, message));
 	}

@@ -89,6 +89,7 @@ public final class Mailboxes {
 		Shard shard = type.shards.get(Shards.of(id));
 		if (shard.redirect != null) {
 			call.refuse(shard.redirect);
+			shard.onRedirected(now);
 			return;
 		}
 		Mailbox mailbox = shard.mailboxes.computeIfAbsent(id, (absent) -> new Mailbox(shard, id));

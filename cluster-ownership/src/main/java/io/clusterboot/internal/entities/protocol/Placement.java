@@ -235,7 +235,7 @@ public final class Placement {
 		}
 		switch (shard.state) {
 			case FREE -> {
-				if (now >= shard.until && (shard.queued > 0 || this.peers.isOffered(shard.number)) && mayClaim(shard)) {
+				if (now >= shard.until && wants(shard, now)) {
 					shard.lock = this.output.claim(this.type.name + "/" + shard.number);
 					enter(shard, Shard.State.CLAIMING, now, now);
 				}
@@ -251,8 +251,14 @@ public final class Placement {
 		}
 	}
 
-	private boolean mayClaim(Shard shard) {
-		return !refusesShards() && (this.peers.isOffered(shard.number) || this.peers.holder(shard.number) == null);
+	/**
+	 * An announcement may be outdated for as long as a cut lasts, so in doubt the lock
+	 * decides.
+	 */
+	private boolean wants(Shard shard, long now) {
+		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING;
+		return !refusesShards() && (this.peers.isOffered(shard.number) || shard.keepsRedirecting(now)
+				|| (called && this.peers.holder(shard.number) == null));
 	}
 
 	private void stepClaiming(Shard shard, long now) {
@@ -263,7 +269,7 @@ public final class Placement {
 			releaseProbe(shard);
 			enter(shard, Shard.State.SERVING, now, now);
 		}
-		else if (!mayClaim(shard)) {
+		else if (!wants(shard, now)) {
 			release(shard, now, now);
 		}
 		else if (shard.probe == null && this.peers.isOffered(shard.number)) {

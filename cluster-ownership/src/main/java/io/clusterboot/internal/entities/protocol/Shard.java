@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Shard {
 
+	/** A caller that finds no holder returns within this time. */
+	private static final long RETURN_MS = 1000;
+
 	final HostedType type;
 
 	final int number;
@@ -55,6 +58,10 @@ final class Shard {
 
 	int pendingTurns;
 
+	private long redirectsSince;
+
+	private long redirectsUntil = Long.MIN_VALUE;
+
 	int instances;
 
 	int queued;
@@ -76,6 +83,16 @@ final class Shard {
 
 	boolean isOwned() {
 		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
+	}
+
+	void onRedirected(long now) {
+		this.redirectsSince = (now < this.redirectsUntil) ? this.redirectsSince : now;
+		this.redirectsUntil = now + RETURN_MS;
+	}
+
+	/** Whether callers keep returning, so that the known holder may be outdated. */
+	boolean keepsRedirecting(long now) {
+		return now < this.redirectsUntil && now >= this.redirectsSince + 2 * RETURN_MS;
 	}
 
 	void countTurn(int depth, int change) {
