@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
+import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +63,10 @@ class LockReasonsTests {
 	@Test
 	@Tag("slow")
 	void aMemberWithoutALeaderDoesNotReportAnotherHolder() throws Exception {
-		ClusterNode seed = this.nodes.start(Duration.ZERO);
+		// With another bind host, a refused connection proves no crash. Otherwise the
+		// second node would lead after 1 s.
+		ClusterNode seed = this.nodes
+			.start(ClusterSettings.builder().bindHost("localhost").shutdownTimeout(Duration.ZERO));
 		ClusterNode node = this.nodes.start(Duration.ZERO);
 		node.locks().acquire("first", LONG).close();
 		seed.close();

@@ -14,7 +14,10 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 
-/** Real nodes of one cluster in this process. The first one is the seed node. */
+/**
+ * Real nodes of one cluster in this process. The first one is the seed node and the
+ * leader.
+ */
 final class TestNodes implements AutoCloseable {
 
 	private static final NodeAddress ANY_PORT = new NodeAddress("127.0.0.1", 0);
@@ -26,14 +29,13 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	ClusterNode start(Duration shutdownTimeout) {
+		return start(ClusterSettings.builder().shutdownTimeout(shutdownTimeout));
+	}
+
+	ClusterNode start(ClusterSettings.Builder settings) {
 		List<NodeAddress> seedNodes = this.nodes.isEmpty() ? List.of()
 				: List.of(this.nodes.get(0).cluster().self().address());
-		ClusterNode node = ClusterNode.start(ClusterSettings.builder()
-			.name("ownership")
-			.address(ANY_PORT)
-			.seedNodes(seedNodes)
-			.shutdownTimeout(shutdownTimeout)
-			.build());
+		ClusterNode node = ClusterNode.start(settings.name("ownership").address(ANY_PORT).seedNodes(seedNodes).build());
 		this.nodes.add(node);
 		await("the node is UP",
 				() -> node.cluster()
@@ -41,6 +43,8 @@ final class TestNodes implements AutoCloseable {
 					.selfMember()
 					.filter((member) -> member.status() == MemberStatus.UP)
 					.isPresent());
+		// a node that joins before the first election wins it if its port is lower
+		await("there is a leader", () -> node.cluster().state().leader() != null);
 		return node;
 	}
 
