@@ -18,6 +18,7 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
@@ -127,7 +128,6 @@ class ClusterOverGrpcTests {
 		this.cluster.form(3);
 		ClusterRuntime downed = this.cluster.node(2);
 		NodeId before = downed.self();
-		this.cluster.await("primary", () -> this.cluster.node(0).state().isPrimary());
 		assertThat(this.cluster.node(0).down(before.address())).succeedsWithin(Duration.ofSeconds(5));
 		this.cluster.await("a new incarnation", () -> downed.self().incarnation() > before.incarnation());
 		this.cluster.awaitAgreement(3);
@@ -145,6 +145,8 @@ class ClusterOverGrpcTests {
 		this.cluster.awaitAgreement(3);
 		assertThat(restarted.self().incarnation()).isGreaterThan(before.incarnation());
 		assertThat(this.cluster.node(0).state().member(before)).isEmpty();
+		this.cluster.await("the event of the new incarnation", () -> published.stream()
+			.anyMatch((event) -> event instanceof MemberUpEvent up && up.member().id().equals(restarted.self())));
 		List<String> order = published.stream()
 			.filter((event) -> event instanceof MemberEvent change && change.member().address().equals(address))
 			.map((event) -> event.getClass().getSimpleName())

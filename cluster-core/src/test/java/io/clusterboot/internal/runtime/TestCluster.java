@@ -107,7 +107,7 @@ final class TestCluster implements AutoCloseable {
 		return this.nodes.remove(index);
 	}
 
-	/** Waits until all nodes see the same count of UP members and agree. */
+	/** Waits until all nodes see a leader and the same count of UP members, and agree. */
 	void awaitAgreement(int count) {
 		await(count + " UP members everywhere", () -> this.nodes.stream().allMatch((node) -> agrees(node, count)));
 		assertThat(this.nodes).extracting((node) -> node.state().leader()).containsOnly(node(0).state().leader());
@@ -115,7 +115,8 @@ final class TestCluster implements AutoCloseable {
 
 	private boolean agrees(ClusterRuntime node, int count) {
 		ClusterState state = node.state();
-		return state.agreed() && state.members().size() == count
+		// the members of a new cluster agree before its first election
+		return state.agreed() && state.leader() != null && state.members().size() == count
 				&& Objects.equals(state.clusterId(), node(0).state().clusterId())
 				&& state.members()
 					.stream()

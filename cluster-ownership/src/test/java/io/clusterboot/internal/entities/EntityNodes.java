@@ -65,6 +65,8 @@ final class EntityNodes implements AutoCloseable {
 		Node node = new Node();
 		this.nodes.add(node);
 		await(() -> node.cluster.state().selfMember().filter((self) -> self.status() == MemberStatus.UP).isPresent());
+		// so the first node leads, whatever the ports are
+		await(() -> node.cluster.state().leader() != null);
 		return node;
 	}
 

@@ -143,6 +143,7 @@ class CacheInvalidationTests {
 	@Tag("slow")
 	void changeBeforeTheNodeJoinsReachesTheOthersAndACrashClears() {
 		ConfigurableApplicationContext first = start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class));
+		await().until(() -> first.getBean(Cluster.class).state().leader() != null);
 		Prices one = first.getBean(Prices.class);
 		AtomicReference<ConfigurableApplicationContext> second = new AtomicReference<>();
 		assertReaches(one, "a", () -> second.set(start((beans) -> {
