@@ -70,8 +70,14 @@ class EntityFaultsIT {
 			ClusterProcess victim = nodes.get(0);
 			for (Kind kind : kinds) {
 				victim = victims.apply(deployment, victim);
+				bank.awaitShare(victim);
+				int fenced = bank.journal().fencedWrites();
 				applyUntilServiceResumes(deployment, bank, kind, role, victim);
 				recover(deployment, bank);
+				if (kind != Kind.FREEZE) {
+					// Without a pause, the lease alone must prevent a second instance.
+					assertThat(bank.journal().fencedWrites() - fenced).as("writes fenced after a %s", kind).isZero();
+				}
 			}
 			Nemesis nemesis = new Nemesis(deployment, this.seed, true);
 			Instant end = Instant.now().plusSeconds(Integer.getInteger("accounts.seconds", 0));
@@ -87,7 +93,6 @@ class EntityFaultsIT {
 	private static void applyUntilServiceResumes(Deployment deployment, Bank bank, Kind kind, String role,
 			ClusterProcess victim) {
 		List<ClusterProcess> others = deployment.without(victim);
-		bank.awaitShare(victim);
 		System.out.printf("%s %s: %s %s%n", Instant.now(), deployment, kind, victim);
 		Fault fault = switch (kind) {
 			case KILL -> deployment.kill(victim);
