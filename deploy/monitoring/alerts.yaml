@@ -91,12 +91,12 @@ groups:
           summary: "{{ $labels.instance }} of {{ $labels.name }} is {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
           runbook: docs/reference/troubleshooting.md#clustertopicbehind
 
-      # "for" is longer than the range, so one burst, as after a crash, causes no alert.
+      # "for" is more than twice the range, so two bursts, as after a crash and a restart, cause no alert.
       - alert: ClusterEntityCallsRejected
         expr: >
           sum by (namespace, job, name, type) (increase(clusterboot_entity_rejections_total[2m])
             * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
-        for: 3m
+        for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.name }} keeps rejecting calls to entities of the type {{ $labels.type }}"

@@ -1,4 +1,4 @@
-# For "promtool test rules". A value of a series lasts one minute.
+# For "promtool test rules". A value of a series lasts for the interval of its test.
 rule_files: [ ../../../../deploy/monitoring/alerts.yaml ]
 evaluation_interval: 30s
 tests:
@@ -74,3 +74,15 @@ tests:
       - expr: count by (name, type) (max_over_time(ALERTS{alertname="ClusterEntityCallsRejected", alertstate="firing"}[9m]))
         eval_time: 9m
         exp_samples: [ { labels: '{name="shop", type="Hot"}', value: 1 } ]
+
+  - name: two rejected calls 90 s apart cause no alert
+    interval: 15s
+    input_series:
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x36
+      - series: clusterboot_entity_rejections_total{job="pods", namespace="prod", instance="a", type="Rare"}
+        values: 0x7 1x5 2x22
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="ClusterEntityCallsRejected", alertstate="firing"}[9m])
+        eval_time: 9m
+        exp_samples: []
