@@ -31,9 +31,6 @@
 		<module>lighthouse</module>
 		<module>sample-app</module>
 		<module>cluster-system-tests</module>
-		<module>cluster-benchmarks/application-start</module>
-		<module>cluster-benchmarks</module>
-		<module>cluster-benchmarks/scalecube</module>
 	</modules>
 
 	<properties>
@@ -64,6 +61,8 @@
 
 		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
 		<excludedGroups>slow,long</excludedGroups>
+		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
+		<packing.skip>true</packing.skip>
 		<!-- For a start that costs little; the best code pays only after minutes. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 	</properties>
@@ -294,14 +293,52 @@
 
 	<profiles>
 		<profile>
+			<!-- Adds the benchmarks and the executable jars to a plain build. A build without tests is made for them. -->
+			<id>full</id>
+			<activation>
+				<property>
+					<name>skipTests</name>
+				</property>
+			</activation>
+			<modules>
+				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks</module>
+				<module>cluster-benchmarks/scalecube</module>
+			</modules>
+			<properties>
+				<packing.skip>false</packing.skip>
+			</properties>
+		</profile>
+		<profile>
 			<!-- The tests that a plain build leaves out, except for the long ones. -->
 			<id>slow</id>
 			<modules>
 				<module>cluster-system-tests/kotlin-application</module>
+				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks</module>
+				<module>cluster-benchmarks/scalecube</module>
 			</modules>
 			<properties>
 				<groups>slow</groups>
 				<excludedGroups>long</excludedGroups>
+				<packing.skip>false</packing.skip>
+			</properties>
+		</profile>
+		<profile>
+			<!-- With -DexcludedGroups, any test of any module may run. -->
+			<id>chosen-tags</id>
+			<activation>
+				<property>
+					<name>excludedGroups</name>
+				</property>
+			</activation>
+			<modules>
+				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks</module>
+				<module>cluster-benchmarks/scalecube</module>
+			</modules>
+			<properties>
+				<packing.skip>false</packing.skip>
 			</properties>
 		</profile>
 		<profile>
@@ -326,6 +363,7 @@
 			</activation>
 			<properties>
 				<excludedGroups>none</excludedGroups>
+				<packing.skip>false</packing.skip>
 			</properties>
 		</profile>
 		<profile>

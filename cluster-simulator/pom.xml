@@ -80,6 +80,7 @@
 						</goals>
 						<configuration>
 							<mainClass>io.clusterboot.simulator.cli.SimulatorMain</mainClass>
+							<skip>${packing.skip}</skip>
 						</configuration>
 					</execution>
 				</executions>

@@ -79,6 +79,7 @@
 						<configuration>
 							<createDependencyReducedPom>false</createDependencyReducedPom>
 							<outputFile>${project.build.directory}/clusterctl.jar</outputFile>
+							<skip>${packing.skip}</skip>
 							<filters>
 								<filter>
 									<artifact>io.clusterboot:cluster-core</artifact>

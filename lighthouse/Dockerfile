@@ -1,4 +1,4 @@
-# In the directory of the sources, after mvn package: docker build -f lighthouse/Dockerfile -t lighthouse:0.1.0 .
+# In the directory of the sources, after mvn package -DskipTests: docker build -f lighthouse/Dockerfile -t lighthouse:0.1.0 .
 FROM eclipse-temurin:17-jre
 COPY lighthouse/target/lighthouse.jar /lighthouse.jar
 COPY clusterctl/clusterctl clusterctl/target/clusterctl.jar /usr/local/bin/

@@ -87,6 +87,7 @@
 						</goals>
 						<configuration>
 							<mainClass>io.clusterboot.lighthouse.LighthouseApplication</mainClass>
+							<skip>${packing.skip}</skip>
 						</configuration>
 					</execution>
 				</executions>

@@ -1,4 +1,4 @@
-# In the directory of the sources, after mvn package: docker build -f sample-app/Dockerfile -t sample-app:0.1.0 .
+# In the directory of the sources, after mvn package -DskipTests: docker build -f sample-app/Dockerfile -t sample-app:0.1.0 .
 FROM eclipse-temurin:17-jre
 COPY sample-app/target/sample-app.jar /sample-app.jar
 # An extracted jar and a class archive shorten the start and the first requests.

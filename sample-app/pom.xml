@@ -14,6 +14,8 @@
 	<properties>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<spring-boot.run.main-class>io.clusterboot.sample.ThreeNodeDemo</spring-boot.run.main-class>
+		<!-- Otherwise the system tests would be compiled against the executable jar of an earlier build. -->
+		<maven.jar.forceCreation>true</maven.jar.forceCreation>
 	</properties>
 
 	<dependencies>
@@ -66,6 +68,7 @@
 						</goals>
 						<configuration>
 							<mainClass>io.clusterboot.sample.SampleApplication</mainClass>
+							<skip>${packing.skip}</skip>
 							<!-- The system tests depend on the plain classes, not on the executable jar. -->
 							<attach>false</attach>
 						</configuration>

@@ -25,7 +25,7 @@ final class ScaleCubeClassPath {
 			Path libraries = code.resolveSibling("../scalecube/target/lib").normalize();
 			if (!Files.isDirectory(libraries)) {
 				throw new IllegalStateException("The libraries of ScaleCube are missing in " + libraries
-						+ ". Build them with mvn package -pl cluster-benchmarks/scalecube");
+						+ ". Build them with mvn package -DskipTests -pl cluster-benchmarks/scalecube");
 			}
 			return code.resolveSibling("classes") + File.pathSeparator + libraries + File.separator + "*";
 		}
