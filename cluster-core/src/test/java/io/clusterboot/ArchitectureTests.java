@@ -57,7 +57,7 @@ class ArchitectureTests {
 	/** Packages without threads, clocks, input, output or randomness of their own. */
 	private static final String[] PROTOCOL = Stream
 		.concat(Stream.of("io.clusterboot", "io.clusterboot.settings"),
-				Stream.of("state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "node")
+				Stream.of("state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "protocol", "node")
 					.map((name) -> "io.clusterboot.internal." + name))
 		.toArray(String[]::new);
 
@@ -82,12 +82,13 @@ class ArchitectureTests {
 		packages.put("downing", row(API, "state"));
 		packages.put("joining", row(API, "state"));
 		packages.put("gossip", row(API, "state", "overlay"));
-		packages.put("node", row(API, "state", "overlay", "detection", "agreement", "downing", "joining", "gossip"));
-		packages.put("transport", row(API, "state", "joining", "gossip", "node"));
+		packages.put("protocol", row(API, "state", "joining"));
+		packages.put("node", row(API, "state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "protocol"));
+		packages.put("transport", row(API, "state", "joining", "gossip", "protocol", "node"));
 		packages.put("transport.grpc",
-				row(WIRE, API, "logging", "secret", "state", "joining", "gossip", "node", "transport"));
+				row(WIRE, API, "logging", "secret", "state", "joining", "gossip", "protocol", "node", "transport"));
 		packages.put("runtime", row(API, "logging", "state", "overlay", "detection", "agreement", "downing", "joining",
-				"gossip", "node", "transport"));
+				"gossip", "protocol", "node", "transport"));
 		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers();
 		for (String name : packages.keySet()) {
 			table = table.layer(name)

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
 
 /**

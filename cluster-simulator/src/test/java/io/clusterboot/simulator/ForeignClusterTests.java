@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ForeignCluster;
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.OnForeignCluster;
 import io.clusterboot.simulator.cluster.Setup;

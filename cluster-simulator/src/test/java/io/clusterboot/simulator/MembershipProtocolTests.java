@@ -14,7 +14,7 @@ import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;

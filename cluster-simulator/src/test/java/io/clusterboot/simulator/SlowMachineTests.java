@@ -2,7 +2,7 @@ package io.clusterboot.simulator;
 
 import java.util.List;
 
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.ClusterId;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.state.Tables;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.clusterboot.Capability;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 
 /**

@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * The pending calls of a node.

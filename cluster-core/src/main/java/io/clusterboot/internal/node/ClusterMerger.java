@@ -18,6 +18,8 @@ import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.joining.SeedAlias;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.settings.OnForeignCluster;
 

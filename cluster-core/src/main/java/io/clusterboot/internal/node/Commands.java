@@ -6,6 +6,7 @@ import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.state.MemberRecord;
 import org.jspecify.annotations.Nullable;
 

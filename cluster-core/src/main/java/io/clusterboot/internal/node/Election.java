@@ -10,6 +10,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberRecord;

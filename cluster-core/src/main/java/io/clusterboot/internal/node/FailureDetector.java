@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.detection.PhiAccrual;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.ObservationRow;
 import io.clusterboot.settings.FailureDetectorSettings;

@@ -3,6 +3,9 @@ package io.clusterboot.internal.node;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.Rejection;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Digest;
 
 /**

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 import io.clusterboot.internal.gossip.Outbox;
 import io.clusterboot.internal.gossip.Reconciliation;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;

@@ -8,6 +8,8 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.Admission;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

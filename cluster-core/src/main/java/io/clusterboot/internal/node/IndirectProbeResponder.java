@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Frame;
 
 /**
  * Probes subjects on behalf of other members. Times are monotonic ms.

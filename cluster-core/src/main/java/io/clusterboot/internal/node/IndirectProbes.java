@@ -9,6 +9,7 @@ import java.util.TreeSet;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Frame;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,6 +8,7 @@ import io.clusterboot.internal.joining.Admission;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,10 @@ import java.util.TreeSet;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.Greeting;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

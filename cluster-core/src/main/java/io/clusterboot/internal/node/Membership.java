@@ -25,6 +25,7 @@ import io.clusterboot.internal.agreement.TombstoneCollector;
 import io.clusterboot.internal.detection.Judge;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.overlay.Overlay;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.MemberRecord;

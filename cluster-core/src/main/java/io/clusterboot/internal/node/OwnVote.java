@@ -6,6 +6,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Hashes;
 import io.clusterboot.internal.state.KeyVoters;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,8 @@ package io.clusterboot.internal.node;
 import java.time.Duration;
 
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * Acquires, renews and releases the lease of a {@link io.clusterboot.LeaseStore}. Its

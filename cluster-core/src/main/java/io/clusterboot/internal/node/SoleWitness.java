@@ -2,6 +2,8 @@ package io.clusterboot.internal.node;
 
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,6 +12,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.downing.IndirectlyConnected;
 import io.clusterboot.internal.downing.StabilityClock;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 
 /**

@@ -3,6 +3,8 @@ package io.clusterboot.internal.node;
 import io.clusterboot.Capability;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.agreement.Leader;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * Carries the take-over command of an operator to the candidate, which is the member that

@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.internal.joining.Admission;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * The last phase of a node: rejects requests, closes links and completes pending

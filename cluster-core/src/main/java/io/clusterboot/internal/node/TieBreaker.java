@@ -5,6 +5,8 @@ import java.util.List;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,8 @@ import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberRecord;
 import org.jspecify.annotations.Nullable;

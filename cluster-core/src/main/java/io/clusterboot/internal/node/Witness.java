@@ -3,6 +3,8 @@ package io.clusterboot.internal.node;
 import java.time.Duration;
 
 import io.clusterboot.Voter;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import java.util.Objects;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.LeaseResult;
 import org.jspecify.annotations.Nullable;
 
 /** The log lines about the witness. */

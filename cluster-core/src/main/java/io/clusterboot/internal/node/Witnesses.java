@@ -5,6 +5,7 @@ import java.util.Set;
 import io.clusterboot.GroupSettings;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.state.MemberRecord;
 
 /**

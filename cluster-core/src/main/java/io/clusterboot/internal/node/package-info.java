@@ -12,14 +12,14 @@
  * Read in this order:
  * <ul>
  * <li>{@link io.clusterboot.internal.node.MembershipProtocol} with
- * {@link io.clusterboot.internal.node.Input} and
- * {@link io.clusterboot.internal.node.Output}: the interface to the runtime and the
+ * {@link io.clusterboot.internal.protocol.Input} and
+ * {@link io.clusterboot.internal.protocol.Output}: the interface to the runtime and the
  * simulator</li>
  * <li>{@code JoiningPhase}, {@code MemberPhase} and {@code TerminatedPhase}: the three
  * phases of a node</li>
  * <li>{@code Membership}: the state of a member, and the only place that changes it</li>
  * <li>{@code FrameDispatcher}: which component handles which
- * {@link io.clusterboot.internal.node.Frame}</li>
+ * {@link io.clusterboot.internal.protocol.Frame}</li>
  * <li>{@code FailureDetector}, {@code Election}, {@code Leadership},
  * {@code SplitBrainResolver} and {@code Gossiper}: the protocol itself</li>
  * </ul>

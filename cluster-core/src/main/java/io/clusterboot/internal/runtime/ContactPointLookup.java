@@ -19,7 +19,7 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaseResult;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

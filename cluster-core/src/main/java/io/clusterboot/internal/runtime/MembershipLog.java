@@ -18,7 +18,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;

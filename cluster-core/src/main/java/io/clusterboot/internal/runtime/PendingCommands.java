@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 import io.clusterboot.NotMemberException;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 
 /**

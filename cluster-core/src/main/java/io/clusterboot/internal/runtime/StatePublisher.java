@@ -19,7 +19,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.NodeMonitors;
 import org.jspecify.annotations.Nullable;

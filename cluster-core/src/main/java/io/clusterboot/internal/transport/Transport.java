@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import io.clusterboot.BindFailedException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.node.AnnouncedAddresses;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

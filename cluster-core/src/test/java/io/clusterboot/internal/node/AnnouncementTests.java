@@ -8,6 +8,7 @@ import java.util.Set;
 import io.clusterboot.Capability;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -12,6 +12,8 @@ import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;

@@ -9,6 +9,8 @@ import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;
 

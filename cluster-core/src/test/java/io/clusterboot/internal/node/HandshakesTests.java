@@ -5,6 +5,8 @@ import java.util.List;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.Greeting;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;

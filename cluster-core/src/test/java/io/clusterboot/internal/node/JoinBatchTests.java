@@ -13,6 +13,7 @@ import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;

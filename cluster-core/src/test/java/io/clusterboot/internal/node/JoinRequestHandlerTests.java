@@ -12,6 +12,7 @@ import io.clusterboot.internal.joining.IncarnationNumber;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;

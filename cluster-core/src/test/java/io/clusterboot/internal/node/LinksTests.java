@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import java.util.Random;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;

@@ -8,6 +8,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.agreement.TombstoneCollector;
 import io.clusterboot.internal.joining.GroupSummary;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.NodeData;

@@ -9,6 +9,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
 import io.clusterboot.Voter.State;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.internal.state.VoterSet;

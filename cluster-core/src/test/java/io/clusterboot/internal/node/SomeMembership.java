@@ -12,6 +12,7 @@ import io.clusterboot.Evidence;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;

@@ -7,6 +7,7 @@ import java.util.List;
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.MemberRecord;

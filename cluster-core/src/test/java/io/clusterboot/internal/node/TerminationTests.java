@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.Some;

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
-import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
 

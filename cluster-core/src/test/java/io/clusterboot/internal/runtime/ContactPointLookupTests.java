@@ -14,7 +14,7 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.Group;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

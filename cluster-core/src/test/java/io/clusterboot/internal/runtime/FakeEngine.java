@@ -18,9 +18,9 @@ import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.node.Engine;
-import io.clusterboot.internal.node.Input;
 import io.clusterboot.internal.node.KeyTerm;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 

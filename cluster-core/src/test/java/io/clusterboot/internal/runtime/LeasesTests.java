@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaseResult;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import java.util.Map;
 
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.grpc.WireFormat;
 import io.clusterboot.simulator.cluster.NetworkConditions.Acceptance;
 import org.jspecify.annotations.Nullable;

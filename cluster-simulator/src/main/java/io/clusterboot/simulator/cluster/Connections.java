@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

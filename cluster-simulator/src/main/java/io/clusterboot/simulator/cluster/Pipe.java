@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.transport.grpc.WireFormat;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 
 /**
  * The event loop of a process. Input that arrives in the same ms, or while the process is

@@ -6,7 +6,7 @@ import java.util.Objects;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.LeaseResult;
+import io.clusterboot.internal.protocol.LeaseResult;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,9 +6,9 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.LeaseResult;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.LeaseResult;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * Carries requests between the nodes and the store that serves as the witness. All nodes

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

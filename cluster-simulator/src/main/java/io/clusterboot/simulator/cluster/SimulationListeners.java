@@ -7,8 +7,8 @@ import java.util.Set;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.agreement.LeaderActions;
-import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Tables;
 import org.jspecify.annotations.Nullable;
 

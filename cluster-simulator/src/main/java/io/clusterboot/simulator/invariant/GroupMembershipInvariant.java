@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.simulator.cluster.SimulatedCluster;

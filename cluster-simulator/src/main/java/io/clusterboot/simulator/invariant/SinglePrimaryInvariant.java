@@ -6,8 +6,8 @@ import java.util.Map;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.Tables;
 import io.clusterboot.simulator.cluster.SimulatedCluster;

@@ -3,8 +3,8 @@ package io.clusterboot.simulator.run;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;

@@ -10,8 +10,8 @@ import java.util.Set;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Output;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;
 import io.clusterboot.simulator.cluster.SimulatedCluster;

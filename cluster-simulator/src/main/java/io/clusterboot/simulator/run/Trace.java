@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.runtime.StateDifference;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.ObservationRow;

@@ -2,7 +2,7 @@ package io.clusterboot.simulator.run;
 
 import java.util.BitSet;
 
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;

@@ -4,7 +4,7 @@ import java.net.SocketAddress;
 
 import javax.net.ssl.SSLSession;
 
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

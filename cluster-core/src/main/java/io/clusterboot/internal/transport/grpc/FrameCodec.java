@@ -6,7 +6,7 @@ import java.util.List;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.internal.joining.Rejection;
-import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;

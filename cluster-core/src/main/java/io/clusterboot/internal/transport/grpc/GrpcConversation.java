@@ -11,7 +11,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;

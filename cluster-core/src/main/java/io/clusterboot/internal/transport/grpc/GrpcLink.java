@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.joining.Rejection;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.v1.Wire;
 

@@ -6,8 +6,8 @@ import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Input;
 
 /**
  * A request of another node and its one response.

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;

@@ -4,7 +4,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import java.nio.channels.UnresolvedAddressException;
 
 import javax.net.ssl.SSLException;
 
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.KeyQuorum;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.v1.Wire;

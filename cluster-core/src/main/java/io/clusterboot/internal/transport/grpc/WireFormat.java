@@ -2,7 +2,7 @@ package io.clusterboot.internal.transport.grpc;
 
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.protocol.Frame;
 
 /**
  * Encodes and decodes the messages of links and calls without a network, for simulations

@@ -11,7 +11,7 @@ import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Frame;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.SeenSet;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.v1.Wire;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Tag;

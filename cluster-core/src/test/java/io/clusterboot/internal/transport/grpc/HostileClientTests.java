@@ -17,7 +17,7 @@ import java.util.logging.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Input;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;

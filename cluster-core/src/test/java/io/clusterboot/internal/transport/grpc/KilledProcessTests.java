@@ -7,9 +7,9 @@ import java.time.Duration;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.Disconnect;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,9 +1,9 @@
 package io.clusterboot.internal.transport.grpc;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 
 /**
  * A process that a test kills. It accepts every link, and dials the port that is passed

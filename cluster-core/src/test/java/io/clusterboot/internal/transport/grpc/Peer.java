@@ -18,9 +18,9 @@ import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.Request;
-import io.clusterboot.internal.node.Frame;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

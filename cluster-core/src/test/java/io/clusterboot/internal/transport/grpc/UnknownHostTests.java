@@ -8,7 +8,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Disconnect;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 
 import io.clusterboot.BindFailedException;
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.node.Input;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import brave.handler.SpanHandler;
 import brave.propagation.TraceContext;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.entities.EntitySettings;
-import io.clusterboot.internal.node.Output.Cause;
+import io.clusterboot.internal.protocol.Output.Cause;
 import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.messaging.UndeliveredException;

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.node.Output;
+import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.OnRemoved;
 
 import org.springframework.boot.SpringApplication;

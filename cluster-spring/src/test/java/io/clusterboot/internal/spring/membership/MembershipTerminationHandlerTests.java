@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.internal.joining.PreviousIncarnation;
-import io.clusterboot.internal.node.Output.Cause;
-import io.clusterboot.internal.node.Output.Terminated;
+import io.clusterboot.internal.protocol.Output.Cause;
+import io.clusterboot.internal.protocol.Output.Terminated;
 import io.clusterboot.settings.OnRemoved;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

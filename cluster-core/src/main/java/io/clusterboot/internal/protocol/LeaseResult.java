@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.protocol;
 
 import io.clusterboot.DeputyLeaseStore;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.protocol;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ import io.clusterboot.internal.joining.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that a {@link MembershipProtocol} requests from its environment.
+ * An action that a {@code MembershipProtocol} requests from its environment.
  */
 public sealed interface Output {
 
@@ -184,7 +184,7 @@ public sealed interface Output {
 	/** What a node knows about the owners of keys when it releases the lease. */
 	enum Keys {
 
-		/** It has found all keys free, and has had no {@link KeyTerm}. */
+		/** It has found all keys free, and has had no {@code KeyTerm}. */
 		FREE,
 
 		/** There may be owners, and it has had no term. */

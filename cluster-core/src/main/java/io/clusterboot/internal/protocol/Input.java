@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.protocol;
 
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
 
 /**
- * An event that a {@link MembershipProtocol} handles. Links that the node dialled have
+ * An event that a {@code MembershipProtocol} handles. Links that the node dialled have
  * positive ids, inbound links negative ones.
  */
 public sealed interface Input {
@@ -40,7 +40,7 @@ public sealed interface Input {
 	record WallClock(long millis) implements Input {
 	}
 
-	/** The time of {@link MembershipProtocol#nextDeadline()} has come. */
+	/** The time of {@code MembershipProtocol.nextDeadline()} has come. */
 	record Tick() implements Input {
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.protocol;
 
 /**
  * The reason why a connection ended or could not be opened.

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.protocol;
 
 import java.util.List;
 
@@ -140,7 +140,7 @@ public sealed interface Frame {
 	 * Requests or renews the vote of the receiver for the sender.
 	 *
 	 * @param sentAt the time by the clock of the sender, which comes back in the answer
-	 * @param term the number of the sender's present or next {@link KeyTerm}; 0 from a
+	 * @param term the number of the sender's present or next {@code KeyTerm}; 0 from a
 	 * node of the first release
 	 * @param leaseVersion the confirmed version of the sender's lease at the witness, if
 	 * the vote is to be the promise of a deputy; otherwise 0
@@ -167,7 +167,7 @@ public sealed interface Frame {
 	 *
 	 * @param sentAt the time in the request
 	 * @param granted whether the receiver of the request votes for its sender
-	 * @param ballot see {@link Mandate}; 0 from a node of the first release
+	 * @param ballot see {@code Mandate}; 0 from a node of the first release
 	 * @param freeFor for how long no other term has had the vote, in ms; negative if one
 	 * may still have it
 	 * @param keyVersion the version of the voter's key voters
