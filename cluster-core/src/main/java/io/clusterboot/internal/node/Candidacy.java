@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Candidacy {
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private @Nullable Tables lastTables;
 
@@ -30,7 +30,7 @@ final class Candidacy {
 
 	private @Nullable NodeId challenger;
 
-	Candidacy(Membership membership) {
+	Candidacy(LocalMembership membership) {
 		this.membership = membership;
 	}
 
@@ -53,11 +53,11 @@ final class Candidacy {
 											// change
 	private void update() {
 		Tables tables = this.membership.tables();
-		Verdict verdict = this.membership.judge.verdict();
+		Verdict verdict = this.membership.verdict();
 		if (tables != this.lastTables || verdict != this.lastVerdict) {
 			this.lastTables = tables;
 			this.lastVerdict = verdict;
-			this.candidate = this.membership.self.equals(preferredCandidate());
+			this.candidate = this.membership.self().equals(preferredCandidate());
 			NodeId leader = Leader.of(tables.members(), verdict.unreachable());
 			// without a quorum, one bad link would be enough to replace the leader
 			boolean counts = tables.members().group().voters().mode() != QuorumMode.NONE;
@@ -72,11 +72,11 @@ final class Candidacy {
 	}
 
 	private @Nullable NodeId candidate() {
-		return Leader.candidate(this.membership.tables().members(), this.membership.judge.verdict().unreachable());
+		return Leader.candidate(this.membership.tables().members(), this.membership.verdict().unreachable());
 	}
 
 	private boolean hasLeader() {
-		return Leader.of(this.membership.tables().members(), this.membership.judge.verdict().unreachable()) != null;
+		return Leader.of(this.membership.tables().members(), this.membership.verdict().unreachable()) != null;
 	}
 
 	/**
@@ -86,7 +86,7 @@ final class Candidacy {
 	 */
 	private @Nullable NodeId preferredCandidate() {
 		NodeId candidate = candidate();
-		Set<NodeId> badLinks = this.membership.tables().row(this.membership.self).subjects().keySet();
+		Set<NodeId> badLinks = this.membership.tables().row(this.membership.self()).subjects().keySet();
 		if (candidate == null || !badLinks.contains(candidate) || hasLeader()) {
 			return candidate;
 		}
@@ -112,9 +112,9 @@ final class Candidacy {
 	 * out whether it can vote for it; null if there is none.
 	 */
 	@Nullable NodeId candidateToObserve() {
-		boolean votes = this.membership.group().allVoters().contains(this.membership.self.address()) && !hasLeader();
+		boolean votes = this.membership.group().allVoters().contains(this.membership.self().address()) && !hasLeader();
 		NodeId candidate = votes ? candidate() : null;
-		return this.membership.self.equals(candidate) ? null : candidate;
+		return this.membership.self().equals(candidate) ? null : candidate;
 	}
 
 }

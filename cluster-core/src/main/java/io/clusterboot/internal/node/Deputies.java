@@ -20,7 +20,7 @@ final class Deputies {
 	/** More deputies make it more likely that one fails while the store is away. */
 	private static final int MOST = 5;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final Votes votes;
 
@@ -33,7 +33,7 @@ final class Deputies {
 	/** Votes for earlier requests are no promises, as these named no lease. */
 	private long countFrom;
 
-	Deputies(Membership membership, Votes votes) {
+	Deputies(LocalMembership membership, Votes votes) {
 		this.membership = membership;
 		this.votes = votes;
 	}
@@ -47,14 +47,14 @@ final class Deputies {
 											// each change
 	List<NodeId> eligible() {
 		Tables tables = this.membership.tables();
-		if (tables != this.lastTables || this.membership.judge.verdict() != this.lastVerdict) {
+		if (tables != this.lastTables || this.membership.verdict() != this.lastVerdict) {
 			this.lastTables = tables;
-			this.lastVerdict = this.membership.judge.verdict();
+			this.lastVerdict = this.membership.verdict();
 			this.eligible = this.membership.live()
 				.stream()
 				.filter((record) -> record.status() == MemberStatus.UP)
 				.map(MemberRecord::id)
-				.filter((id) -> !id.equals(this.membership.self) && !this.membership.isUnreachable(id)
+				.filter((id) -> !id.equals(this.membership.self()) && !this.membership.isUnreachable(id)
 						&& this.membership.supports(id, Capability.SUCCESSION))
 				.limit(MOST)
 				.toList();

@@ -8,9 +8,11 @@ import java.util.function.Predicate;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberRecord;
@@ -29,17 +31,15 @@ final class Election {
 	/** How long a change to the witness mode keeps requesting the witness in advance. */
 	private static final long WITNESS_CHANGE_MS = 1000;
 
-	final Candidacy candidacy;
-
 	final OwnVote own;
 
 	final Votes votes;
 
 	final Witnesses witnesses;
 
-	private final Membership membership;
+	private final Candidacy candidacy;
 
-	private final Links links;
+	private final LocalMembership membership;
 
 	private boolean stands;
 
@@ -57,12 +57,11 @@ final class Election {
 
 	private long tickedAt;
 
-	Election(Membership membership, Links links, PreviousIncarnation previous) {
+	Election(LocalMembership membership, Peers peers, PreviousIncarnation previous) {
 		this.membership = membership;
-		this.links = links;
 		this.candidacy = new Candidacy(membership);
 		this.own = new OwnVote(membership, previous);
-		this.votes = new Votes(membership, links, this.own);
+		this.votes = new Votes(membership, peers, this.own);
 		this.witnesses = new Witnesses(membership, this.votes, this.own);
 	}
 
@@ -193,7 +192,7 @@ final class Election {
 	}
 
 	private long challengesFrom() {
-		return (this.askingLeader != null && this.membership.self.equals(this.candidacy.challenger()))
+		return (this.askingLeader != null && this.membership.self().equals(this.candidacy.challenger()))
 				? leaderSilentFrom() : Long.MAX_VALUE;
 	}
 
@@ -206,10 +205,10 @@ final class Election {
 	private Set<NodeId> votersToAsk() {
 		MemberTable members = this.membership.tables().members();
 		Set<NodeAddress> addresses = this.own.keyVoters().addresses();
-		addresses.add(this.membership.self.address());
+		addresses.add(this.membership.self().address());
 		addresses.addAll(members.group().allVoters());
 		addresses.addAll(members.group().settings().seedNodes());
-		addresses.addAll(this.membership.wanted.seedNodes());
+		addresses.addAll(this.membership.wanted().seedNodes());
 		Set<NodeId> voters = new TreeSet<>(this.witnesses.deputies());
 		for (NodeAddress address : addresses) {
 			MemberRecord record = members.at(address);
@@ -251,18 +250,67 @@ final class Election {
 				|| this.own.keyVoters().hasWitness();
 	}
 
-	/** As voter: a member requests the vote of this node. */
-	void onVoteRequest(Link link, Frame.VoteRequest request, long now) {
-		if (link.peer.equals(this.membership.group().leader())) {
-			this.askingLeader = link.peer;
+	/** As voter: a member requests the vote of this node. Returns the answer. */
+	Frame.Vote onVoteRequest(NodeId peer, Frame.VoteRequest request, long now) {
+		if (peer.equals(this.membership.group().leader())) {
+			this.askingLeader = peer;
 			this.askedAt = now;
 			if (this.challenges) {
 				release(now);
 			}
 		}
-		boolean accepted = this.candidacy.accepts(link.peer)
-				|| (now >= leaderSilentFrom() && link.peer.equals(this.candidacy.challenger()));
-		this.links.send(link, this.own.answer(link.peer, request, accepted, now));
+		boolean accepted = this.candidacy.accepts(peer)
+				|| (now >= leaderSilentFrom() && peer.equals(this.candidacy.challenger()));
+		return this.own.answer(peer, request, accepted, now);
+	}
+
+	/** As voter: a member no longer needs the vote of this node. */
+	void onVoteRelease(NodeId peer, long now) {
+		this.own.onRelease(peer, now);
+	}
+
+	/** As candidate: a voter has answered. */
+	void onVote(NodeId voter, Frame.Vote vote, long now) {
+		this.votes.onVote(voter, vote, now);
+	}
+
+	void onLeaseAnswer(Input.LeaseAnswered answer, long now) {
+		this.witnesses.onAnswer(answer, now);
+	}
+
+	/** This node uses fencing tokens up to this one. */
+	void onTokensUsed(long highest) {
+		this.witnesses.onTokensUsed(highest);
+	}
+
+	/** The lowest fencing token that this node may use. */
+	long firstToken() {
+		return this.witnesses.firstToken();
+	}
+
+	/** The latest key voters that this node knows. */
+	KeyVoters keyVoters() {
+		return this.own.keyVoters();
+	}
+
+	/** The candidate that this node has to observe in order to vote; null if none. */
+	@Nullable NodeId candidateToObserve() {
+		return this.candidacy.candidateToObserve();
+	}
+
+	/** The last known state of the witness; null while this node does not need it. */
+	Voter.@Nullable State witnessState() {
+		return this.witnesses.current().state();
+	}
+
+	/** The node outside this group that the witness votes for; null if none is known. */
+	@Nullable String outsideHolder() {
+		return this.witnesses.current().outsideHolder();
+	}
+
+	/** The commitments that the next incarnation in this process has to keep. */
+	PreviousIncarnation remember(List<NodeAddress> contacts) {
+		return this.own.remember(contacts);
 	}
 
 	/** Gives up all votes, so that another leader can have them at once. */

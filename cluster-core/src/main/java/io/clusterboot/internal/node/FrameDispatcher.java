@@ -158,17 +158,17 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 
 	@Override
 	public void visit(Frame.VoteRequest request, Link link) {
-		this.election.onVoteRequest(link, request, this.now);
+		this.links.send(link, this.election.onVoteRequest(link.peer, request, this.now));
 	}
 
 	@Override
 	public void visit(Frame.Vote vote, Link link) {
-		this.election.votes.onVote(link.peer, vote, this.now);
+		this.election.onVote(link.peer, vote, this.now);
 	}
 
 	@Override
 	public void visit(Frame.VoteRelease release, Link link) {
-		this.election.own.onRelease(link.peer, this.now);
+		this.election.onVoteRelease(link.peer, this.now);
 	}
 
 	@Override

@@ -25,7 +25,7 @@ final class KeyAuthority {
 	/** A shorter wait is not shown, as the witness or a refusal may end it. */
 	private static final long SHOW_WAIT_AFTER_MS = 3000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final Election election;
 
@@ -69,7 +69,7 @@ final class KeyAuthority {
 
 	private long tickedAt;
 
-	KeyAuthority(Membership membership, Election election, MissingVoters missingVoters) {
+	KeyAuthority(LocalMembership membership, Election election, MissingVoters missingVoters) {
 		this.membership = membership;
 		this.election = election;
 		this.changes = new KeyVoterChanges(membership, election, missingVoters);
@@ -118,7 +118,7 @@ final class KeyAuthority {
 		}
 		boolean waits = leads && running() == null && !hasQuorum(this.election.votes.asked(), now);
 		this.waitsSince = waits ? Math.min(this.waitsSince, now) : Long.MAX_VALUE;
-		this.membership.announce(Announcement.Flag.KEYS_WAIT, now - SHOW_WAIT_AFTER_MS >= this.waitsSince);
+		this.membership.announceKeysWait(now - SHOW_WAIT_AFTER_MS >= this.waitsSince);
 		if (waits) {
 			this.changes.shrinkIfEnded(now);
 		}
@@ -216,7 +216,7 @@ final class KeyAuthority {
 	}
 
 	private boolean needsNoQuorum() {
-		return this.membership.settings.quorum().keysAfterExpiry()
+		return this.membership.settings().quorum().keysAfterExpiry()
 				|| this.membership.group().voters().mode() == QuorumMode.NONE;
 	}
 

@@ -20,7 +20,7 @@ final class KeyVoterChanges {
 	/** How long a take-over waits for the election that it has made possible. */
 	private static final long TAKE_OVER_MS = 10_000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final Election election;
 
@@ -28,7 +28,7 @@ final class KeyVoterChanges {
 
 	private long takeOverUntil = Validity.NEVER;
 
-	KeyVoterChanges(Membership membership, Election election, MissingVoters missingVoters) {
+	KeyVoterChanges(LocalMembership membership, Election election, MissingVoters missingVoters) {
 		this.membership = membership;
 		this.election = election;
 		this.missingVoters = missingVoters;
@@ -71,8 +71,8 @@ final class KeyVoterChanges {
 		}
 		List<NodeId> staying = staying(votes, known);
 		next = next.next(version, this.membership.group().settings(), staying, leaving(votes), witness);
-		if (next.isTakenOver() || !next.areThoseOf(this.membership.wanted)) {
-			next = next.passedOn(version, staying, this.membership.self, witness);
+		if (next.isTakenOver() || !next.areThoseOf(this.membership.wanted())) {
+			next = next.passedOn(version, staying, this.membership.self(), witness);
 		}
 		if (next.version() == known.version()) {
 			return false;
@@ -135,7 +135,7 @@ final class KeyVoterChanges {
 			this.takeOverUntil = Validity.NEVER;
 			this.election.own
 				.learn(KeyVoters.takenOver(Math.max(this.election.own.keyVoters().version() + 1, group.version()),
-						group.settings(), seeds.isEmpty() ? List.of(this.membership.self) : seeds));
+						group.settings(), seeds.isEmpty() ? List.of(this.membership.self()) : seeds));
 			// the ballots so far do not prove what the missing voters have done
 			this.election.votes.beginNextTerm(now);
 		}

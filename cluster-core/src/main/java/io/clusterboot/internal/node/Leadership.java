@@ -268,12 +268,12 @@ final class Leadership {
 
 	private GroupState withOwnLeadership(long now) {
 		return this.membership.group()
-			.withLeader(this.membership.self, this.membership.wallClock(now), this.election.witnesses.firstToken());
+			.withLeader(this.membership.self, this.membership.wallClock(now), this.election.firstToken());
 	}
 
 	/** A key voter that leaves votes until the others can do without it. */
 	private List<NodeId> withoutLeavingVoters(List<NodeId> removed) {
-		Set<NodeAddress> seeds = this.election.own.keyVoters().addresses();
+		Set<NodeAddress> seeds = this.election.keyVoters().addresses();
 		return removed.stream().filter((id) -> {
 			MemberRecord record = this.membership.get(id);
 			return record == null || record.status() != MemberStatus.EXITING || this.membership.isUnreachable(id)

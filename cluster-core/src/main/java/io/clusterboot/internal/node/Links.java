@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * observe each other, the one with the lower id dials. The other one dials if no
  * connection arrives in time. Times are monotonic ms.
  */
-final class Links {
+final class Links implements Peers {
 
 	/** How long a node waits for its neighbour to dial before it dials itself. */
 	private static final long DIAL_FALLBACK_MS = 3000;
@@ -91,6 +91,15 @@ final class Links {
 		return (link != null && link.open) ? link : null;
 	}
 
+	@Override
+	public boolean trySend(NodeId peer, Frame frame) {
+		Link link = openTo(peer);
+		if (link != null) {
+			send(link, frame);
+		}
+		return link != null;
+	}
+
 	void send(Link link, Frame frame) {
 		this.membership.output.accept(new Output.Send(link.id, frame));
 	}
@@ -130,8 +139,8 @@ final class Links {
 		}
 	}
 
-	/** Opens a link if there is none, and keeps it at least until the given time. */
-	void dial(NodeId peer, long keepUntil, long now) {
+	@Override
+	public void dial(NodeId peer, long keepUntil, long now) {
 		Link link = this.byPeer.get(peer);
 		if (link == null) {
 			link = new Link(this.nextId++, peer, true, now);

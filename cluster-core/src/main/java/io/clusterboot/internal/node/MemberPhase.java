@@ -101,7 +101,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 				interner, clockOffset);
 		this.links = new Links(this.membership, firstLink);
 		this.election = new Election(this.membership, this.links, previous);
-		this.termination = new Termination(this.membership, this.election.own);
+		this.termination = new Termination(this.membership, this.election);
 		this.gossiper = new Gossiper(this.membership, this.links);
 		this.failureDetector = new FailureDetector(this.membership, this.links, now);
 		this.probeResponder = new IndirectProbeResponder(this.membership, this.links, this.failureDetector);
@@ -151,11 +151,11 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	}
 
 	void onLeaseAnswer(Input.LeaseAnswered answer) {
-		this.election.witnesses.onAnswer(answer, this.now);
+		this.election.onLeaseAnswer(answer, this.now);
 	}
 
 	void onTokensUsed(long highest) {
-		this.election.witnesses.onTokensUsed(highest);
+		this.election.onTokensUsed(highest);
 	}
 
 	void onResumed() {
@@ -205,9 +205,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 			this.keys.tick(this.leadership.isFirst(), this.now);
 		}
 		while ((this.leadership.act(this.now) || this.resolver.resolve(this.now)) && ++round < MAX_ROUNDS);
-		this.changed |= this.missingVoters.takeChange()
-				|| this.election.witnesses.current().state() != this.shownWitness
-				|| !Objects.equals(this.election.witnesses.current().outsideHolder(), this.shownHolder);
+		this.changed |= this.missingVoters.takeChange() || this.election.witnessState() != this.shownWitness
+				|| !Objects.equals(this.election.outsideHolder(), this.shownHolder);
 		showAgreement(before);
 		this.termination.check(this.leadership.primarySince() != Long.MAX_VALUE, this.now);
 		if (this.termination.cause() != null) {
@@ -277,7 +276,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		if (cutOff) {
 			subjects.addAll(decisiveMembers());
 		}
-		NodeId candidate = this.election.candidacy.candidateToObserve();
+		NodeId candidate = this.election.candidateToObserve();
 		if (candidate != null) {
 			subjects.add(candidate);
 		}
@@ -370,8 +369,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	ClusterState snapshot(long view) {
 		this.changed = false;
 		this.membership.lastStatuses.clear();
-		this.shownWitness = this.election.witnesses.current().state();
-		this.shownHolder = this.election.witnesses.current().outsideHolder();
+		this.shownWitness = this.election.witnessState();
+		this.shownHolder = this.election.outsideHolder();
 		Agreement agreement = this.leadership.agreement();
 		MembershipView membershipView = this.membership.membershipView();
 		return ClusterState.builder(this.membership.settings.name(), this.membership.self)

@@ -23,6 +23,7 @@ import io.clusterboot.internal.agreement.Leader;
 import io.clusterboot.internal.agreement.LeaderActions;
 import io.clusterboot.internal.agreement.TombstoneCollector;
 import io.clusterboot.internal.detection.Judge;
+import io.clusterboot.internal.detection.Verdict;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.overlay.Overlay;
 import io.clusterboot.internal.protocol.Output;
@@ -42,11 +43,10 @@ import org.jspecify.annotations.Nullable;
  * verdict on reachability. All changes of the tables go through {@link #merge}, which
  * notifies one listener.
  */
-final class Membership {
+final class Membership implements LocalMembership {
 
 	final ClusterSettings settings;
 
-	/** The settings of the group that this node is configured with. */
 	final GroupSettings wanted;
 
 	final NodeId self;
@@ -111,45 +111,65 @@ final class Membership {
 		this.overlay = Overlay.of(Tables.EMPTY.members(), settings.failureDetector().observers());
 	}
 
-	Tables tables() {
+	@Override
+	public NodeId self() {
+		return this.self;
+	}
+
+	@Override
+	public ClusterSettings settings() {
+		return this.settings;
+	}
+
+	@Override
+	public GroupSettings wanted() {
+		return this.wanted;
+	}
+
+	@Override
+	public Verdict verdict() {
+		return this.judge.verdict();
+	}
+
+	@Override
+	public Tables tables() {
 		return this.tables;
 	}
 
-	GroupState group() {
+	@Override
+	public GroupState group() {
 		return this.tables.members().group();
 	}
 
-	/** Whether the state of the group names this node as the leader. */
-	boolean isRecordedAsLeader() {
+	@Override
+	public boolean isRecordedAsLeader() {
 		return this.self.equals(group().leader());
 	}
 
-	/** Whether a member has seen the current state. */
-	boolean hasSeen(NodeId id) {
+	@Override
+	public boolean hasSeen(NodeId id) {
 		return this.seen.contains(this.tables.members().indexOf(id));
 	}
 
-	/** Whether a node is a member that is neither leaving nor DOWN. */
-	boolean isStaying(NodeId id) {
+	@Override
+	public boolean isStaying(NodeId id) {
 		MemberRecord record = get(id);
 		return record != null && record.status().compareTo(MemberStatus.UP) <= 0;
 	}
 
-	/** Whether most members are unreachable. */
-	boolean isMinority() {
+	@Override
+	public boolean isMinority() {
 		return !this.judge.verdict().unreachable().isEmpty() && 2 * reachableCount() < live().size();
 	}
 
-	boolean supports(NodeId id, Capability capability) {
+	@Override
+	public boolean supports(NodeId id, Capability capability) {
 		NodeData data = this.tables.data(id);
 		return data != null && Announcement.read(data.metadata()).contains(capability);
 	}
 
-	/**
-	 * Whether a member has advertised a loopback address at which it does not listen
-	 * itself. What forwards its connections may refuse them while it runs.
-	 */
-	boolean hasSeenForwardedPort() {
+	@Override
+	public boolean hasSeenForwardedPort() {
 		return this.forwardedPort;
 	}
 
@@ -160,8 +180,9 @@ final class Membership {
 		return data != null && Announcement.has(data.metadata(), Announcement.Flag.KEYS_WAIT);
 	}
 
-	void announce(Announcement.Flag flag, boolean set) {
-		if (set ? this.flags.add(flag) : this.flags.remove(flag)) {
+	@Override
+	public void announceKeysWait(boolean waits) {
+		if (waits ? this.flags.add(Announcement.Flag.KEYS_WAIT) : this.flags.remove(Announcement.Flag.KEYS_WAIT)) {
 			updateData(ownData().withMetadata(Announcement.withFlags(ownData().metadata(), this.flags)));
 		}
 	}
@@ -185,19 +206,23 @@ final class Membership {
 				leads);
 	}
 
-	List<MemberRecord> live() {
+	@Override
+	public List<MemberRecord> live() {
 		return this.tables.members().live();
 	}
 
-	@Nullable MemberRecord get(NodeId id) {
+	@Override
+	public @Nullable MemberRecord get(NodeId id) {
 		return this.tables.members().get(id);
 	}
 
-	boolean isLive(NodeId id) {
+	@Override
+	public boolean isLive(NodeId id) {
 		return this.tables.members().indexOf(id) >= 0;
 	}
 
-	boolean isUnreachable(NodeId id) {
+	@Override
+	public boolean isUnreachable(NodeId id) {
 		return this.judge.verdict().unreachable().contains(id);
 	}
 
@@ -214,10 +239,8 @@ final class Membership {
 		return 5 * observers.stream().filter(this::isUnreachable).count() >= 4L * observers.size();
 	}
 
-	/**
-	 * The number of reachable members. Unreachable ones may be in another cluster by now.
-	 */
-	int reachableCount() {
+	@Override
+	public int reachableCount() {
 		int present = 0;
 		for (MemberRecord record : live()) {
 			present += (record.status() != MemberStatus.DOWN && !isUnreachable(record.id())) ? 1 : 0;
@@ -225,7 +248,8 @@ final class Membership {
 		return present;
 	}
 
-	boolean isReachableAt(NodeAddress address) {
+	@Override
+	public boolean isReachableAt(NodeAddress address) {
 		MemberRecord record = this.tables.members().at(address);
 		return record != null && !isUnreachable(record.id());
 	}
@@ -247,8 +271,8 @@ final class Membership {
 		this.clockOffset = clockOffset;
 	}
 
-	/** Converts monotonic time to the time of day, in ms. */
-	long wallClock(long now) {
+	@Override
+	public long wallClock(long now) {
 		return now + this.clockOffset;
 	}
 
@@ -428,7 +452,13 @@ final class Membership {
 		return grown;
 	}
 
-	void notice(Output.Severity severity, String topic, String message) {
+	@Override
+	public void perform(Output output) {
+		this.output.accept(output);
+	}
+
+	@Override
+	public void notice(Output.Severity severity, String topic, String message) {
 		this.output.accept(new Output.Notice(severity, topic, message));
 	}
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MissingVoters {
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final QuorumSettings settings;
 
@@ -36,9 +36,9 @@ final class MissingVoters {
 
 	private boolean changed;
 
-	MissingVoters(Membership membership) {
+	MissingVoters(LocalMembership membership) {
 		this.membership = membership;
-		this.settings = membership.settings.quorum();
+		this.settings = membership.settings().quorum();
 	}
 
 	/** Determines the missing voters after a change. */

@@ -20,7 +20,7 @@ final class OwnVote {
 	/** No wait of a leader is longer, so a longer time need not be stated. */
 	private static final long LONGEST_FREE_MS = 60_000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private @Nullable NodeId votedFor;
 
@@ -43,12 +43,12 @@ final class OwnVote {
 	/** The highest version of the lease that this node has tried to take. */
 	private long attempted;
 
-	OwnVote(Membership membership, PreviousIncarnation previous) {
+	OwnVote(LocalMembership membership, PreviousIncarnation previous) {
 		this.membership = membership;
 		this.votedFor = previous.votedFor();
 		this.votedUntil = previous.votedUntil();
 		this.earlierUntil = previous.votedUntil();
-		this.ballot = (Hashes.key(membership.self) >>> 2) + 1;
+		this.ballot = (Hashes.key(membership.self()) >>> 2) + 1;
 	}
 
 	/**
@@ -88,7 +88,7 @@ final class OwnVote {
 		}
 		this.votedFor = candidate;
 		this.votedUntil = now + Validity.VOTE_BOUND_MS;
-		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self)) ? now
+		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self())) ? now
 				: Long.MAX_VALUE;
 		learn(request.keyVoters());
 	}
@@ -103,7 +103,7 @@ final class OwnVote {
 	/** From when on no other member counts on this vote. */
 	long freeFrom() {
 		return Math.max(this.earlierUntil,
-				this.membership.self.equals(this.votedFor) ? Validity.NEVER : this.votedUntil);
+				this.membership.self().equals(this.votedFor) ? Validity.NEVER : this.votedUntil);
 	}
 
 	/** When this node last promised as a deputy; {@link Long#MAX_VALUE} if it is none. */
@@ -134,7 +134,7 @@ final class OwnVote {
 
 	/** A member that does not vote is not notified of changes, so it has to ask again. */
 	void forgetKeyVotersUnlessVoter() {
-		NodeId self = this.membership.self;
+		NodeId self = this.membership.self();
 		if (!this.membership.group().settings().seedNodes().contains(self.address())
 				&& !keyVoters().current().core().contains(self)) {
 			this.keyVoters = null;

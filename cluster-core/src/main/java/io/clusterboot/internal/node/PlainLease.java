@@ -17,7 +17,7 @@ final class PlainLease {
 	/** Pause after the witness has rejected a request. */
 	private static final long RETRY_MS = 1000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private long requests;
 
@@ -33,7 +33,7 @@ final class PlainLease {
 
 	private long validUntil = Validity.NEVER;
 
-	PlainLease(Membership membership) {
+	PlainLease(LocalMembership membership) {
 		this.membership = membership;
 	}
 
@@ -44,8 +44,9 @@ final class PlainLease {
 			this.askAt = now + RENEWAL_MS;
 			this.askFrom = this.askAt;
 			this.askedAt = now;
-			this.membership.output.accept(new Output.AcquireLease(++this.requests, this.membership.settings.name(),
-					this.membership.self, Duration.ofMillis(Validity.withDrift(Validity.WITNESS_MS)), Witness.TIMEOUT));
+			this.membership.perform(
+					new Output.AcquireLease(++this.requests, this.membership.settings().name(), this.membership.self(),
+							Duration.ofMillis(Validity.withDrift(Validity.WITNESS_MS)), Witness.TIMEOUT));
 		}
 	}
 
@@ -92,7 +93,7 @@ final class PlainLease {
 	}
 
 	private void sendRelease() {
-		this.membership.output.accept(new Output.ReleaseLease(this.membership.settings.name(), this.membership.self));
+		this.membership.perform(new Output.ReleaseLease(this.membership.settings().name(), this.membership.self()));
 	}
 
 	boolean isHeld(long now) {

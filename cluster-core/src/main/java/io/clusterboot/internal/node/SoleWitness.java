@@ -18,7 +18,7 @@ final class SoleWitness implements Witness {
 	 */
 	private static final long SUCCESSION_RETRY_MS = 250;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final PlainLease lease;
 
@@ -30,7 +30,7 @@ final class SoleWitness implements Witness {
 
 	private Voter.@Nullable State state;
 
-	SoleWitness(Membership membership, PlainLease lease) {
+	SoleWitness(LocalMembership membership, PlainLease lease) {
 		this.membership = membership;
 		this.lease = lease;
 	}

@@ -16,9 +16,9 @@ final class TakeOverRequest {
 
 	private static final long RETRY_MS = 100;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
-	private final Links links;
+	private final Peers peers;
 
 	private final KeyAuthority keys;
 
@@ -26,9 +26,9 @@ final class TakeOverRequest {
 
 	private long sendUntil;
 
-	TakeOverRequest(Membership membership, Links links, KeyAuthority keys) {
+	TakeOverRequest(LocalMembership membership, Peers peers, KeyAuthority keys) {
 		this.membership = membership;
-		this.links = links;
+		this.peers = peers;
 		this.keys = keys;
 	}
 
@@ -43,8 +43,8 @@ final class TakeOverRequest {
 		}
 		this.sendAt = Long.MAX_VALUE;
 		NodeId candidate = Leader.candidate(this.membership.tables().members(),
-				this.membership.judge.verdict().unreachable());
-		if (this.membership.self.equals(candidate)) {
+				this.membership.verdict().unreachable());
+		if (this.membership.self().equals(candidate)) {
 			this.keys.takeOver(now);
 		}
 		else if (candidate != null && this.membership.supports(candidate, Capability.SUCCESSION)) {
@@ -53,12 +53,11 @@ final class TakeOverRequest {
 	}
 
 	private void send(NodeId candidate, long now) {
-		this.links.dial(candidate, this.sendUntil, now);
-		Link link = this.links.openTo(candidate);
-		if (link != null) {
-			this.links.send(link, new Frame.TakeOver());
+		this.peers.dial(candidate, this.sendUntil, now);
+		if (this.peers.trySend(candidate, new Frame.TakeOver())) {
+			return;
 		}
-		else if (now < this.sendUntil) {
+		if (now < this.sendUntil) {
 			this.sendAt = now + RETRY_MS;
 		}
 		else {

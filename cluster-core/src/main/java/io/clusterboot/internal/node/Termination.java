@@ -27,7 +27,7 @@ final class Termination {
 
 	private final Membership membership;
 
-	private final OwnVote vote;
+	private final Election election;
 
 	/**
 	 * Since when this node has been leaving without a primary group; MAX_VALUE if it is
@@ -42,9 +42,9 @@ final class Termination {
 
 	private Output.@Nullable Terminated cause;
 
-	Termination(Membership membership, OwnVote vote) {
+	Termination(Membership membership, Election election) {
 		this.membership = membership;
-		this.vote = vote;
+		this.election = election;
 	}
 
 	/** The cause for the end; null while the node is a member. */
@@ -121,8 +121,8 @@ final class Termination {
 			this.cause = this.leaving
 					? new Output.Terminated(Output.Cause.LEFT,
 							(cause == Output.Cause.LEFT) ? message : "this node left the cluster",
-							this.vote.remember(List.of()), lastStatus(cause))
-					: new Output.Terminated(cause, message, this.vote.remember(contacts), lastStatus(cause));
+							this.election.remember(List.of()), lastStatus(cause))
+					: new Output.Terminated(cause, message, this.election.remember(contacts), lastStatus(cause));
 		}
 	}
 

@@ -22,7 +22,7 @@ final class TieBreaker implements Witness {
 	 */
 	private static final long SILENT_VOTER_DELAY_MS = 10_000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final Votes votes;
 
@@ -39,7 +39,7 @@ final class TieBreaker implements Witness {
 
 	private Voter.@Nullable State state;
 
-	TieBreaker(Membership membership, Votes votes, PlainLease lease) {
+	TieBreaker(LocalMembership membership, Votes votes, PlainLease lease) {
 		this.membership = membership;
 		this.votes = votes;
 		this.lease = lease;

@@ -40,7 +40,7 @@ final class TwoLeases implements Witness {
 	/** An ordinary succession is over after this time, so it causes no warning. */
 	private static final long SUCCESSION_MS = 8000;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final Votes votes;
 
@@ -86,7 +86,7 @@ final class TwoLeases implements Witness {
 
 	private boolean supported = true;
 
-	TwoLeases(Membership membership, Votes votes, OwnVote own) {
+	TwoLeases(LocalMembership membership, Votes votes, OwnVote own) {
 		this.membership = membership;
 		this.votes = votes;
 		this.own = own;
@@ -158,7 +158,7 @@ final class TwoLeases implements Witness {
 			renew(this.held, now);
 		}
 		else if (this.pending == null && now >= this.askAt) {
-			send(new Output.ReadLease(++this.requests, name(), this.membership.self, TIMEOUT));
+			send(new Output.ReadLease(++this.requests, name(), this.membership.self(), TIMEOUT));
 		}
 	}
 
@@ -187,20 +187,20 @@ final class TwoLeases implements Witness {
 			HeldLease.Write write = write(latest.version() + 1, next, latest.tokenBound(), now);
 			held.onSent(write);
 			this.askAt = now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS);
-			send(new Output.RenewLease(++this.requests, name(), this.taken.token(), write.toEntry(this.membership.self),
-					TIMEOUT));
+			send(new Output.RenewLease(++this.requests, name(), this.taken.token(),
+					write.toEntry(this.membership.self()), TIMEOUT));
 		}
 	}
 
 	private HeldLease.Write write(long version, List<NodeId> deputies, long bound, long now) {
 		long longLease = deputies.isEmpty() ? Validity.WITNESS_MS
-				: this.membership.settings.quorum().longLease().toMillis();
+				: this.membership.settings().quorum().longLease().toMillis();
 		return new HeldLease.Write(version, now, deputies, longLease, Math.max(bound, this.highestToken + TOKENS));
 	}
 
 	private void send(Output.LeaseRequest request) {
 		this.pending = request;
-		this.membership.output.accept(request);
+		this.membership.perform(request);
 	}
 
 	@Override
@@ -249,7 +249,7 @@ final class TwoLeases implements Witness {
 			return;
 		}
 		this.formerBound = Math.max(this.formerBound, reading.tokenBound());
-		String self = this.membership.self.toString();
+		String self = this.membership.self().toString();
 		long left = reading.longLeft().toMillis();
 		if (left <= 0) {
 			takeInTurn(reading, reading.keysFree() ? Validity.NEVER : Validity.latest(now, left), now);
@@ -295,13 +295,13 @@ final class TwoLeases implements Witness {
 		this.own.onAttempt(version);
 		// the time of day lets versions and tokens rise after the lease was deleted
 		long firstToken = this.membership.group()
-			.withLeader(this.membership.self, this.membership.wallClock(now), firstToken())
+			.withLeader(this.membership.self(), this.membership.wallClock(now), firstToken())
 			.version();
 		HeldLease.Write write = write(Math.max(version + 1, this.membership.wallClock(now) * 1000), List.of(),
 				firstToken + TOKENS, now);
 		this.attempt = new Attempt(write, (reading != null) ? reading.token() + 1 : 0, vacantSince);
 		send(new Output.TakeLease(++this.requests, name(), (reading != null) ? reading.revision() : null,
-				write.toEntry(this.membership.self), TIMEOUT));
+				write.toEntry(this.membership.self()), TIMEOUT));
 	}
 
 	private void onWritten(@Nullable Attempt attempt, long token, long now) {
@@ -337,8 +337,8 @@ final class TwoLeases implements Witness {
 
 	private void sendRelease(long token, long vacantSince, boolean used) {
 		Output.Keys unused = (vacantSince == Validity.NEVER) ? Output.Keys.FREE : Output.Keys.UNKNOWN;
-		this.membership.output
-			.accept(new Output.ReturnLease(name(), this.membership.self, token, used ? Output.Keys.USED : unused));
+		this.membership
+			.perform(new Output.ReturnLease(name(), this.membership.self(), token, used ? Output.Keys.USED : unused));
 	}
 
 	@Override
@@ -352,7 +352,7 @@ final class TwoLeases implements Witness {
 	}
 
 	private String name() {
-		return this.membership.settings.name();
+		return this.membership.settings().name();
 	}
 
 	@Override

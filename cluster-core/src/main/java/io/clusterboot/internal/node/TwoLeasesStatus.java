@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TwoLeasesStatus {
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private @Nullable String lastRevision;
 
@@ -26,7 +26,7 @@ final class TwoLeasesStatus {
 
 	private @Nullable String outsideHolder;
 
-	TwoLeasesStatus(Membership membership) {
+	TwoLeasesStatus(LocalMembership membership) {
 		this.membership = membership;
 	}
 
@@ -88,7 +88,7 @@ final class TwoLeasesStatus {
 	private void report(Voter.State state, Output.Severity severity, String problem) {
 		// a deputy may merely be late, and after a take-over there is a leader
 		boolean hasLeader = Leader.of(this.membership.tables().members(),
-				this.membership.judge.verdict().unreachable()) != null;
+				this.membership.verdict().unreachable()) != null;
 		if (!hasLeader && (state != this.state || !this.reported)) {
 			this.state = state;
 			this.reported = true;

@@ -31,9 +31,9 @@ final class Votes {
 	/** Age at which the renewal of a vote is overdue. */
 	static final long OVERDUE_MS = RENEWAL_MS + RETRY_MS;
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
-	private final Links links;
+	private final Peers peers;
 
 	private final OwnVote own;
 
@@ -54,9 +54,9 @@ final class Votes {
 
 	private long changes;
 
-	Votes(Membership membership, Links links, OwnVote own) {
+	Votes(LocalMembership membership, Peers peers, OwnVote own) {
 		this.membership = membership;
-		this.links = links;
+		this.peers = peers;
 		this.own = own;
 	}
 
@@ -86,19 +86,15 @@ final class Votes {
 		Frame.VoteRequest request = new Frame.VoteRequest(now, this.term, leaseVersion, keyVoters.version(),
 				(vote.keyVersion < keyVoters.version()) ? keyVoters : null);
 		vote.askAt = now + RENEWAL_MS;
-		if (voter.equals(this.membership.self)) {
+		if (voter.equals(this.membership.self())) {
 			onVote(voter, this.own.answer(voter, request, true, now), now);
 			return;
 		}
 		if (now >= vote.dialAt) {
 			vote.dialAt = now + RENEWAL_MS;
-			this.links.dial(voter, now + Validity.VOTE_MS, now);
+			this.peers.dial(voter, now + Validity.VOTE_MS, now);
 		}
-		Link link = this.links.openTo(voter);
-		if (link != null) {
-			this.links.send(link, request);
-		}
-		else {
+		if (!this.peers.trySend(voter, request)) {
 			vote.askAt = now + RETRY_MS;
 		}
 	}
@@ -151,12 +147,9 @@ final class Votes {
 			return;
 		}
 		for (NodeId voter : this.votes.keySet()) {
-			Link link = this.links.openTo(voter);
-			if (link != null) {
-				this.links.send(link, new Frame.VoteRelease());
-			}
+			this.peers.trySend(voter, new Frame.VoteRelease());
 		}
-		this.own.onRelease(this.membership.self, now);
+		this.own.onRelease(this.membership.self(), now);
 		discard(now);
 		this.votes.clear();
 		this.asked = Set.of();
@@ -166,7 +159,7 @@ final class Votes {
 	void discard(long now) {
 		this.discardedAt = now;
 		this.changes++;
-		this.votes.keySet().retainAll(Set.of(this.membership.self));
+		this.votes.keySet().retainAll(Set.of(this.membership.self()));
 		askFrom(now + 1);
 	}
 

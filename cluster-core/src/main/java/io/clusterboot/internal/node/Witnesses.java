@@ -14,7 +14,7 @@ import io.clusterboot.internal.state.MemberRecord;
  */
 final class Witnesses {
 
-	private final Membership membership;
+	private final LocalMembership membership;
 
 	private final TieBreaker tieBreaker;
 
@@ -24,7 +24,7 @@ final class Witnesses {
 
 	private Witness current;
 
-	Witnesses(Membership membership, Votes votes, OwnVote own) {
+	Witnesses(LocalMembership membership, Votes votes, OwnVote own) {
 		this.membership = membership;
 		PlainLease lease = new PlainLease(membership);
 		this.tieBreaker = new TieBreaker(membership, votes, lease);
@@ -54,7 +54,7 @@ final class Witnesses {
 	}
 
 	void onAnswer(Input.LeaseAnswered answer, long now) {
-		if (answer.request().owner().equals(this.membership.self)) {
+		if (answer.request().owner().equals(this.membership.self())) {
 			this.current.onAnswer(answer.request(), answer.result(), now);
 		}
 	}
@@ -72,7 +72,7 @@ final class Witnesses {
 		if (from == Long.MAX_VALUE || !this.twoLeases.isSupported()) {
 			return Long.MAX_VALUE;
 		}
-		MemberRecord own = this.membership.own();
+		MemberRecord own = this.membership.get(this.membership.self());
 		boolean mayLead = own != null && own.status() == MemberStatus.UP
 				&& this.membership.group().allVoters().isEmpty();
 		return mayLead ? from : Long.MAX_VALUE;

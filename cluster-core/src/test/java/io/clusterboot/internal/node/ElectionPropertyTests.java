@@ -150,7 +150,7 @@ class ElectionPropertyTests {
 
 		void restart(long now) {
 			boolean remembers = this.random.nextBoolean();
-			PreviousIncarnation previous = remembers ? this.election.own.remember(List.of())
+			PreviousIncarnation previous = remembers ? this.election.remember(List.of())
 					: PreviousIncarnation.votedUntil(now + BOUND);
 			this.election = new Election(this.membership, this.links, previous);
 		}
@@ -173,15 +173,14 @@ class ElectionPropertyTests {
 
 		void receive(Node from, Frame frame, long now) {
 			this.now = now;
-			Link link = this.links.to(from.id);
 			if (frame instanceof Frame.VoteRequest request) {
-				this.election.onVoteRequest(link, request, now);
+				this.links.trySend(from.id, this.election.onVoteRequest(from.id, request, now));
 			}
 			else if (frame instanceof Frame.Vote vote) {
-				this.election.votes.onVote(from.id, vote, now);
+				this.election.onVote(from.id, vote, now);
 			}
 			else if (frame instanceof Frame.VoteRelease) {
-				this.election.own.onRelease(from.id, now);
+				this.election.onVoteRelease(from.id, now);
 			}
 		}
 
@@ -201,7 +200,7 @@ class ElectionPropertyTests {
 			}
 			else if (output instanceof Output.AcquireLease leaseRequest) {
 				boolean acquired = this.witness.acquire(leaseRequest, this.now);
-				this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequest,
+				this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequest,
 						acquired ? new LeaseResult.Held(1) : new LeaseResult.Refused()), this.now);
 			}
 		}

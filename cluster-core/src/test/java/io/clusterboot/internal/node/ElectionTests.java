@@ -63,9 +63,9 @@ class ElectionTests {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 0)).isTrue();
 		SomeMembership.unreachable(this.membership, Some.nodes(1));
-		this.election.own.onRelease(Some.node(2), 5);
+		this.election.onVoteRelease(Some.node(2), 5);
 		assertThat(grants(2, 10)).as("another node cannot release it").isFalse();
-		this.election.own.onRelease(Some.node(1), 15);
+		this.election.onVoteRelease(Some.node(1), 15);
 		assertThat(grants(2, 20)).isTrue();
 	}
 
@@ -88,7 +88,7 @@ class ElectionTests {
 	void theNextIncarnationInTheSameProcessIsBoundByTheFormerVote() {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 1000)).isTrue();
-		PreviousIncarnation previous = this.election.own.remember(List.of(Some.address(2)));
+		PreviousIncarnation previous = this.election.remember(List.of(Some.address(2)));
 		assertThat(previous).isEqualTo(new PreviousIncarnation(List.of(Some.address(2)), Some.node(1), 1000 + BOUND));
 		voter(previous);
 		assertThat(grants(1, 1010)).as("the same leader").isTrue();
@@ -295,8 +295,7 @@ class ElectionTests {
 			long at = now;
 			this.election.tick(now);
 			answer(2, now, true, now);
-			leaseRequests().forEach((leaseRequest) -> this.election.witnesses
-				.onAnswer(new Input.LeaseAnswered(leaseRequest, new LeaseResult.Held(1)), at));
+			leaseRequests().forEach((leaseRequest) -> this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequest, new LeaseResult.Held(1)), at));
 			assertThat(this.election.hasMajority(now)).isTrue();
 		}
 		assertThat(leaseRequests()).hasSize(1);
@@ -310,14 +309,13 @@ class ElectionTests {
 		this.election.tick(1500);
 		Output.AcquireLease first = leaseRequests().get(0);
 		assertThat(this.election.hasMajority(1500)).isFalse();
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(first, new LeaseResult.Held(1)), 1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(first, new LeaseResult.Held(1)), 1500);
 		assertThat(hasMajorityWithOwnVote(1500)).isTrue();
 		assertThat(hasMajorityWithOwnVote(4499)).isTrue();
 		assertThat(leaseRequests()).hasSize(1);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		assertThat(leaseRequests()).as("the vote of the witness is renewed").hasSize(2);
-		this.election.witnesses
-			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Failed("no database")), 4500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Failed("no database")), 4500);
 		assertThat(hasMajorityWithOwnVote(11_499)).as("the first vote is still valid").isTrue();
 		assertThat(hasMajorityWithOwnVote(11_500)).isFalse();
 		assertThat(notices()).as("the failed renewal is not reported").isEmpty();
@@ -329,7 +327,7 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
 				1500);
 		this.election.tick(1600);
 		assertThat(releases()).isEmpty();
@@ -348,7 +346,7 @@ class ElectionTests {
 		this.election.tick(0);
 		answer(2, 0, true, 0);
 		this.election.tick(1);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1);
 		this.election.tick(99);
 		assertThat(this.election.hasMajority(99)).isTrue();
 		SomeMembership.unreachable(this.membership, Some.nodes(2, 3));
@@ -369,20 +367,18 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.witnesses
-			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 1500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.ERROR);
 			assertThat(notice.message()).contains("does not answer", "no database", "There is no leader until");
 		});
 		this.outputs.clear();
 		this.election.tick(4500);
-		this.election.witnesses
-			.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 4500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 4500);
 		assertThat(notices()).as("a repeated error is not reported").isEmpty();
 		this.outputs.clear();
 		this.election.tick(7500);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Refused()),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Refused()),
 				7500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.WARN);
@@ -396,10 +392,10 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
 				1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Refused()),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Refused()),
 				4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
 	}
@@ -411,7 +407,7 @@ class ElectionTests {
 		this.election.tick(0);
 		this.election.tick(1500);
 		Output.AcquireLease leaseRequest = leaseRequests().get(0);
-		this.election.witnesses.onAnswer(
+		this.election.onLeaseAnswer(
 				new Input.LeaseAnswered(new Output.AcquireLease(leaseRequest.number(), leaseRequest.name(),
 						Some.node(1, 7), leaseRequest.validity(), leaseRequest.timeout()), new LeaseResult.Held(1)),
 				1500);
@@ -428,7 +424,7 @@ class ElectionTests {
 		this.election.tick(1);
 		this.election.keepsMajority(next, 1000);
 		this.election.tick(1600);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
 				1600);
 		assertThat(this.election.keepsMajority(next, 1700)).isTrue();
 	}
@@ -441,10 +437,10 @@ class ElectionTests {
 		this.election.tick(1500);
 		this.election.tick(4500);
 		assertThat(leaseRequests()).hasSize(2);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
 				4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
 				4501);
 		assertThat(hasMajorityWithOwnVote(4502)).isTrue();
 	}
@@ -480,15 +476,14 @@ class ElectionTests {
 	/** Whether the node grants its vote to a candidate. */
 	private boolean grants(int candidate, long now) {
 		this.outputs.clear();
-		this.election.onVoteRequest(new Link(9, Some.node(candidate), false, 0), new Frame.VoteRequest(77), now);
-		assertThat(this.outputs).hasSize(1);
-		Frame.Vote vote = (Frame.Vote) ((Output.Send) this.outputs.get(0)).frame();
+		Frame.Vote vote = this.election.onVoteRequest(Some.node(candidate), new Frame.VoteRequest(77), now);
+		assertThat(this.outputs).isEmpty();
 		assertThat(vote.sentAt()).isEqualTo(77);
 		return vote.granted();
 	}
 
 	private void answer(int voter, long sentAt, boolean granted, long now) {
-		this.election.votes.onVote(Some.node(voter), new Frame.Vote(sentAt, granted), now);
+		this.election.onVote(Some.node(voter), new Frame.Vote(sentAt, granted), now);
 	}
 
 	private List<NodeId> requests() {
@@ -513,11 +508,11 @@ class ElectionTests {
 		SomeMembership.unreachable(this.membership, Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
 				1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		this.election.release(4501);
-		this.election.witnesses.onAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
 				4502);
 		assertThat(releases()).hasSize(2);
 	}

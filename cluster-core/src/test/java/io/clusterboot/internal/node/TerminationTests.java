@@ -26,7 +26,7 @@ class TerminationTests {
 			new ArrayList<Output>()::add);
 
 	private final Termination end = new Termination(this.membership,
-			new OwnVote(this.membership, PreviousIncarnation.NONE));
+			new Election(this.membership, new Links(this.membership, 1), PreviousIncarnation.NONE));
 
 	@Test
 	void anUpMemberDoesNotTerminate() {

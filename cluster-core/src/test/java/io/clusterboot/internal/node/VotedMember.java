@@ -98,7 +98,7 @@ final class VotedMember {
 		for (Output output : List.copyOf(this.outputs)) {
 			if (output instanceof Output.Send send && send.frame() instanceof Frame.VoteRequest request) {
 				Link link = this.links.get(send.link());
-				this.election.votes.onVote(link.peer,
+				this.election.onVote(link.peer,
 						new Frame.Vote(request.sentAt(), this.voters.contains(number(link.peer))), now);
 			}
 		}
