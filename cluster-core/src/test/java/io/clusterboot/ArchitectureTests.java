@@ -57,7 +57,9 @@ class ArchitectureTests {
 	/** Packages without threads, clocks, input, output or randomness of their own. */
 	private static final String[] PROTOCOL = Stream
 		.concat(Stream.of("io.clusterboot", "io.clusterboot.settings"),
-				Stream.of("state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "protocol", "node")
+				Stream
+					.of("state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "protocol",
+							"election", "node")
 					.map((name) -> "io.clusterboot.internal." + name))
 		.toArray(String[]::new);
 
@@ -83,12 +85,14 @@ class ArchitectureTests {
 		packages.put("joining", row(API, "state"));
 		packages.put("gossip", row(API, "state", "overlay"));
 		packages.put("protocol", row(API, "state", "joining"));
-		packages.put("node", row(API, "state", "overlay", "detection", "agreement", "downing", "joining", "gossip", "protocol"));
+		packages.put("election", row(API, "state", "detection", "agreement", "joining", "protocol"));
+		packages.put("node", row(API, "state", "overlay", "detection", "agreement", "downing", "joining", "gossip",
+				"protocol", "election"));
 		packages.put("transport", row(API, "state", "joining", "gossip", "protocol", "node"));
 		packages.put("transport.grpc",
 				row(WIRE, API, "logging", "secret", "state", "joining", "gossip", "protocol", "node", "transport"));
 		packages.put("runtime", row(API, "logging", "state", "overlay", "detection", "agreement", "downing", "joining",
-				"gossip", "protocol", "node", "transport"));
+				"gossip", "protocol", "election", "node", "transport"));
 		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers();
 		for (String name : packages.keySet()) {
 			table = table.layer(name)

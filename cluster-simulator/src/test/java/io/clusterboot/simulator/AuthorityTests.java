@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;

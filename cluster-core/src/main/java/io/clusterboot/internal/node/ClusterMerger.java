@@ -12,6 +12,8 @@ import io.clusterboot.ForeignCluster;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Voter.State;
+import io.clusterboot.internal.election.Election;
+import io.clusterboot.internal.election.MissingVoters;
 import io.clusterboot.internal.joining.Bootstrap;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.GroupSummary;

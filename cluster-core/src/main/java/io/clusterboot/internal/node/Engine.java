@@ -8,6 +8,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;

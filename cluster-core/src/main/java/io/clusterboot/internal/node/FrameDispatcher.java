@@ -2,6 +2,7 @@ package io.clusterboot.internal.node;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.election.Election;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.election.Peers;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;

@@ -24,6 +24,7 @@ import io.clusterboot.internal.agreement.LeaderActions;
 import io.clusterboot.internal.agreement.TombstoneCollector;
 import io.clusterboot.internal.detection.Judge;
 import io.clusterboot.internal.detection.Verdict;
+import io.clusterboot.internal.election.LocalMembership;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.overlay.Overlay;
 import io.clusterboot.internal.protocol.Output;

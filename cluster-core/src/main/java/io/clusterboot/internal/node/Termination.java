@@ -8,6 +8,7 @@ import java.util.TreeSet;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.election.Election;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.MemberTable;

@@ -7,7 +7,8 @@
  * therefore replicates the tables of {@link io.clusterboot.internal.state} and derives
  * all decisions from them with the rules of {@link io.clusterboot.internal.detection},
  * {@link io.clusterboot.internal.agreement} and {@link io.clusterboot.internal.downing}.
- * This package connects these rules with links, timers and the election of a leader.
+ * This package connects these rules with links, timers and the
+ * {@linkplain io.clusterboot.internal.election election of a leader}.
  * <p>
  * Read in this order:
  * <ul>
@@ -20,8 +21,8 @@
  * <li>{@code Membership}: the state of a member, and the only place that changes it</li>
  * <li>{@code FrameDispatcher}: which component handles which
  * {@link io.clusterboot.internal.protocol.Frame}</li>
- * <li>{@code FailureDetector}, {@code Election}, {@code Leadership},
- * {@code SplitBrainResolver} and {@code Gossiper}: the protocol itself</li>
+ * <li>{@code FailureDetector}, {@code Leadership}, {@code SplitBrainResolver} and
+ * {@code Gossiper}: the protocol itself</li>
  * </ul>
  * A new rule belongs in one of the packages of rules, as a class without links and
  * timers. A new component belongs in {@code MemberPhase}, which calls its {@code tick}

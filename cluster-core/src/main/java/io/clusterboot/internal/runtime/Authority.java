@@ -1,8 +1,8 @@
 package io.clusterboot.internal.runtime;
 
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.node.Engine;
-import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,8 @@ import io.clusterboot.ForeignCluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.election.Election;
+import io.clusterboot.internal.election.MissingVoters;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Request;

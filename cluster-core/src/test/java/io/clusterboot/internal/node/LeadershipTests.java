@@ -7,6 +7,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter.State;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.Some;

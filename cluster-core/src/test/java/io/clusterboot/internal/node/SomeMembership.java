@@ -11,6 +11,8 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.election.Election;
+import io.clusterboot.internal.election.MissingVoters;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.SeenSet;

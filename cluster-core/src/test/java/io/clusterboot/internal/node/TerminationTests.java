@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.election.Election;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.Delta;

@@ -5,6 +5,9 @@ import java.util.List;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.election.Election;
+import io.clusterboot.internal.election.KeyAuthority;
+import io.clusterboot.internal.election.MissingVoters;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Output;

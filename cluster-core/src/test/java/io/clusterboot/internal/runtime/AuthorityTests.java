@@ -4,8 +4,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.joining.PreviousIncarnation;
-import io.clusterboot.internal.node.KeyTerm;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.settings.ClusterSettings;

@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 
 /** Tells owners when their checkpoints outlive them. Times are monotonic ms. */
 final class Backups {

@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 import org.jspecify.annotations.Nullable;
 
 /**

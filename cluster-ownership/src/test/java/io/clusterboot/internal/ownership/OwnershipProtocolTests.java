@@ -10,7 +10,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

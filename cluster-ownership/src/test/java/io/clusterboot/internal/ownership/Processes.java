@@ -21,8 +21,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.node.KeyTerm;
-import io.clusterboot.internal.node.Mandate;
+import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.election.Mandate;
 
 /**
  * Processes that exchange messages without delay, under a clock that the test moves. Node

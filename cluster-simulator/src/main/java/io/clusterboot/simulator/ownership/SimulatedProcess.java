@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.node.KeyTerm;
+import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.ownership.ClaimKind;
 import io.clusterboot.internal.ownership.Coordinator;
 import io.clusterboot.internal.ownership.Message;

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * expire. Votes expire only in a group without a majority, and their time starts when the
  * majority is lost. Times are monotonic ms.
  */
-final class MissingVoters {
+public final class MissingVoters {
 
 	private final LocalMembership membership;
 
@@ -36,13 +36,13 @@ final class MissingVoters {
 
 	private boolean changed;
 
-	MissingVoters(LocalMembership membership) {
+	public MissingVoters(LocalMembership membership) {
 		this.membership = membership;
 		this.settings = membership.settings().quorum();
 	}
 
 	/** Determines the missing voters after a change. */
-	void update(long now) {
+	public void update(long now) {
 		GroupState group = this.membership.group();
 		List<NodeAddress> missing = Stream.concat(group.allVoters().stream(), group.settings().seedNodes().stream())
 			.filter((voter) -> !this.membership.isReachableAt(voter))
@@ -54,18 +54,18 @@ final class MissingVoters {
 	}
 
 	/** Returns whether the snapshot has changed since the last call. */
-	boolean takeChange() {
+	public boolean takeChange() {
 		boolean changed = this.changed;
 		this.changed = false;
 		return changed;
 	}
 
-	Set<NodeAddress> all() {
+	public Set<NodeAddress> all() {
 		return Collections.unmodifiableSet(this.absences.keySet());
 	}
 
 	/** Records how a missing voter reacted to a query. */
-	void onQueryResult(NodeAddress voter, State state, long now) {
+	public void onQueryResult(NodeAddress voter, State state, long now) {
 		Absence before = this.absences.get(voter);
 		if (before != null && before.state != state) {
 			this.absences.put(voter, new Absence(state, now));
@@ -78,7 +78,7 @@ final class MissingVoters {
 	 * expired, or if a majority of the former voters is still required.
 	 * @param since since when this group has had no majority
 	 */
-	@Nullable VoterSet withoutExpired(long since, long now) {
+	public @Nullable VoterSet withoutExpired(long since, long now) {
 		GroupState group = this.membership.tables().members().group();
 		Set<NodeAddress> expired = new TreeSet<>();
 		this.absences.forEach((voter, absence) -> {
@@ -103,7 +103,7 @@ final class MissingVoters {
 	 * They vote again before there is a leader, so that members that are cut off now
 	 * cannot act with the witness alone.
 	 */
-	@Nullable VoterSet returnedVoters() {
+	public @Nullable VoterSet returnedVoters() {
 		GroupState group = this.membership.tables().members().group();
 		if (!group.allVoters().isEmpty()) {
 			return null;
@@ -113,7 +113,7 @@ final class MissingVoters {
 	}
 
 	/** The voters that are in this group. */
-	VoterSet presentVoters() {
+	public VoterSet presentVoters() {
 		VoterSet voters = this.membership.tables().members().group().voters();
 		return new VoterSet(voters.mode(), voters.addresses().stream().filter(this.membership::isReachableAt).toList());
 	}
@@ -129,7 +129,7 @@ final class MissingVoters {
 	}
 
 	/** Describes the missing seed nodes that have no vote. */
-	List<Voter> expired() {
+	public List<Voter> expired() {
 		Collection<NodeAddress> voters = this.membership.group().allVoters();
 		return this.absences.entrySet()
 			.stream()
@@ -161,7 +161,7 @@ final class MissingVoters {
 	 * @param since since when this group has had no majority; {@link Long#MAX_VALUE} if
 	 * it has one
 	 */
-	List<Voter> snapshot(long since) {
+	public List<Voter> snapshot(long since) {
 		List<Voter> voters = new ArrayList<>();
 		VoterSet present = this.membership.tables().members().group().voters();
 		boolean expire = since != Long.MAX_VALUE

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import io.clusterboot.Capability;
 import io.clusterboot.NodeId;
@@ -10,7 +10,7 @@ import io.clusterboot.internal.protocol.Output;
  * Carries the take-over command of an operator to the candidate, which is the member that
  * changes the key voters. Times are monotonic ms.
  */
-final class TakeOverRequest {
+public final class TakeOverRequest {
 
 	private static final long TIMEOUT_MS = 5000;
 
@@ -26,18 +26,18 @@ final class TakeOverRequest {
 
 	private long sendUntil;
 
-	TakeOverRequest(LocalMembership membership, Peers peers, KeyAuthority keys) {
+	public TakeOverRequest(LocalMembership membership, Peers peers, KeyAuthority keys) {
 		this.membership = membership;
 		this.peers = peers;
 		this.keys = keys;
 	}
 
-	void start(long now) {
+	public void start(long now) {
 		this.sendAt = now;
 		this.sendUntil = now + TIMEOUT_MS;
 	}
 
-	void tick(long now) {
+	public void tick(long now) {
 		if (now < this.sendAt) {
 			return;
 		}
@@ -66,7 +66,7 @@ final class TakeOverRequest {
 		}
 	}
 
-	long deadline() {
+	public long deadline() {
 		return this.sendAt;
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.node.SomeMember;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.LeaseResult;
@@ -115,9 +116,7 @@ class ElectionPropertyTests {
 
 		private final NodeId id;
 
-		private final Membership membership;
-
-		private final Links links;
+		private final SomeMember member;
 
 		private final Lease witness;
 
@@ -136,14 +135,13 @@ class ElectionPropertyTests {
 			this.members = members;
 			this.witness = witness;
 			this.random = random;
-			this.membership = SomeMembership.of(number, SETTINGS, this::perform);
-			this.membership.update(Some.up(members).live());
-			this.membership.update(group);
-			this.links = new Links(this.membership, 1);
-			this.election = new Election(this.membership, this.links, PreviousIncarnation.NONE);
+			this.member = new SomeMember(number, SETTINGS, this::perform);
+			this.member.update(Some.up(members).live());
+			this.member.update(group);
+			this.election = new Election(this.member.membership(), this.member.peers(), PreviousIncarnation.NONE);
 			for (int peer = 1; peer <= members; peer++) {
 				if (peer != number) {
-					this.links.accept(-peer, Some.node(peer), 0);
+					this.member.accept(peer);
 				}
 			}
 		}
@@ -152,7 +150,7 @@ class ElectionPropertyTests {
 			boolean remembers = this.random.nextBoolean();
 			PreviousIncarnation previous = remembers ? this.election.remember(List.of())
 					: PreviousIncarnation.votedUntil(now + BOUND);
-			this.election = new Election(this.membership, this.links, previous);
+			this.election = new Election(this.member.membership(), this.member.peers(), previous);
 		}
 
 		/** Changes the set of unreachable members, which is often empty. */
@@ -163,7 +161,7 @@ class ElectionPropertyTests {
 					unreachable.add(Some.node(peer));
 				}
 			}
-			SomeMembership.unreachable(this.membership, random.nextInt(3) == 0 ? Set.of() : unreachable);
+			this.member.unreachable(random.nextInt(3) == 0 ? Set.of() : unreachable);
 		}
 
 		void tick(long now) {
@@ -174,7 +172,7 @@ class ElectionPropertyTests {
 		void receive(Node from, Frame frame, long now) {
 			this.now = now;
 			if (frame instanceof Frame.VoteRequest request) {
-				this.links.trySend(from.id, this.election.onVoteRequest(from.id, request, now));
+				this.member.peers().trySend(from.id, this.election.onVoteRequest(from.id, request, now));
 			}
 			else if (frame instanceof Frame.Vote vote) {
 				this.election.onVote(from.id, vote, now);

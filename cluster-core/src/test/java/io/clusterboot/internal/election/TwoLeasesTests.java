@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.node.SomeMember;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.LeaseResult;
 import io.clusterboot.internal.protocol.Output;
@@ -32,18 +33,18 @@ class TwoLeasesTests {
 
 	private final List<Output> outputs = new ArrayList<>();
 
-	private final Membership membership = SomeMembership.of(1, ClusterSettings.builder().name("shop").build(),
+	private final SomeMember member = new SomeMember(1, ClusterSettings.builder().name("shop").build(),
 			this.outputs::add);
 
-	private final OwnVote own = new OwnVote(this.membership, PreviousIncarnation.NONE);
+	private final OwnVote own = new OwnVote(this.member.membership(), PreviousIncarnation.NONE);
 
-	private final TwoLeases leases = new TwoLeases(this.membership,
-			new Votes(this.membership, new Links(this.membership, 1), this.own), this.own);
+	private final TwoLeases leases = new TwoLeases(this.member.membership(),
+			new Votes(this.member.membership(), this.member.peers(), this.own), this.own);
 
 	@BeforeEach
 	void join() {
-		this.membership.update(Some.up(3).live());
-		this.membership.update(Some.group(QuorumMode.WITNESS, 2));
+		this.member.update(Some.up(3).live());
+		this.member.update(Some.group(QuorumMode.WITNESS, 2));
 	}
 
 	@ParameterizedTest
@@ -125,7 +126,7 @@ class TwoLeasesTests {
 
 	@Test
 	void aHolderOutsideTheGroupIsNamedWhileItRenewsTheLease() {
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		String outsider = Some.node(9).toString();
 		for (long now = 0; now < 60_000; now += 5000) {
 			read(new DeputyLeaseStore.Reading("r" + now, outsider, 7, now, List.of(), Duration.ofSeconds(5),

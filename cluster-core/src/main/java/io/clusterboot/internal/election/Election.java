@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * which voters to ask, and whether they and the {@link Witness} are a majority. Times are
  * monotonic ms.
  */
-final class Election {
+public final class Election {
 
 	/** How long a change to the witness mode keeps requesting the witness in advance. */
 	private static final long WITNESS_CHANGE_MS = 1000;
@@ -57,7 +57,7 @@ final class Election {
 
 	private long tickedAt;
 
-	Election(LocalMembership membership, Peers peers, PreviousIncarnation previous) {
+	public Election(LocalMembership membership, Peers peers, PreviousIncarnation previous) {
 		this.membership = membership;
 		this.candidacy = new Candidacy(membership);
 		this.own = new OwnVote(membership, previous);
@@ -66,21 +66,21 @@ final class Election {
 	}
 
 	/** Whether this node is the candidate of its group. */
-	boolean isCandidate() {
+	public boolean isCandidate() {
 		return this.candidacy.isCandidate();
 	}
 
-	boolean hasMajority(long now) {
+	public boolean hasMajority(long now) {
 		return isCandidate() && isMajority((voter) -> this.votes.isValid(voter, now), now);
 	}
 
 	/** Whether a majority votes for this node and has seen the current state. */
-	boolean mayAct(long now) {
+	public boolean mayAct(long now) {
 		return isCandidate() && isAcknowledged(now);
 	}
 
 	/** Whether this node may replace a leader that is not known to have failed. */
-	boolean hasWonChallenge(long now) {
+	public boolean hasWonChallenge(long now) {
 		return this.stands && !isCandidate() && !this.membership.isRecordedAsLeader() && isAcknowledged(now);
 	}
 
@@ -102,7 +102,7 @@ final class Election {
 	}
 
 	/** Whether all voters are reachable and have seen the current state. */
-	boolean isWithAllVoters() {
+	public boolean isWithAllVoters() {
 		GroupState group = this.membership.group();
 		return isCandidate() && !group.voters().addresses().isEmpty()
 				&& group.allVoters().stream().allMatch((voter) -> {
@@ -116,7 +116,7 @@ final class Election {
 	 * Until when this node keeps its majority, even if no voter answers from now on.
 	 * {@link Long#MAX_VALUE} if it needs no votes.
 	 */
-	long majorityUntil(long now) {
+	public long majorityUntil(long now) {
 		if (isMajority((voter) -> false, Long.MAX_VALUE)) {
 			return Long.MAX_VALUE;
 		}
@@ -150,7 +150,7 @@ final class Election {
 	 * Whether this node keeps its majority after a change of the voters. If the change
 	 * adds a witness, the change may have to wait for the vote of the witness.
 	 */
-	boolean keepsMajority(GroupState next, long now) {
+	public boolean keepsMajority(GroupState next, long now) {
 		boolean keeps = next.isMajority((voter) -> this.votes.isValid(voter, now),
 				this.membership.tables().members()::hasFullMember, hasWitnessVote(now));
 		boolean addsWitness = next.voters().mode() == QuorumMode.WITNESS && (next.voters().addresses().isEmpty()
@@ -163,7 +163,7 @@ final class Election {
 	}
 
 	/** Requests the votes that are due, if this node stands for election. */
-	void tick(long now) {
+	public void tick(long now) {
 		this.tickedAt = now;
 		this.awaited = (now < this.awaitedUntil) ? this.awaited : null;
 		this.challenges = now >= challengesFrom();
@@ -251,7 +251,7 @@ final class Election {
 	}
 
 	/** As voter: a member requests the vote of this node. Returns the answer. */
-	Frame.Vote onVoteRequest(NodeId peer, Frame.VoteRequest request, long now) {
+	public Frame.Vote onVoteRequest(NodeId peer, Frame.VoteRequest request, long now) {
 		if (peer.equals(this.membership.group().leader())) {
 			this.askingLeader = peer;
 			this.askedAt = now;
@@ -265,56 +265,56 @@ final class Election {
 	}
 
 	/** As voter: a member no longer needs the vote of this node. */
-	void onVoteRelease(NodeId peer, long now) {
+	public void onVoteRelease(NodeId peer, long now) {
 		this.own.onRelease(peer, now);
 	}
 
 	/** As candidate: a voter has answered. */
-	void onVote(NodeId voter, Frame.Vote vote, long now) {
+	public void onVote(NodeId voter, Frame.Vote vote, long now) {
 		this.votes.onVote(voter, vote, now);
 	}
 
-	void onLeaseAnswer(Input.LeaseAnswered answer, long now) {
+	public void onLeaseAnswer(Input.LeaseAnswered answer, long now) {
 		this.witnesses.onAnswer(answer, now);
 	}
 
 	/** This node uses fencing tokens up to this one. */
-	void onTokensUsed(long highest) {
+	public void onTokensUsed(long highest) {
 		this.witnesses.onTokensUsed(highest);
 	}
 
 	/** The lowest fencing token that this node may use. */
-	long firstToken() {
+	public long firstToken() {
 		return this.witnesses.firstToken();
 	}
 
 	/** The latest key voters that this node knows. */
-	KeyVoters keyVoters() {
+	public KeyVoters keyVoters() {
 		return this.own.keyVoters();
 	}
 
 	/** The candidate that this node has to observe in order to vote; null if none. */
-	@Nullable NodeId candidateToObserve() {
+	public @Nullable NodeId candidateToObserve() {
 		return this.candidacy.candidateToObserve();
 	}
 
 	/** The last known state of the witness; null while this node does not need it. */
-	Voter.@Nullable State witnessState() {
+	public Voter.@Nullable State witnessState() {
 		return this.witnesses.current().state();
 	}
 
 	/** The node outside this group that the witness votes for; null if none is known. */
-	@Nullable String outsideHolder() {
+	public @Nullable String outsideHolder() {
 		return this.witnesses.current().outsideHolder();
 	}
 
 	/** The commitments that the next incarnation in this process has to keep. */
-	PreviousIncarnation remember(List<NodeAddress> contacts) {
+	public PreviousIncarnation remember(List<NodeAddress> contacts) {
 		return this.own.remember(contacts);
 	}
 
 	/** Gives up all votes, so that another leader can have them at once. */
-	void release(long now) {
+	public void release(long now) {
 		if (this.stands) {
 			this.stands = false;
 			this.challenges = false;
@@ -324,13 +324,13 @@ final class Election {
 	}
 
 	/** The machine was suspended, so the age of the votes is unknown. */
-	void onResumed(long now) {
+	public void onResumed(long now) {
 		this.votes.discard(now);
 		this.witnesses.current().discard(now);
 	}
 
 	/** When the next vote is to be requested or expires. */
-	long deadline() {
+	public long deadline() {
 		long next = Math.min(challengesFrom(), this.witnesses.contendsFrom());
 		long deadline = (next > this.tickedAt) ? next : Long.MAX_VALUE;
 		if (this.stands) {

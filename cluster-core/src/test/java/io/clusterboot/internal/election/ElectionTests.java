@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +8,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.node.SomeMember;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.LeaseResult;
@@ -35,9 +36,7 @@ class ElectionTests {
 
 	private final List<Output> outputs = new ArrayList<>();
 
-	private Membership membership;
-
-	private Links links;
+	private SomeMember member;
 
 	private Election election;
 
@@ -53,7 +52,7 @@ class ElectionTests {
 	void aVoterVotesForAnotherLeaderOnceItsVoteHasExpired() {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 1000)).isTrue();
-		SomeMembership.unreachable(this.membership, Some.nodes(1));
+		this.member.unreachable(Some.nodes(1));
 		assertThat(grants(2, 1000 + BOUND - 1)).isFalse();
 		assertThat(grants(2, 1000 + BOUND)).isTrue();
 	}
@@ -62,7 +61,7 @@ class ElectionTests {
 	void aVoterMayVoteForAnotherCandidateAfterARelease() {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 0)).isTrue();
-		SomeMembership.unreachable(this.membership, Some.nodes(1));
+		this.member.unreachable(Some.nodes(1));
 		this.election.onVoteRelease(Some.node(2), 5);
 		assertThat(grants(2, 10)).as("another node cannot release it").isFalse();
 		this.election.onVoteRelease(Some.node(1), 15);
@@ -73,7 +72,7 @@ class ElectionTests {
 	void aRestartOfTheLeaderReleasesTheVote() {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 0)).isTrue();
-		this.membership.update(List.of(Some.record(Some.node(1, 2), MemberStatus.JOINING, 0)));
+		this.member.update(List.of(Some.record(Some.node(1, 2), MemberStatus.JOINING, 0)));
 		assertThat(grants(2, 10)).isTrue();
 	}
 
@@ -93,7 +92,7 @@ class ElectionTests {
 		voter(previous);
 		assertThat(grants(1, 1010)).as("the same leader").isTrue();
 		voter(previous);
-		SomeMembership.unreachable(this.membership, Some.nodes(1));
+		this.member.unreachable(Some.nodes(1));
 		assertThat(grants(2, 1000 + BOUND - 1)).isFalse();
 		assertThat(grants(2, 1000 + BOUND)).isTrue();
 	}
@@ -173,9 +172,9 @@ class ElectionTests {
 	@Test
 	void aVoterThatDoesNotReachTheCandidateVotesForTheFirstVoterThatItReaches() {
 		voter(PreviousIncarnation.NONE);
-		this.membership.updateObservations(Some.row(Some.node(3), 1, Some.nodes(1), Evidence.LINK));
+		this.member.updateObservations(Some.row(Some.node(3), 1, Some.nodes(1), Evidence.LINK));
 		assertThat(grants(2, 0)).isTrue();
-		this.membership.update(this.membership.tables().members().group().withLeader(Some.node(1), 0));
+		this.member.update(this.member.membership().tables().members().group().withLeader(Some.node(1), 0));
 		assertThat(grants(2, BOUND)).as("there is a leader").isFalse();
 	}
 
@@ -185,11 +184,11 @@ class ElectionTests {
 		this.election.tick(0);
 		answer(2, 0, true, 1);
 		assertThat(this.election.mayAct(1)).isFalse();
-		this.membership.mergeSeen(Some.seen(this.membership.tables().members(), 2));
+		this.member.mergeSeen(Some.seen(this.member.membership().tables().members(), 2));
 		assertThat(this.election.mayAct(1)).as("node 3 has seen it but does not vote").isFalse();
-		this.membership.mergeSeen(Some.seen(this.membership.tables().members(), 1));
+		this.member.mergeSeen(Some.seen(this.member.membership().tables().members(), 1));
 		assertThat(this.election.mayAct(1)).isTrue();
-		this.membership.update(List.of(Some.member(4, MemberStatus.JOINING)));
+		this.member.update(List.of(Some.member(4, MemberStatus.JOINING)));
 		assertThat(this.election.mayAct(1)).as("the members have not seen the new state").isFalse();
 	}
 
@@ -198,7 +197,7 @@ class ElectionTests {
 		candidate(Some.group(1, 1, 2, 3));
 		this.election.tick(0);
 		answer(2, 0, true, 1);
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.outputs.clear();
 		this.election.tick(800);
 		assertThat(requests()).containsExactly(Some.node(3));
@@ -211,7 +210,7 @@ class ElectionTests {
 		this.election.tick(0);
 		answer(2, 0, true, 1);
 		this.outputs.clear();
-		this.membership.update(this.membership.tables().members().group().withLeader(Some.node(2), 0));
+		this.member.update(this.member.membership().tables().members().group().withLeader(Some.node(2), 0));
 		this.election.tick(2);
 		assertThat(sent(Frame.VoteRelease.class)).containsExactly(Some.node(2), Some.node(3));
 		assertThat(this.election.hasMajority(2)).isFalse();
@@ -224,9 +223,9 @@ class ElectionTests {
 		GroupState group = Some.group(1, 1, 2, 3);
 		candidate(group);
 		this.election.tick(0);
-		this.membership.update(group.withLeader(Some.node(2), 0));
+		this.member.update(group.withLeader(Some.node(2), 0));
 		this.election.tick(10);
-		this.membership.update(group.withLeader(Some.node(2), 0).withLeader(Some.node(1), 0));
+		this.member.update(group.withLeader(Some.node(2), 0).withLeader(Some.node(1), 0));
 		this.outputs.clear();
 		this.election.tick(10);
 		this.election.tick(11);
@@ -256,7 +255,7 @@ class ElectionTests {
 		this.election.tick(1);
 		this.election.tick(100);
 		assertThat(leaseRequests()).as("all voters are reachable").isEmpty();
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(200);
 		assertThat(leaseRequests()).as("no other group can be larger").singleElement().satisfies((leaseRequest) -> {
 			assertThat(leaseRequest.name()).isEqualTo("shop");
@@ -267,7 +266,7 @@ class ElectionTests {
 	@Test
 	void aGroupWithMoreThanHalfOfTheVotersAsksTheWitnessAtOnce() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2, 3));
-		SomeMembership.unreachable(this.membership, Some.nodes(3));
+		this.member.unreachable(Some.nodes(3));
 		this.election.tick(0);
 		answer(2, 0, true, 0);
 		this.outputs.clear();
@@ -295,7 +294,8 @@ class ElectionTests {
 			long at = now;
 			this.election.tick(now);
 			answer(2, now, true, now);
-			leaseRequests().forEach((leaseRequest) -> this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequest, new LeaseResult.Held(1)), at));
+			leaseRequests().forEach((leaseRequest) -> this.election
+				.onLeaseAnswer(new Input.LeaseAnswered(leaseRequest, new LeaseResult.Held(1)), at));
 			assertThat(this.election.hasMajority(now)).isTrue();
 		}
 		assertThat(leaseRequests()).hasSize(1);
@@ -305,7 +305,7 @@ class ElectionTests {
 	@Test
 	void theVoteOfTheWitnessIsValidForTenSecondsAndRenewedBefore() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(1500);
 		Output.AcquireLease first = leaseRequests().get(0);
 		assertThat(this.election.hasMajority(1500)).isFalse();
@@ -315,7 +315,8 @@ class ElectionTests {
 		assertThat(leaseRequests()).hasSize(1);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		assertThat(leaseRequests()).as("the vote of the witness is renewed").hasSize(2);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Failed("no database")), 4500);
+		this.election.onLeaseAnswer(
+				new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Failed("no database")), 4500);
 		assertThat(hasMajorityWithOwnVote(11_499)).as("the first vote is still valid").isTrue();
 		assertThat(hasMajorityWithOwnVote(11_500)).isFalse();
 		assertThat(notices()).as("the failed renewal is not reported").isEmpty();
@@ -324,14 +325,13 @@ class ElectionTests {
 	@Test
 	void theWitnessIsReleasedWhenItIsNoLongerNeeded() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
-				1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1500);
 		this.election.tick(1600);
 		assertThat(releases()).isEmpty();
-		SomeMembership.unreachable(this.membership, List.of());
+		this.member.unreachable(List.of());
 		this.election.tick(1700);
 		answer(2, 1700, true, 1700);
 		this.election.tick(1701);
@@ -342,14 +342,14 @@ class ElectionTests {
 	@Test
 	void aGroupThatLosesItsMajorityReleasesTheWitnessAndWaitsForALargerGroup() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2, 3));
-		SomeMembership.unreachable(this.membership, Some.nodes(3));
+		this.member.unreachable(Some.nodes(3));
 		this.election.tick(0);
 		answer(2, 0, true, 0);
 		this.election.tick(1);
 		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1);
 		this.election.tick(99);
 		assertThat(this.election.hasMajority(99)).isTrue();
-		SomeMembership.unreachable(this.membership, Some.nodes(2, 3));
+		this.member.unreachable(Some.nodes(2, 3));
 		this.election.tick(100);
 		assertThat(releases()).hasSize(1);
 		assertThat(this.election.hasMajority(100)).isFalse();
@@ -364,22 +364,23 @@ class ElectionTests {
 	@Test
 	void aSilentWitnessIsReportedAsAnErrorAndAVoteForAnotherGroupAsAWarning() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 1500);
+		this.election.onLeaseAnswer(
+				new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 1500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.ERROR);
 			assertThat(notice.message()).contains("does not answer", "no database", "There is no leader until");
 		});
 		this.outputs.clear();
 		this.election.tick(4500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 4500);
+		this.election.onLeaseAnswer(
+				new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Failed("no database")), 4500);
 		assertThat(notices()).as("a repeated error is not reported").isEmpty();
 		this.outputs.clear();
 		this.election.tick(7500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Refused()),
-				7500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Refused()), 7500);
 		assertThat(notices()).singleElement().satisfies((notice) -> {
 			assertThat(notice.severity()).isEqualTo(Output.Severity.WARN);
 			assertThat(notice.message()).contains("votes for another group");
@@ -389,21 +390,19 @@ class ElectionTests {
 	@Test
 	void theMajorityEndsAtOnceWhenTheWitnessVotesForAnotherGroup() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
-				1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Refused()),
-				4500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Refused()), 4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
 	}
 
 	@Test
 	void anAnswerOfTheWitnessToAnotherIncarnationDoesNotCount() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
 		Output.AcquireLease leaseRequest = leaseRequests().get(0);
@@ -417,31 +416,28 @@ class ElectionTests {
 	@Test
 	void aChangeOfVotersThatNeedsTheWitnessRequestsItsVote() {
 		candidate(Some.group(1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		GroupState next = Some.group(1, 1, 2).withVoters(Some.group(QuorumMode.WITNESS, 1, 1, 2).voters());
 		assertThat(this.election.keepsMajority(next, 0)).isFalse();
 		this.election.tick(1);
 		this.election.keepsMajority(next, 1000);
 		this.election.tick(1600);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
-				1600);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1600);
 		assertThat(this.election.keepsMajority(next, 1700)).isTrue();
 	}
 
 	@Test
 	void aLateAnswerOfTheWitnessDoesNotCount() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
 		this.election.tick(4500);
 		assertThat(leaseRequests()).hasSize(2);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
-				4500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 4500);
 		assertThat(hasMajorityWithOwnVote(4501)).isFalse();
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
-				4501);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)), 4501);
 		assertThat(hasMajorityWithOwnVote(4502)).isTrue();
 	}
 
@@ -459,18 +455,17 @@ class ElectionTests {
 	private void candidate(GroupState group) {
 		start(1, group, PreviousIncarnation.NONE);
 		for (int peer : new int[] { 2, 3 }) {
-			this.links.accept(-peer, Some.node(peer), 0);
+			this.member.accept(peer);
 		}
 		this.outputs.clear();
 	}
 
 	private void start(int self, GroupState group, PreviousIncarnation previous) {
 		this.outputs.clear();
-		this.membership = SomeMembership.of(self, SETTINGS, this.outputs::add);
-		this.membership.update(Some.up(3).live());
-		this.membership.update(group);
-		this.links = new Links(this.membership, 1);
-		this.election = new Election(this.membership, this.links, previous);
+		this.member = new SomeMember(self, SETTINGS, this.outputs::add);
+		this.member.update(Some.up(3).live());
+		this.member.update(group);
+		this.election = new Election(this.member.membership(), this.member.peers(), previous);
 	}
 
 	/** Whether the node grants its vote to a candidate. */
@@ -494,7 +489,7 @@ class ElectionTests {
 	private List<NodeId> sent(Class<? extends Frame> type) {
 		return this.outputs.stream()
 			.filter((output) -> output instanceof Output.Send send && type.isInstance(send.frame()))
-			.map((output) -> this.links.get(((Output.Send) output).link()).peer)
+			.map((output) -> this.member.peerOf(((Output.Send) output).link()))
 			.toList();
 	}
 
@@ -505,22 +500,20 @@ class ElectionTests {
 	@Test
 	void aRequestThatIsGrantedAfterTheReleaseIsReleasedToo() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 1, 2));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.election.tick(0);
 		this.election.tick(1500);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)),
-				1500);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(0), new LeaseResult.Held(1)), 1500);
 		assertThat(hasMajorityWithOwnVote(4500)).isTrue();
 		this.election.release(4501);
-		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)),
-				4502);
+		this.election.onLeaseAnswer(new Input.LeaseAnswered(leaseRequests().get(1), new LeaseResult.Held(1)), 4502);
 		assertThat(releases()).hasSize(2);
 	}
 
 	@Test
 	void aGroupWithoutSeedNodesDoesNotRequestTheWitness() {
 		candidate(Some.group(QuorumMode.WITNESS, 1, 2, 3));
-		SomeMembership.unreachable(this.membership, Some.nodes(2, 3));
+		this.member.unreachable(Some.nodes(2, 3));
 		for (long now = 0; now < 20_000; now += 100) {
 			this.election.tick(now);
 		}

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * in addition to its majority. Begins and ends its {@linkplain KeyTerm terms}. Times are
  * monotonic ms.
  */
-final class KeyAuthority {
+public final class KeyAuthority {
 
 	/** A shorter wait is not shown, as the witness or a refusal may end it. */
 	private static final long SHOW_WAIT_AFTER_MS = 3000;
@@ -69,14 +69,14 @@ final class KeyAuthority {
 
 	private long tickedAt;
 
-	KeyAuthority(LocalMembership membership, Election election, MissingVoters missingVoters) {
+	public KeyAuthority(LocalMembership membership, Election election, MissingVoters missingVoters) {
 		this.membership = membership;
 		this.election = election;
 		this.changes = new KeyVoterChanges(membership, election, missingVoters);
 	}
 
 	/** The present or last term; null if there has been none. */
-	@Nullable KeyTerm term() {
+	public @Nullable KeyTerm term() {
 		return this.term;
 	}
 
@@ -85,12 +85,12 @@ final class KeyAuthority {
 	}
 
 	/** Whether a change of the key voters still needs the votes of leaving members. */
-	boolean isChanging() {
+	public boolean isChanging() {
 		return running() != null && this.changes.isPending();
 	}
 
 	/** An operator has stated that the missing voters have ended. */
-	void takeOver(long now) {
+	public void takeOver(long now) {
 		if (running() == null) {
 			this.changes.takeOver(now);
 		}
@@ -100,7 +100,7 @@ final class KeyAuthority {
 	 * Begins, prolongs or ends the term.
 	 * @param first whether the cluster has never had another leader
 	 */
-	void tick(boolean first, long now) {
+	public void tick(boolean first, long now) {
 		this.tickedAt = now;
 		if (!this.membership.group().voters().addresses().isEmpty()) {
 			this.hadVotersAt = now;
@@ -137,7 +137,7 @@ final class KeyAuthority {
 	}
 
 	/** Ends the term, if there is one. */
-	void end(long now) {
+	public void end(long now) {
 		KeyTerm running = running();
 		if (running != null) {
 			this.term = running.ended();
@@ -267,7 +267,7 @@ final class KeyAuthority {
 	}
 
 	/** When a term may begin, ends, or its absence is to be shown. */
-	long deadline() {
+	public long deadline() {
 		KeyTerm running = running();
 		if (running != null) {
 			return running.until();

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;

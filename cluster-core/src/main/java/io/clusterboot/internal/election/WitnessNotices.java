@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.util.List;
 import java.util.Objects;
@@ -9,7 +9,7 @@ import io.clusterboot.internal.protocol.LeaseResult;
 import org.jspecify.annotations.Nullable;
 
 /** The log lines about the witness. */
-final class WitnessNotices {
+public final class WitnessNotices {
 
 	private static final String CANNOT_JOIN = "this group cannot join it: check that the nodes reach each other, and "
 			+ "have the same secret or trust each other's certificates";
@@ -35,7 +35,7 @@ final class WitnessNotices {
 	}
 
 	/** Returns the same as a reason why there is no agreement. */
-	static String blockedBy(@Nullable String holder) {
+	public static String blockedBy(@Nullable String holder) {
 		return "the witness votes for " + Objects.requireNonNullElse(holder, "a node")
 				+ " outside this group. If that node keeps running, " + CANNOT_JOIN;
 	}

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.node;
+package io.clusterboot.internal.election;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +9,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
 import io.clusterboot.Voter.State;
+import io.clusterboot.internal.node.SomeMember;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.Some;
@@ -31,7 +32,7 @@ class MissingVotersTests {
 
 	private static final long SILENCE = 600_000;
 
-	private Membership membership;
+	private SomeMember member;
 
 	private MissingVoters voters;
 
@@ -127,7 +128,7 @@ class MissingVotersTests {
 	void missingVotersDoNotPreventTheAdditionOfAWitness() {
 		GroupState witnessed = Some.group(QuorumMode.WITNESS, 1, 1, 2, 3);
 		start(QuorumSettings.DEFAULT, Some.group(1, 1, 2, 3).withVoters(witnessed.voters()));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		this.voters.update(0);
 		this.voters.onQueryResult(Some.address(2), State.REFUSES, 0);
 		this.voters.onQueryResult(MISSING, State.REFUSES, 0);
@@ -141,13 +142,13 @@ class MissingVotersTests {
 		this.voters.update(0);
 		assertThat(this.voters.takeChange()).isTrue();
 		assertThat(this.voters.takeChange()).isFalse();
-		this.membership.update(Some.up(3).live());
+		this.member.update(Some.up(3).live());
 		this.voters.update(1000);
 		assertThat(this.voters.all()).isEmpty();
 		assertThat(this.voters.takeChange()).isTrue();
 		this.voters.onQueryResult(MISSING, State.REFUSES, 1001);
 		assertThat(this.voters.all()).as("a late answer").isEmpty();
-		SomeMembership.unreachable(this.membership, Some.nodes(3));
+		this.member.unreachable(Some.nodes(3));
 		this.voters.update(2000);
 		assertThat(this.voters.withoutExpired(0, 1999 + SILENCE)).as("the expiry starts again").isNull();
 	}
@@ -155,7 +156,7 @@ class MissingVotersTests {
 	@Test
 	void presentVotersExcludeMissingAndUnreachableVoters() {
 		start(QuorumSettings.DEFAULT, Some.group(1, 1, 2, 3));
-		SomeMembership.unreachable(this.membership, Some.nodes(2));
+		this.member.unreachable(Some.nodes(2));
 		assertThat(this.voters.presentVoters()).isEqualTo(voters(1));
 	}
 
@@ -173,11 +174,10 @@ class MissingVotersTests {
 	}
 
 	private void start(QuorumSettings quorum, GroupState group) {
-		this.membership = SomeMembership.of(ClusterSettings.builder().quorum(quorum).build(),
-				new ArrayList<Output>()::add);
-		this.membership.update(Some.up(2).live());
-		this.membership.update(group);
-		this.voters = new MissingVoters(this.membership);
+		this.member = new SomeMember(1, ClusterSettings.builder().quorum(quorum).build(), new ArrayList<Output>()::add);
+		this.member.update(Some.up(2).live());
+		this.member.update(group);
+		this.voters = new MissingVoters(this.member.membership());
 	}
 
 	private static VoterSet voters(int... numbers) {
