@@ -20,13 +20,13 @@ enum Application {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+	private static final Path EXTRACTED = Path.of("target", "extracted").toAbsolutePath();
+
+	private static final FileMutex extraction = new FileMutex(EXTRACTED.resolve("lock"));
+
 	private final String module;
 
 	private final String heap;
-
-	// The jar is extracted once for all tests of a JVM.
-	@SuppressWarnings("ImmutableEnumChecker")
-	private boolean isExtracted;
 
 	Application(String module, String heap) {
 		this.module = module;
@@ -40,29 +40,33 @@ enum Application {
 
 	/**
 	 * Creates a node that starts from the extracted jar with a class archive, which takes
-	 * half the time. The first call prepares both.
+	 * half the time. The first call after a build prepares both, for all JVMs.
 	 */
-	synchronized ClusterProcess extracted(String name) {
-		Path directory = Path.of("target", "extracted", this.module).toAbsolutePath();
+	ClusterProcess extracted(String name) {
+		Path directory = EXTRACTED.resolve(this.module);
 		Path jar = directory.resolve(this.module + ".jar");
 		Path archive = directory.resolve("classes.jsa");
-		if (!this.isExtracted) {
-			extractTo(directory);
-			runOnce(new ClusterProcess("archive-" + this.module, jar, List.of("-XX:ArchiveClassesAtExit=" + archive)));
-			this.isExtracted = true;
-		}
+		Path stamp = directory.resolve("built-" + jar().toFile().lastModified());
+		extraction.run(() -> {
+			if (!Files.exists(stamp)) {
+				prepare(jar, archive, stamp);
+			}
+		});
 		return new ClusterProcess(name, jar, List.of(this.heap, "-XX:SharedArchiveFile=" + archive));
 	}
 
-	private void extractTo(Path directory) {
+	private void prepare(Path jar, Path archive, Path stamp) {
 		try {
-			FileSystemUtils.deleteRecursively(directory);
+			FileSystemUtils.deleteRecursively(jar.getParent());
+			ClusterProcess.command(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+					"-Djarmode=tools", "-jar", jar().toString(), "extract", "--destination",
+					jar.getParent().toString());
+			runOnce(new ClusterProcess("archive-" + this.module, jar, List.of("-XX:ArchiveClassesAtExit=" + archive)));
+			Files.createFile(stamp);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		ClusterProcess.command(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Djarmode=tools",
-				"-jar", jar().toString(), "extract", "--destination", directory.toString());
 	}
 
 	/** Runs a cluster of one node, which writes the classes that it used when it ends. */

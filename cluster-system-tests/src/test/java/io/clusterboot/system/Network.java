@@ -35,6 +35,12 @@ public final class Network implements AutoCloseable {
 
 	private static final AtomicInteger count = new AtomicInteger();
 
+	/**
+	 * Held to create or delete a network. Two JVMs could otherwise choose the same subnet
+	 * or delete the same orphan, and ip fails to list what another process changes.
+	 */
+	private static final FileMutex changes = new FileMutex(FileMutex.sharedFile("networks"));
+
 	private final String name = PREFIX + ProcessHandle.current().pid() + (char) ('a' + count.getAndIncrement() % 26);
 
 	private final List<Host> hosts = new ArrayList<>();
@@ -54,17 +60,17 @@ public final class Network implements AutoCloseable {
 	 * Creates a network of up to 99 hosts. Skips the test if this needs rights or
 	 * commands that are missing.
 	 */
-	public static synchronized Network create(int hosts) {
+	public static Network create(int hosts) {
 		Network network = new Network();
 		try {
 			run("tc", "-Version");
-			delete(Network::isOrphaned);
+			changes.run(() -> delete(Network::isOrphaned));
 		}
 		catch (CommandException | UncheckedIOException ex) {
 			return Assumptions.abort("Commands for network namespaces are missing: " + ex.getMessage());
 		}
 		try {
-			network.build(hosts);
+			changes.run(() -> network.build(hosts));
 		}
 		catch (CommandException ex) {
 			network.delete();
@@ -168,7 +174,7 @@ public final class Network implements AutoCloseable {
 	}
 
 	private void delete() {
-		delete((found) -> found.equals(this.name) || found.startsWith(this.name + "-"));
+		changes.run(() -> delete((found) -> found.equals(this.name) || found.startsWith(this.name + "-")));
 	}
 
 	private static boolean isOrphaned(String found) {

@@ -53,14 +53,14 @@ class NetworkIT {
 	@Test
 	void removesItsNamespacesAndProcesses() throws Exception {
 		Network network = Network.create(2);
-		String mine = "cbt" + ProcessHandle.current().pid();
+		String mine = "cbt" + ProcessHandle.current().pid() + "[a-z].*";
 		Process running = java(network.host(0), Listener.class, String.valueOf(PORT));
-		assertThat(namespaces()).anyMatch((name) -> name.startsWith(mine));
+		assertThat(namespaces()).anyMatch((name) -> name.matches(mine));
 		network.close();
 		assertThat(running.waitFor(10, TimeUnit.SECONDS)).as("a process on a host ends").isTrue();
-		assertThat(namespaces()).noneMatch((name) -> name.startsWith(mine));
+		assertThat(namespaces()).noneMatch((name) -> name.matches(mine));
 		assertThat(Path.of("/sys/class/net"))
-			.isDirectoryNotContaining((path) -> path.getFileName().toString().startsWith(mine));
+			.isDirectoryNotContaining((path) -> path.getFileName().toString().matches(mine));
 	}
 
 	private static List<String> namespaces() throws IOException {

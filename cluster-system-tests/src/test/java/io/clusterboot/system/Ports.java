@@ -5,8 +5,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,16 +18,20 @@ public final class Ports {
 
 	private static final Set<Integer> used = new HashSet<>();
 
+	/** A JVM locks the byte at the number of each of its ports, until it ends. */
+	private static final FileChannel reservations = openReservations();
+
 	private Ports() {
 	}
 
 	/**
-	 * Returns a free port that this method has not returned before. It is below the ports
-	 * that the system assigns to clients, so it stays free while its process restarts.
+	 * Returns a free port that this method has not returned before, in any JVM that still
+	 * runs. It is below the ports that the system assigns to clients, so it stays free
+	 * while its process restarts.
 	 */
 	public static synchronized int free() {
 		int port = 20_000 + (int) (ProcessHandle.current().pid() * 131 % 8_000);
-		while (!used.add(port) || !isFree(port)) {
+		while (!used.add(port) || !reserve(port) || !isFree(port)) {
 			port = (port < 31_000) ? port + 1 : 20_000;
 		}
 		return port;
@@ -53,6 +59,24 @@ public final class Ports {
 	private static List<String> lines(Path table) {
 		try {
 			return Files.readAllLines(table);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static FileChannel openReservations() {
+		try {
+			return FileChannel.open(FileMutex.sharedFile("ports"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static boolean reserve(int port) {
+		try {
+			return reservations.tryLock(port, 1, false) != null;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
