@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A group of nodes. Waits for conditions, and measures how long that takes.
  */
 public final class Fleet implements AutoCloseable {
+
+	/**
+	 * What a busy machine may add to the time that a rule takes. It is less than any
+	 * timeout that replaces a quick path, such as the 3 s of an acceptable pause.
+	 */
+	public static final Duration ALLOWANCE = Duration.ofSeconds(2);
 
 	private static final long POLL_INTERVAL_MILLIS = 50;
 
@@ -160,6 +167,26 @@ public final class Fleet implements AutoCloseable {
 		Duration limit = expected.multipliedBy(2).plus(BUSY_MACHINE_ALLOWANCE);
 		System.out.printf("measured: %s: %d ms (limit: %d ms)%n", what, taken.toMillis(), limit.toMillis());
 		assertThat(taken).as(what).isLessThanOrEqualTo(limit);
+	}
+
+	/**
+	 * Prints a measured time, and fails if it exceeds a limit.
+	 * @param limit follows from the rule and the settings. It is the time that the rule
+	 * takes plus {@link #ALLOWANCE}, or less than the timeout that takes over if the rule
+	 * breaks.
+	 */
+	public static void assertWithin(String what, Duration taken, Duration limit) {
+		System.out.printf("measured: %s: %d ms (limit: %d ms)%n", what, taken.toMillis(), limit.toMillis());
+		assertThat(taken).as(what).isLessThanOrEqualTo(limit);
+	}
+
+	/**
+	 * Prints the times of several rounds, and fails if even the best exceeds a limit. A
+	 * busy machine delays some rounds, but a broken rule delays all.
+	 */
+	public static void assertBestWithin(String what, List<Duration> rounds, Duration limit) {
+		assertWithin("%s, best of %s".formatted(what, rounds.stream().map(Duration::toMillis).toList()),
+				Collections.min(rounds), limit);
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.clusterboot.system;
 
 import java.time.Duration;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,18 +13,32 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 class FleetTests {
 
-	private static final Duration EXPECTED = Duration.ofSeconds(3);
+	private static final Duration LIMIT = Duration.ofSeconds(3);
+
+	private static final Duration TOO_LONG = LIMIT.plusMillis(1);
 
 	@Test
-	void aMeasuredTimeMayBeLongerThanExpected() {
-		assertThatNoException().isThrownBy(() -> Fleet.printMeasurement("example", Duration.ofSeconds(16), EXPECTED));
+	void aTimeMayReachItsLimit() {
+		assertThatNoException().isThrownBy(() -> Fleet.assertWithin("example", LIMIT, LIMIT));
 	}
 
 	@Test
-	void aMeasuredTimeAboveTheLimitFails() {
-		assertThatExceptionOfType(AssertionError.class)
-			.isThrownBy(() -> Fleet.printMeasurement("example", Duration.ofMillis(16001), EXPECTED))
+	void aTimeAboveItsLimitFails() {
+		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> Fleet.assertWithin("example", TOO_LONG, LIMIT))
 			.withMessageContaining("example");
+	}
+
+	@Test
+	void oneRoundWithinTheLimitIsEnough() {
+		assertThatNoException()
+			.isThrownBy(() -> Fleet.assertBestWithin("example", List.of(TOO_LONG, LIMIT, TOO_LONG), LIMIT));
+	}
+
+	@Test
+	void roundsThatAllExceedTheLimitFail() {
+		assertThatExceptionOfType(AssertionError.class)
+			.isThrownBy(() -> Fleet.assertBestWithin("example", List.of(TOO_LONG, TOO_LONG), LIMIT))
+			.withMessageContaining("example, best of [3001, 3001]");
 	}
 
 }
