@@ -1,8 +1,10 @@
-clusterboot:
-  name: shop
-  seed-nodes: [ "localhost:7946", "localhost:7947", "localhost:7948" ]
-management:
-  endpoints:
-    web:
-      exposure:
-        include: health, cluster
+clusterboot.cache.names: [ prices ]
+clusterboot.name: shop
+management.endpoints.web.exposure.include: health, cluster
+---
+spring.config.activate.on-profile: "!production"
+clusterboot.seed-nodes: [ "localhost:7946", "localhost:7947", "localhost:7948" ]
+---
+spring.config.activate.on-profile: production
+clusterboot.contact-points.jdbc: true
+clusterboot.security.secret: ${CLUSTER_SECRET}

@@ -35,7 +35,7 @@ class ReadmeTests {
 		while (matcher.find()) {
 			snippets.put(matcher.group(1), matcher.group(2));
 		}
-		assertThat(snippets).hasSize(3);
+		assertThat(snippets).hasSize(4);
 		snippets.forEach((source, snippet) -> assertThat(normalized(read(ROOT.resolve(source)))).as(source)
 			.contains(normalized(withoutVersion(snippet))));
 	}
@@ -60,7 +60,7 @@ class ReadmeTests {
 
 	@Test
 	void readmeIsShortAndItsLinksExist() {
-		assertThat(this.readme.lines()).hasSizeLessThan(120);
+		assertThat(this.readme.split("\\s+")).as("words").hasSizeLessThanOrEqualTo(800);
 		List<String> links = LINK.matcher(this.readme).results().map((result) -> result.group(1)).toList();
 		assertThat(links).isNotEmpty().allSatisfy((link) -> assertThat(ROOT.resolve(link)).exists());
 	}
