@@ -1,0 +1,128 @@
+package io.clusterboot.sample;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares each figure of the README with its table. A figure is the text of a link to
+ * the section that has the table.
+ */
+class ReadmeFiguresTests {
+
+	private static final Path ROOT = Path.of("..");
+
+	private static final String TOPOLOGIES = "docs/reference/guarantee.md#by-topology";
+
+	private static final String LOCKS = "docs/measurements/benchmarks.md#locks-and-singletons";
+
+	private static final String EVENTS = "docs/measurements/benchmarks.md#events-to-four-subscribers";
+
+	private static final String TAKEOVER = "docs/measurements/reliability.md#takeover-of-a-singleton";
+
+	/** The sources of the figures, in the order of the README. */
+	private static final List<Source> SOURCES = List.of(
+			new Source(TOPOLOGIES, "the leader fails", "two seed nodes and a witness", Unit.SECONDS),
+			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS),
+			new Source(LOCKS, "Cluster Boot", "one thread: median time, µs", Unit.MICROSECONDS),
+			new Source(LOCKS, "Redis", "one thread: median time, µs", Unit.MICROSECONDS),
+			new Source(EVENTS, "Cluster Boot", "time to the last listener: median, µs", Unit.MICROSECONDS),
+			new Source(EVENTS, "Redis", "time to the last listener: median, µs", Unit.MICROSECONDS),
+			new Source(EVENTS, "Cluster Boot", "thousand messages per second", Unit.THOUSANDS),
+			new Source(EVENTS, "Redis", "thousand messages per second", Unit.THOUSANDS),
+			new Source(TAKEOVER, "only a witness", "killed", Unit.SECONDS),
+			new Source(TAKEOVER, "only a witness", "killed, and was the leader", Unit.SECONDS));
+
+	private static final Pattern FIGURE = Pattern.compile("\\[\\d[^]]*]\\([^)]*\\)");
+
+	/** Blocks of code, code within a line, and the destinations of links. */
+	private static final Pattern NOT_PROSE = Pattern.compile("(?s)```.*?```|`[^`\\n]*`|]\\([^)\\s]*\\)");
+
+	/** A number with a unit, or one that is too large for a version or a port. */
+	private static final Pattern QUANTITY = Pattern
+		.compile("\\d ?(%|([µunm]?s|min|[KMG]i?B|(second|minute|time)s?|thousand|million|(\\w+ )?per)\\b)|\\d,\\d{3}");
+
+	@Test
+	void eachFigureIsThatOfItsTable() throws IOException {
+		List<String> expected = new ArrayList<>();
+		for (Source source : SOURCES) {
+			expected.add("[" + source.figure() + "](" + source.link() + ")");
+		}
+		assertThat(FIGURE.matcher(readme()).results().map(MatchResult::group)).containsExactlyElementsOf(expected);
+	}
+
+	@Test
+	void noFigureLacksASource() throws IOException {
+		String rest = NOT_PROSE.matcher(FIGURE.matcher(readme()).replaceAll("")).replaceAll("");
+		assertThat(rest.lines().filter(QUANTITY.asPredicate())).as("lines with a figure that links to no table")
+			.isEmpty();
+		assertThat(section(rest, "figures")).isNotEmpty().noneMatch((line) -> line.matches(".*\\d.*"));
+	}
+
+	private static String readme() throws IOException {
+		return Files.readString(ROOT.resolve("README.md"));
+	}
+
+	private static List<String> section(String page, String anchor) {
+		return page.lines()
+			.dropWhile((line) -> !line.toLowerCase(Locale.ROOT).replace(' ', '-').matches("#+-" + anchor))
+			.skip(1)
+			.takeWhile((line) -> !line.startsWith("#"))
+			.toList();
+	}
+
+	/** A cell in the first table of a section, by the starts of its row and column. */
+	private record Source(String link, String row, String column, Unit unit) {
+
+		/** The first number of a cell, or the median of "minimum - median - maximum". */
+		private static final Pattern VALUE = Pattern.compile("^(?:[\\d,.]+ - )?(\\d+(?:[,.]\\d+)*)");
+
+		String figure() throws IOException {
+			String[] place = this.link.split("#", 2);
+			List<List<String>> table = section(Files.readString(ROOT.resolve(place[0])), place[1]).stream()
+				.dropWhile((line) -> !line.startsWith("|"))
+				.takeWhile((line) -> line.startsWith("|"))
+				.map((line) -> Stream.of(line.split("\\|")).skip(1).map(String::strip).toList())
+				.toList();
+			List<String> cells = table.get(indexOf(this.row, table.stream().map((line) -> line.get(0)).toList()));
+			String cell = cells.get(indexOf(this.column, table.get(0)));
+			assertThat(cell).as("%s", this).containsPattern(VALUE);
+			return this.unit.format(VALUE.matcher(cell).results().findFirst().orElseThrow().group(1));
+		}
+
+		private int indexOf(String start, List<String> names) {
+			return names.indexOf(names.stream()
+				.filter((name) -> name.startsWith(start))
+				.findFirst()
+				.orElseThrow(() -> new AssertionError(this.link + " has no '" + start + "' among " + names)));
+		}
+
+	}
+
+	private enum Unit {
+
+		SECONDS, MICROSECONDS, THOUSANDS;
+
+		String format(String value) {
+			return switch (this) {
+				case SECONDS -> value + " s";
+				case MICROSECONDS -> value + " µs";
+				case THOUSANDS ->
+					String.format(Locale.ROOT, "%,.0f", new BigDecimal(value.replace(",", "")).movePointRight(3));
+			};
+		}
+
+	}
+
+}
