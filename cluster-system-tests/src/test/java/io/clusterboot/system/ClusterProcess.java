@@ -31,9 +31,12 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private static final Path LOGS = Path.of("target", "processes");
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+	/** A first request loads many classes, while other tests start their processes. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private static final HttpClient client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
 
 	private static final JsonMapper jsonMapper = JsonMapper.shared();
 

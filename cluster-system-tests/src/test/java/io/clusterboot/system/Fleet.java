@@ -32,6 +32,9 @@ public final class Fleet implements AutoCloseable {
 
 	private static final long POLL_INTERVAL_MILLIS = 50;
 
+	/** Each request costs a node several milliseconds of processor time. */
+	private static final long REQUEST_INTERVAL_MILLIS = 150;
+
 	/** Many processes on few cores start slowly. */
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
@@ -119,7 +122,7 @@ public final class Fleet implements AutoCloseable {
 		return until(() -> {
 			last.set(0, node.report());
 			return last.get(0).filter(condition).isPresent();
-		}, start, timeout, () -> "%s at %s, which returns %s".formatted(what, node,
+		}, start, REQUEST_INTERVAL_MILLIS, timeout, () -> "%s at %s, which returns %s".formatted(what, node,
 				last.get(0).map((report) -> report.json().toString()).orElse("nothing")));
 	}
 
@@ -129,7 +132,7 @@ public final class Fleet implements AutoCloseable {
 		List<CompletableFuture<Void>> watches = observed.stream().map((node) -> CompletableFuture.runAsync(() -> {
 			while (System.nanoTime() - start < time.toNanos()) {
 				node.report().ifPresent((report) -> action.accept(node, report));
-				pause();
+				pause(REQUEST_INTERVAL_MILLIS);
 			}
 		}, this.watchers)).toList();
 		watches.forEach(CompletableFuture::join);
@@ -137,22 +140,23 @@ public final class Fleet implements AutoCloseable {
 
 	/** Waits until a condition is true, and returns how long that took. */
 	public static Duration until(BooleanSupplier condition, Duration timeout, Supplier<String> what) {
-		return until(condition, System.nanoTime(), timeout, what);
+		return until(condition, System.nanoTime(), POLL_INTERVAL_MILLIS, timeout, what);
 	}
 
-	private static Duration until(BooleanSupplier condition, long start, Duration timeout, Supplier<String> what) {
+	private static Duration until(BooleanSupplier condition, long start, long intervalMillis, Duration timeout,
+			Supplier<String> what) {
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - start > timeout.toNanos()) {
 				throw new AssertionError("Not within %d ms: %s".formatted(timeout.toMillis(), what.get()));
 			}
-			pause();
+			pause(intervalMillis);
 		}
 		return Duration.ofNanos(System.nanoTime() - start);
 	}
 
-	private static void pause() {
+	private static void pause(long millis) {
 		try {
-			Thread.sleep(POLL_INTERVAL_MILLIS);
+			Thread.sleep(millis);
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
