@@ -92,8 +92,8 @@ class CallableIT {
 		long start = System.nanoTime();
 		assertThat(call(caller, "/ask?member=" + member.address())).as(oldAddress).isEqualTo(member.address());
 		assertThat(call(caller, "/role")).as(oldAddress).isEqualTo(member.address());
-		Fleet.printMeasurement("the first ask and gRPC call if the address of the name " + oldAddress,
-				Duration.ofNanos(System.nanoTime() - start), Duration.ofSeconds(1));
+		Fleet.assertWithin("the first ask and gRPC call if the address of the name " + oldAddress,
+				Duration.ofNanos(System.nanoTime() - start), Defaults.CALL_TIMEOUT.minusSeconds(1));
 		assertThat(call(member, "/lock")).as(oldAddress).isEqualTo("free");
 	}
 

@@ -54,7 +54,9 @@ class CertificateIT {
 			for (ClusterProcess node : fleet.nodes()) {
 				Duration taken = Fleet.until(() -> presentedCertificate(first, node).equals(expected), TIMEOUT,
 						() -> node + " presents its new certificate");
-				Fleet.printMeasurement("new certificate in use after the files changed", taken, Duration.ofSeconds(15));
+				// Spring Boot reloads the bundle after its quiet period of 1 s.
+				Fleet.assertWithin("new certificate in use after the files changed", taken,
+						Duration.ofSeconds(1).plus(Fleet.ALLOWANCE));
 			}
 			fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 			for (ClusterProcess node : fleet.nodes()) {

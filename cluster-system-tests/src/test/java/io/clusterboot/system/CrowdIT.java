@@ -36,15 +36,11 @@ class CrowdIT {
 			Map<ClusterProcess, Integer> logStart = survivors.stream()
 				.collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
 			ClusterProcess.signal("KILL", killed);
-			Duration seen = fleet.await(survivors, TIMEOUT, "the killed nodes are unreachable or removed",
-					(report) -> killed.stream()
-						.allMatch((node) -> report.evidence(node.address()).isPresent()
-								|| report.member(node.address()).isEmpty()));
-			Fleet.printMeasurement("half of " + SIZE + " killed, unreachable for all others", seen,
-					Duration.ofSeconds(1));
-			Duration removed = fleet.awaitCluster(survivors, TIMEOUT).plus(seen);
-			Fleet.printMeasurement("half of " + SIZE + " killed, removed by all others (crash-stable-after is 2 s)",
-					removed, Duration.ofSeconds(10));
+			Duration removed = fleet.awaitCluster(survivors, TIMEOUT);
+			// A crash of which only some observers know would take detection and
+			// stable-after.
+			Fleet.assertWithin("half of " + SIZE + " killed, removed by all others", removed,
+					Defaults.STABLE_AFTER.plus(Fleet.ALLOWANCE));
 			for (ClusterProcess survivor : survivors) {
 				survivors.forEach((other) -> assertThat(survivor.loggedEvents(other.address(), logStart.get(survivor)))
 					.as("events of %2$s at %1$s", survivor, other)
@@ -64,23 +60,25 @@ class CrowdIT {
 			fleet.startAndAgree(CONCURRENT_STARTS);
 			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
 			List<ClusterProcess> restarted = new ArrayList<>();
+			List<Duration> leaves = new ArrayList<>();
+			List<Duration> joins = new ArrayList<>();
 			for (ClusterProcess node : fleet.nodes()) {
 				List<ClusterProcess> others = fleet.without(node);
 				node.signal("TERM");
 				assertThat(node.awaitExit(TIMEOUT)).isPresent();
-				Duration left = fleet.awaitCluster(others, TIMEOUT);
-				Fleet.printMeasurement("rolling restart of ten, the nine others agree after the exit", left,
-						Duration.ofSeconds(1));
+				leaves.add(fleet.awaitCluster(others, TIMEOUT));
 				node.start();
 				Fleet.until(node::isListening, TIMEOUT, () -> node + " listens");
-				Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-				Fleet.printMeasurement("rolling restart of ten, ten agree after it listens", whole,
-						Duration.ofSeconds(5));
+				joins.add(fleet.awaitCluster(fleet.nodes(), TIMEOUT));
 				restarted.add(node);
 				assertThat(restarted).allSatisfy((other) -> assertThat(other.log()).as("log of %s", other)
 					.noneMatch((line) -> line.contains("sees the leader gone") || line.contains(" unreachable, ")));
 			}
 			assertThat(fleet.node(0).report().orElseThrow().clusterId()).isEqualTo(clusterId);
+			Fleet.assertBestWithin("rolling restart of ten, the nine others agree after the exit", leaves,
+					Duration.ofSeconds(1));
+			// Less than the formation timeout and weakly-up-after.
+			Fleet.assertBestWithin("rolling restart of ten, ten agree after it listens", joins, Duration.ofSeconds(4));
 		}
 	}
 

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -57,8 +56,7 @@ class EntityHandOverIT {
 			bank.audit(fleet.nodes());
 			bank.assertNoneFailedSince(Instant.EPOCH);
 			print("whole rolling update", bank.journal().deposits().stream().skip(WARM_UP_DEPOSITS));
-			// A busy machine delays some hand-overs. A pause in the protocol delays all.
-			assertThat(Collections.min(percentiles)).as("best of %s", percentiles).isLessThan(Duration.ofSeconds(1));
+			Fleet.assertBestWithin("shutdown, 99th percentile", percentiles, AIM.multipliedBy(2));
 		});
 	}
 
@@ -130,8 +128,8 @@ class EntityHandOverIT {
 					.deposits()
 					.stream()
 					.filter((deposit) -> deposit.due().isAfter(first) && deposit.due().isBefore(last)));
-		Fleet.printMeasurement("%s, 99th percentile (aim when warm: %d ms)".formatted(what, AIM.toMillis()), percentile,
-				AIM);
+		// No call waits until a hand-over times out, which takes 5 s.
+		Fleet.assertWithin(what + ", 99th percentile", percentile, AIM.plus(Fleet.ALLOWANCE));
 		return percentile;
 	}
 

@@ -24,6 +24,9 @@ class FailureIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+	/** A leave waits for no timeout. The shortest one that could end it is 5 s. */
+	private static final Duration LEAVE = Duration.ofSeconds(2);
+
 	private static Fleet fleet;
 
 	private Map<ClusterProcess, Integer> logStart;
@@ -62,12 +65,13 @@ class FailureIT {
 		ClusterProcess killed = fleet.node(2);
 		List<ClusterProcess> others = fleet.without(killed);
 		killed.signal("KILL");
-		Duration bound = Duration.ofSeconds(1);
 		Duration seen = fleet.await(others, TIMEOUT, killed + " is unreachable, CRASHED",
 				(report) -> report.evidence(killed.address()).equals(Optional.of("CRASHED")));
-		Fleet.printMeasurement("killed, CRASHED for all others", seen, bound);
+		// A refused connection is evidence, so no member waits for silence.
+		Fleet.assertWithin("killed, CRASHED for all others", seen, Defaults.ACCEPTABLE_PAUSE);
 		Duration removed = fleet.awaitCluster(others, TIMEOUT).plus(seen);
-		Fleet.printMeasurement("killed, removed by all others (crash-stable-after is 2 s)", removed, TIMEOUT);
+		// After a crash, the leader waits for only 2 s.
+		Fleet.assertWithin("killed, removed by all others", removed, Defaults.STABLE_AFTER);
 		assertLoggedEvents(others, killed, List.of("unreachable, CRASHED", "DOWN", "REMOVED"));
 		assertNoOtherMemberWasReported(others, killed);
 	}
@@ -77,13 +81,13 @@ class FailureIT {
 		ClusterProcess frozen = fleet.node(3);
 		List<ClusterProcess> others = fleet.without(frozen);
 		frozen.signal("STOP");
-		Duration bound = Duration.ofMillis(6500);
 		Duration seen = fleet.await(others, TIMEOUT, frozen + " is unreachable",
 				(report) -> report.evidence(frozen.address()).isPresent());
-		Fleet.printMeasurement("frozen, unreachable for all others", seen, bound);
+		Fleet.assertWithin("frozen, unreachable for all others", seen, Defaults.DETECTION.plus(Fleet.ALLOWANCE));
 		frozen.signal("CONT");
 		Duration back = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-		Fleet.printMeasurement("continued, reachable for all and agreed", back, TIMEOUT);
+		Fleet.assertWithin("continued, reachable for all and agreed", back,
+				Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 		assertLoggedEvents(others, frozen, List.of("unreachable, UNREACHABLE", "reachable again"));
 		assertNoOtherMemberWasReported(fleet.nodes(), frozen);
 	}
@@ -92,11 +96,10 @@ class FailureIT {
 	void aTerminatedNodeLeavesTheCluster() {
 		ClusterProcess leaving = fleet.node(0);
 		List<ClusterProcess> others = fleet.without(leaving);
-		Duration bound = Duration.ofSeconds(1);
 		leaving.signal("TERM");
 		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
 				(report) -> report.member(leaving.address()).isEmpty());
-		Fleet.printMeasurement("terminated, removed by all others", removed, bound);
+		Fleet.assertWithin("terminated, removed by all others", removed, LEAVE.plus(Fleet.ALLOWANCE));
 		assertExits(leaving);
 		fleet.awaitCluster(others, TIMEOUT);
 		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
@@ -111,11 +114,11 @@ class FailureIT {
 		frozen.signal("STOP");
 		fleet.await(fleet.without(frozen), TIMEOUT, frozen + " is unreachable",
 				(report) -> report.evidence(frozen.address()).isPresent());
-		Duration bound = Duration.ofSeconds(2);
 		leaving.signal("TERM");
 		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
 				(report) -> report.member(leaving.address()).isEmpty());
-		Fleet.printMeasurement("terminated while another one is frozen, removed by the three others", removed, bound);
+		Fleet.assertWithin("terminated while another one is frozen, removed by the three others", removed,
+				LEAVE.plus(Fleet.ALLOWANCE));
 		assertExits(leaving);
 		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
 		frozen.signal("CONT");
@@ -123,11 +126,7 @@ class FailureIT {
 	}
 
 	private static void assertExits(ClusterProcess node) {
-		long start = System.nanoTime();
-		Optional<Integer> code = node.awaitExit(Duration.ofSeconds(5));
-		Fleet.printMeasurement("removed, its process ends", Duration.ofNanos(System.nanoTime() - start),
-				Duration.ofSeconds(5));
-		assertThat(code).as("exit code").isPresent().get().isIn(0, 143);
+		assertThat(node.awaitExit(Duration.ofSeconds(5))).as("exit code").isPresent().get().isIn(0, 143);
 	}
 
 	private void assertLoggedEvents(List<ClusterProcess> observers, ClusterProcess node, List<String> expected) {

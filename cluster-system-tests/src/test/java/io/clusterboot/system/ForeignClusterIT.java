@@ -27,8 +27,8 @@ class ForeignClusterIT {
 			fleet.await(List.of(third), TIMEOUT, "member of one cluster", (report) -> report.size() == 2);
 			String larger = third.report().orElseThrow().clusterId();
 			Duration merged = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement("two clusters of one name, merged after the third node joined one", merged,
-					Duration.ofSeconds(5));
+			Fleet.assertWithin("two clusters of one name, merged after the third node joined one", merged,
+					Defaults.REJOIN.plus(Fleet.ALLOWANCE));
 			assertThat(third.report().orElseThrow().clusterId()).isEqualTo(larger);
 			assertThat(fleet.nodes().subList(0, 2))
 				.filteredOn((node) -> hasLogged(node, "This cluster merged into cluster "))

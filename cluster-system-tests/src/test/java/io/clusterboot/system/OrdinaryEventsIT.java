@@ -50,11 +50,14 @@ class OrdinaryEventsIT {
 				replacement.start();
 				fleet.await(List.of(second), TIMEOUT, "another leader",
 						(report) -> !report.leader().isEmpty() && !report.leader().equals(leader));
-				Fleet.printMeasurement("two replicas, the first one crashes, there is a leader again",
-						Duration.ofNanos(System.nanoTime() - killed), Duration.ofSeconds(45));
-				fleet.awaitCluster(List.of(second, replacement), TIMEOUT);
-				Fleet.printMeasurement("two replicas, the first one is replaced at another address, two again",
-						Duration.ofNanos(System.nanoTime() - killed), Duration.ofSeconds(45));
+				// The vote expires after 30 s, and the crashed member is removed 2 s
+				// later.
+				Fleet.assertWithin("two replicas, the first one crashes, there is a leader again",
+						Duration.ofNanos(System.nanoTime() - killed),
+						Duration.ofSeconds(32).plus(Defaults.VOTE).plus(Fleet.ALLOWANCE));
+				Duration whole = fleet.awaitCluster(List.of(second, replacement), TIMEOUT);
+				Fleet.assertWithin("two replicas, the replacement is a member, after that", whole,
+						Defaults.WEAKLY_UP_AFTER);
 				assertThat(clusterIds(List.of(second, replacement))).containsOnly(clusterId);
 			}
 		}
@@ -73,12 +76,7 @@ class OrdinaryEventsIT {
 			try (AvailabilityMonitor monitor = new AvailabilityMonitor(lighthouses, replacements)) {
 				ClusterProcess.signal("KILL", crashing);
 				replacements.forEach(ClusterProcess::start);
-				Fleet.until(() -> replacements.stream().allMatch(ClusterProcess::isListening), TIMEOUT,
-						() -> "the new applications listen");
-				Duration whole = fleet.awaitCluster(concat(lighthouses, replacements), TIMEOUT);
-				Fleet.printMeasurement(
-						"all applications crash, new ones are a cluster with the seed nodes, after they listen", whole,
-						Duration.ofSeconds(5));
+				fleet.awaitCluster(concat(lighthouses, replacements), TIMEOUT);
 				assertThat(clusterIds(fleet.without(crashing.toArray(ClusterProcess[]::new)))).containsOnly(clusterId);
 			}
 		}
@@ -97,8 +95,8 @@ class OrdinaryEventsIT {
 			try (AvailabilityMonitor monitor = new AvailabilityMonitor(majority, List.of(restarted))) {
 				network.loseBetween(1, List.of(restarted.host()), majority.stream().map(ClusterProcess::host).toList());
 				Duration removed = fleet.awaitCluster(majority, TIMEOUT);
-				Fleet.printMeasurement("one of three is cut off, the other two are a cluster without it", removed,
-						Duration.ofSeconds(30));
+				Fleet.assertWithin("one of three is cut off, the other two are a cluster without it", removed,
+						Defaults.DETECTION.plus(Defaults.VOTE).plus(Defaults.STABLE_AFTER).plus(Fleet.ALLOWANCE));
 				restarted.signal("KILL");
 				restarted.close();
 				restarted.start();
@@ -108,8 +106,8 @@ class OrdinaryEventsIT {
 							.isEqualTo(majority.contains(node)));
 				network.heal();
 				Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-				Fleet.printMeasurement("one of three was restarted while it was cut off, one cluster after the heal",
-						whole, Duration.ofSeconds(15));
+				Fleet.assertWithin("one of three was restarted while it was cut off, one cluster after the heal", whole,
+						Defaults.REJOIN.plus(Fleet.ALLOWANCE));
 				assertThat(clusterIds(fleet.nodes())).containsOnly(clusterId);
 			}
 		}
@@ -130,10 +128,7 @@ class OrdinaryEventsIT {
 					node.signal("TERM");
 					assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).isPresent();
 					node.with("--clusterboot.failure-detector.observers=" + observers).start();
-					Fleet.until(node::isListening, TIMEOUT, () -> node + " listens");
-					Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-					Fleet.printMeasurement("restarted with other settings, one cluster after it listens", whole,
-							Duration.ofSeconds(5));
+					fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 					if (node != fleet.node(2)) {
 						fleet.await(fleet.nodes(), TIMEOUT, "the configuration of " + node,
 								(report) -> report.observers() == before
@@ -162,8 +157,10 @@ class OrdinaryEventsIT {
 				fleet.startAndAgree(CONCURRENT_STARTS);
 				ClusterProcess.signal("KILL", newcomers);
 				Duration whole = fleet.awaitCluster(four, TIMEOUT);
-				Fleet.printMeasurement("eight newcomers crash at once, the four others agree without them", whole,
-						Duration.ofSeconds(10));
+				// Without the evidence of a crash, it would take detection and
+				// stable-after.
+				Fleet.assertWithin("eight newcomers crash at once, the four others agree without them", whole,
+						Defaults.STABLE_AFTER.plus(Fleet.ALLOWANCE));
 				assertThat(clusterIds(four)).containsOnly(clusterId);
 			}
 		}

@@ -57,11 +57,12 @@ class PartitionIT {
 			fleet.watch(fleet.nodes(), LOSS, (node, report) -> clusters.add(report.clusterId()));
 			network.loseBetween(1, hosts(three), hosts(two));
 			Duration survived = fleet.awaitCluster(three, TIMEOUT);
-			Fleet.printMeasurement("split 3/2, the three have removed the two, after the cut", survived,
-					Duration.ofSeconds(30));
+			Fleet.assertWithin("split 3/2, the three have removed the two, after the cut", survived,
+					Defaults.DETECTION.plus(Defaults.VOTE).plus(Defaults.STABLE_AFTER).plus(Fleet.ALLOWANCE));
 			Duration lost = fleet.await(two, TIMEOUT, "no leader without a majority",
 					(report) -> !report.isPrimary() && report.leader().isEmpty());
-			Fleet.printMeasurement("split 3/2, the two have no leader, after that", lost, Duration.ofSeconds(1));
+			// Their votes have expired long before.
+			Fleet.assertWithin("split 3/2, the two have no leader, after that", lost, Fleet.ALLOWANCE);
 			fleet.watch(fleet.nodes(), CUT, (node, report) -> {
 				clusters.add(report.clusterId());
 				assertThat(report.isPrimary()).as("%s is in the primary group", node).isEqualTo(three.contains(node));
@@ -73,7 +74,7 @@ class PartitionIT {
 			List<Integer> logStart = two.stream().map((node) -> node.log().size()).toList();
 			network.heal();
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement("split 3/2, five again, after the heal", whole, Duration.ofSeconds(15));
+			Fleet.assertWithin("split 3/2, five again, after the heal", whole, Defaults.REJOIN.plus(Fleet.ALLOWANCE));
 
 			clusters.remove("");
 			assertThat(clusters).as("clusters ever seen").containsExactly(clusterId);
@@ -105,8 +106,9 @@ class PartitionIT {
 			Instant cut = Instant.now();
 			network.loseBetween(1, hosts(two), hosts(three));
 			runs.awaitAfter(cut, three);
-			Fleet.printMeasurement("split 3/2, the job of the two continues at the three, after the cut",
-					Duration.between(cut, Instant.now()), Duration.ofSeconds(14));
+			// The owner may be the leader, and the next run is due within a second.
+			Fleet.assertWithin("split 3/2, the job of the two continues at the three, after the cut",
+					Duration.between(cut, Instant.now()), Outage.LEADER.plusSeconds(1).plus(Fleet.ALLOWANCE));
 			fleet.watch(fleet.nodes(), Duration.ofSeconds(60), (node, report) -> {
 			});
 			Instant last = two.stream().flatMap((node) -> JobRuns.starts(node).stream()).max(Instant::compareTo).get();
@@ -133,7 +135,8 @@ class PartitionIT {
 			fleet.await(fleet.nodes(), TIMEOUT, "the other half is unreachable", (report) -> report.unreachable() == 2);
 			network.heal();
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement("half/half cut of four, agreed again after the heal", whole, Duration.ofSeconds(3));
+			Fleet.assertWithin("half/half cut of four, agreed again after the heal", whole,
+					Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 			assertNoMemberWasRemoved(fleet.nodes(), fleet.nodes());
 		}
 	}
@@ -150,7 +153,8 @@ class PartitionIT {
 			Duration seen = fleet.await(fleet.nodes(), TIMEOUT, "a bad link",
 					(report) -> report.suspicion(one.address()).equals(Optional.of("LINK"))
 							&& report.suspicion(other.address()).equals(Optional.of("LINK")));
-			Fleet.printMeasurement("one bad link of three, LINK both ways for all", seen, Duration.ofSeconds(10));
+			Fleet.assertWithin("one bad link of three, LINK both ways for all", seen,
+					Defaults.DETECTION.plus(Fleet.ALLOWANCE));
 			// Longer than stable-after.
 			fleet.watch(fleet.nodes(), Duration.ofSeconds(15), (node, report) -> {
 				assertThat(report.unreachable()).as("unreachable at %s", node).isZero();
@@ -160,8 +164,8 @@ class PartitionIT {
 			Duration clear = fleet.await(fleet.nodes(), TIMEOUT, "no suspicion",
 					(report) -> report.suspicion(one.address()).isEmpty()
 							&& report.suspicion(other.address()).isEmpty());
-			Fleet.printMeasurement("one bad link of three, no suspicion left after the heal", clear,
-					Duration.ofSeconds(10));
+			Fleet.assertWithin("one bad link of three, no suspicion left after the heal", clear,
+					Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 			fleet.nodes()
 				.forEach((node) -> fleet.nodes()
 					.forEach((of) -> assertThat(node.loggedEvents(of.address(), 0))
@@ -187,9 +191,9 @@ class PartitionIT {
 				fleet.watch(others, FLAP, (node, report) -> assertThat(report.clusterId()).isEqualTo(clusterId));
 			}
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement(
-					"no inbound packets at one of five, 20 s on and off, whole again after the last time", whole,
-					Duration.ofSeconds(15));
+			// The last heal is longer ago than a rejoin takes.
+			Fleet.assertWithin("no inbound packets at one of five, 20 s on and off, whole again after the last time",
+					whole, Fleet.ALLOWANCE);
 			long removals = others.get(0)
 				.loggedEvents(flapper.address(), 0)
 				.stream()

@@ -77,7 +77,8 @@ class PauseIT {
 	void aPauseOf15SecondsMakesOnlyThePausedNodeUnreachable() {
 		pause(Duration.ofSeconds(15));
 		Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-		Fleet.printMeasurement("stopped for 15 s, agreed after it went on", whole, Duration.ofSeconds(5));
+		Fleet.assertWithin("stopped for 15 s, agreed after it went on", whole,
+				Defaults.RECONNECTION.plus(Fleet.ALLOWANCE));
 		for (ClusterProcess other : others) {
 			assertLogged(other, paused, List.of("unreachable, UNREACHABLE", "reachable again"));
 			fleet.nodes().forEach((node) -> assertLogged(paused, node, List.of()));
@@ -90,13 +91,14 @@ class PauseIT {
 		paused.signal("STOP");
 		long start = System.nanoTime();
 		Duration removed = fleet.awaitCluster(others, TIMEOUT);
-		Fleet.printMeasurement("stopped, removed by all others (stable-after is 25 s)", removed,
-				Duration.ofSeconds(35));
+		Fleet.assertWithin("stopped, removed by all others (stable-after is 25 s)", removed,
+				Defaults.DETECTION.plusSeconds(25).plus(Fleet.ALLOWANCE));
 		fleet.watch(others, Duration.ofSeconds(60).minusNanos(System.nanoTime() - start),
 				(node, report) -> assertThat(report.isComplete(4)).isTrue());
 		paused.signal("CONT");
 		Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-		Fleet.printMeasurement("stopped for 60 s, a member again after it went on", whole, Duration.ofSeconds(15));
+		Fleet.assertWithin("stopped for 60 s, a member again after it went on", whole,
+				Defaults.REJOIN.plus(Fleet.ALLOWANCE));
 		assertThat(paused.log().stream().skip(this.logStart.get(paused)))
 			.anyMatch((line) -> line.contains("Removed from the cluster: "));
 		assertThat(others.get(0).report().orElseThrow().incarnation(paused.address())).isNotEqualTo(this.incarnation);

@@ -200,9 +200,9 @@ class ProductionIT {
 	private static void check(List<Outcome> outcomes) {
 		assertThat(outcomes).filteredOn(Outcome::isFailed).as("failed requests of %d", outcomes.size()).isEmpty();
 		assertThat(outcomes.stream().map(Outcome::node).distinct()).as("replicas that answered").hasSize(HOSTS - 1);
-		Fleet.printMeasurement("rotation of the secret, slowest of " + outcomes.size() + " requests",
+		Fleet.assertWithin("rotation of the secret, slowest of " + outcomes.size() + " requests",
 				outcomes.stream().map(Outcome::taken).max(Comparator.naturalOrder()).orElseThrow(),
-				Duration.ofSeconds(1));
+				Defaults.CALL_TIMEOUT);
 	}
 
 	private void checkJobs(Instant begin) {

@@ -70,7 +70,9 @@ class RemovalIT {
 					(report) -> !report.incarnation(rejoining.address()).isEmpty() && Long
 						.parseUnsignedLong(report.incarnation(rejoining.address())) > Long.parseUnsignedLong(before));
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement("removed by an operator, one cluster again after the rejoin began", whole, TIMEOUT);
+			// The join has begun, and waits for no timeout.
+			Fleet.assertWithin("removed by an operator, one cluster again after the rejoin began", whole,
+					Duration.ofSeconds(1).plus(Fleet.ALLOWANCE));
 			assertThat(operated.report().orElseThrow().clusterId()).isEqualTo(clusterId);
 			assertThat(rejoining.log()).anySatisfy((line) -> assertThat(line)
 				.endsWith("Removed from the cluster: this node was declared DOWN. Rejoining in " + wait + " s"));

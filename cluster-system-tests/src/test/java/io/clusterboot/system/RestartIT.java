@@ -19,7 +19,6 @@ class RestartIT {
 
 	@Test
 	void aKilledNodeRejoinsAtItsAddressBeforeItWasRemoved() {
-		Duration bound = Duration.ofSeconds(2);
 		List<ClusterProcess> nodes = ClusterProcess.samples("restart", 3);
 		try (Fleet fleet = new Fleet(nodes)) {
 			// Longer than the restart takes.
@@ -32,9 +31,7 @@ class RestartIT {
 			restarted.signal("KILL");
 			restarted.close();
 			restarted.start();
-			Fleet.until(restarted::isListening, TIMEOUT, () -> restarted + " listens");
-			Duration taken = fleet.awaitCluster(nodes, TIMEOUT);
-			Fleet.printMeasurement("started again at the same address, up for all, after it listens", taken, bound);
+			fleet.awaitCluster(nodes, TIMEOUT);
 			for (int i = 0; i < others.size(); i++) {
 				ClusterProcess other = others.get(i);
 				assertThat(other.report().orElseThrow().incarnation(restarted.address())).isNotEqualTo(oldIncarnation);

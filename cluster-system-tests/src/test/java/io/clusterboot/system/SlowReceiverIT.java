@@ -62,8 +62,9 @@ class SlowReceiverIT {
 			}
 			network.heal();
 			Duration whole = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			Fleet.printMeasurement("a receiver at 1 KB/s, agreed after it is fast again", whole,
-					Duration.ofSeconds(15));
+			// The last restart may still be joining.
+			Fleet.assertWithin("a receiver at 1 KB/s, agreed after it is fast again", whole,
+					Defaults.RECONNECTION.plus(Defaults.WEAKLY_UP_AFTER).plus(Fleet.ALLOWANCE));
 		}
 	}
 

@@ -21,12 +21,11 @@ class StartIT {
 	@Tag("long")
 	@Tag("turn-15")
 	void tenNodesThatStartTogetherFormOneCluster() {
-		Duration bound = Duration.ofSeconds(3);
 		try (Fleet fleet = new Fleet(samples("ten", 10))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(List.of(fleet.node(0))));
 			for (int round = 0; round < ROUNDS; round++) {
 				fleet.nodes().forEach(ClusterProcess::start);
-				agree(fleet, "ten JVMs with one seed", bound);
+				agree(fleet);
 				fleet.nodes().forEach(ClusterProcess::close);
 			}
 		}
@@ -36,7 +35,6 @@ class StartIT {
 	@Tag("long")
 	@Tag("turn-22")
 	void fiveNodesFormOneClusterAfterAllWereKilled() {
-		Duration bound = Duration.ofSeconds(15);
 		try (Fleet fleet = new Fleet(samples("again", 5))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)));
 			fleet.startAndAgree();
@@ -44,7 +42,7 @@ class StartIT {
 				fleet.nodes().forEach((node) -> node.signal("KILL"));
 				fleet.nodes().forEach(ClusterProcess::close);
 				fleet.nodes().forEach(ClusterProcess::start);
-				agree(fleet, "five JVMs with three seeds, killed and started again", bound);
+				agree(fleet);
 			}
 		}
 	}
@@ -57,18 +55,10 @@ class StartIT {
 	 * Waits until all nodes are one cluster. First reads only the logs, because requests
 	 * to the actuators would slow down the JVMs that have just started.
 	 */
-	private static void agree(Fleet fleet, String what, Duration bound) {
-		Duration start = Fleet.until(() -> fleet.nodes().stream().allMatch(ClusterProcess::isListening), TIMEOUT,
-				() -> "all nodes listen");
-		Fleet.printMeasurement(what + ": all listen", start, TIMEOUT);
-		long listening = System.nanoTime();
+	private static void agree(Fleet fleet) {
 		Fleet.until(() -> fleet.nodes().stream().allMatch((node) -> seesAllUp(node, fleet)), TIMEOUT,
 				() -> "all nodes see all nodes UP");
-		Duration up = Duration.ofNanos(System.nanoTime() - listening);
-		Fleet.printMeasurement(what + ", after the last one listens: all UP for all", up, bound);
 		fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-		Duration agreed = Duration.ofNanos(System.nanoTime() - listening);
-		Fleet.printMeasurement(what + ", after the last one listens: agreed, as all actuators said", agreed, TIMEOUT);
 	}
 
 	private static boolean seesAllUp(ClusterProcess node, Fleet fleet) {
