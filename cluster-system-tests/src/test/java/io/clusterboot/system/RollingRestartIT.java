@@ -13,8 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Restarts nodes one after the other while they receive requests. Most requests need a
- * call to another member.
+ * call to another member. Each node returns on another host.
  */
+@Tag("network")
 @Tag("long")
 @Tag("turn-6")
 class RollingRestartIT {
@@ -27,15 +28,6 @@ class RollingRestartIT {
 	private static final int REQUESTS_PER_SECOND = 100;
 
 	@Test
-	void noRequestFailsWhileNodesRestart() {
-		List<ClusterProcess> nodes = nodes();
-		nodes.forEach((node) -> node.withSeeds(nodes));
-		restartAll(nodes, (node) -> {
-		});
-	}
-
-	@Test
-	@Tag("network")
 	void noRequestFailsWhenNodesReturnWithOtherAddressesBehindTheirNames() {
 		try (Network network = Network.create(6)) {
 			HostsFile names = new HostsFile("rolling-names");
@@ -45,17 +37,21 @@ class RollingRestartIT {
 				nodes.get(i).on(names.seenFrom(network.host(i))).named("node-" + i);
 			}
 			nodes.forEach((node) -> node.withSeeds(nodes));
-			restartAll(nodes, (node) -> {
-				int index = nodes.indexOf(node);
-				network.loseBetween(1, List.of(network.host(index)), hosts(network));
-				names.put("node-" + index, network.host(index + 3));
-				node.on(names.seenFrom(network.host(index + 3)));
-			});
+			try (Fleet fleet = new Fleet(nodes)) {
+				JobRuns runs = JobRuns.every(Duration.ofSeconds(5), fleet);
+				restartAll(fleet, (node) -> {
+					int index = nodes.indexOf(node);
+					network.loseBetween(1, List.of(network.host(index)), hosts(network));
+					names.put("node-" + index, network.host(index + 3));
+					node.on(names.seenFrom(network.host(index + 3)));
+				});
+				// The history of the job has outlived each process that recorded it.
+				nodes.forEach(runs::awaitHistory);
+			}
 		}
 	}
 
 	@Test
-	@Tag("network")
 	void noRequestFailsWhenNodesReturnWithNewAddresses() {
 		try (Network network = Network.create(6)) {
 			List<ClusterProcess> nodes = nodes();
@@ -66,11 +62,13 @@ class RollingRestartIT {
 				.flatMap((node) -> hosts(network).stream().map((host) -> node.addressOn(host)))
 				.toList();
 			nodes.forEach((node) -> node.with("--clusterboot.seed-nodes=" + String.join(",", seeds)));
-			restartAll(nodes, (node) -> {
-				int index = nodes.indexOf(node);
-				network.loseBetween(1, List.of(network.host(index)), hosts(network));
-				node.on(network.host(index + 3));
-			});
+			try (Fleet fleet = new Fleet(nodes)) {
+				restartAll(fleet, (node) -> {
+					int index = nodes.indexOf(node);
+					network.loseBetween(1, List.of(network.host(index)), hosts(network));
+					node.on(network.host(index + 3));
+				});
+			}
 		}
 	}
 
@@ -82,8 +80,9 @@ class RollingRestartIT {
 		return ClusterProcess.samples("rolling", 3);
 	}
 
-	private static void restartAll(List<ClusterProcess> nodes, Consumer<ClusterProcess> whileStopped) {
-		try (Fleet fleet = new Fleet(nodes); RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND)) {
+	private static void restartAll(Fleet fleet, Consumer<ClusterProcess> whileStopped) {
+		List<ClusterProcess> nodes = fleet.nodes();
+		try (RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND)) {
 			fleet.startAndAgree();
 			nodes.forEach((node) -> addWhenReady(load, node));
 			load.start();
@@ -115,7 +114,7 @@ class RollingRestartIT {
 		long slow = outcomes.stream().filter((outcome) -> outcome.taken().toMillis() > 1000).count();
 		System.out.printf("measured: rolling restart: %d requests, %d failed, %d longer than 1 s, %d refused%n",
 				outcomes.size(), failed.size(), slow, load.refused());
-		Fleet.printMeasurement("rolling restart, slowest request", slowest, Duration.ofSeconds(1));
+		Fleet.assertWithin("rolling restart, slowest request", slowest, Defaults.CALL_TIMEOUT);
 		assertThat(failed).as("failed requests").isEmpty();
 	}
 
