@@ -67,7 +67,7 @@ class FullSpeedIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-1")
+	@Tag("turn-messaging")
 	void aPausedReceiverFillsOnlyItsQueueAndDoesNotAffectOtherMembers() {
 		start(LARGE);
 		flow(8);

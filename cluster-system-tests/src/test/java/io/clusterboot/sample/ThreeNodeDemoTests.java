@@ -35,7 +35,7 @@ import static org.awaitility.Awaitility.await;
  * Tests the three nodes of the demo, and their page in a browser.
  */
 @Tag("long")
-@Tag("turn-22")
+@Tag("turn-membership")
 class ThreeNodeDemoTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

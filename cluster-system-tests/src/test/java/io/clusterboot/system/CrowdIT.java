@@ -26,7 +26,7 @@ class CrowdIT {
 	private static final int SIZE = Integer.getInteger("crowd.size", 14);
 
 	@Test
-	@Tag("turn-3")
+	@Tag("turn-membership")
 	void halfOfTheMembersCrashTogetherAndAreRemoved() {
 		try (Fleet fleet = fleet("crowd", SIZE)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);
@@ -54,7 +54,7 @@ class CrowdIT {
 	}
 
 	@Test
-	@Tag("turn-4")
+	@Tag("turn-messaging")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
 		try (Fleet fleet = fleet("rolling", 10)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);

@@ -39,7 +39,7 @@ class EntityHandOverIT {
 	private Path directory;
 
 	@Test
-	@Tag("turn-36")
+	@Tag("turn-entities")
 	void rollingUpdateFailsNoCall() throws Exception {
 		run("accounts-update", (fleet, bank) -> {
 			List<Duration> percentiles = new ArrayList<>();
@@ -61,7 +61,7 @@ class EntityHandOverIT {
 	}
 
 	@Test
-	@Tag("turn-37")
+	@Tag("turn-entities")
 	void rebalanceAndDrainFailNoCall() throws Exception {
 		run("accounts-drain", (fleet, bank) -> {
 			ClusterProcess node = fleet.node(isLeader(fleet.node(0)) ? 1 : 0);

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * which has both as seed nodes, joins one cluster and finds the other one.
  */
 @Tag("long")
-@Tag("turn-31")
+@Tag("turn-membership")
 class ForeignClusterIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

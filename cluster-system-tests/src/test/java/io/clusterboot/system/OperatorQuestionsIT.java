@@ -52,7 +52,7 @@ import static org.awaitility.Awaitility.await;
  * clusterctl.
  */
 @Tag("long")
-@Tag("turn-27")
+@Tag("turn-operations")
 class OperatorQuestionsIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

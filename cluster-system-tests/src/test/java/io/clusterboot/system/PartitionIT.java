@@ -44,7 +44,7 @@ class PartitionIT {
 	@ParameterizedTest
 	@MethodSource("splits")
 	@Tag("long")
-	@Tag("turn-15")
+	@Tag("turn-ownership")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
 			fleet.startAndAgree();
@@ -123,7 +123,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-4")
+	@Tag("turn-failures")
 	void halvesThatReconnectInTimeRemoveNoMember() {
 		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
 			// On a busy machine, the halves notice the failure at different times.
@@ -143,7 +143,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-5")
+	@Tag("turn-failures")
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
 			fleet.startAndAgree();
@@ -176,7 +176,7 @@ class PartitionIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-5")
+	@Tag("turn-failures")
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
 		try (Network network = Network.create(5); Fleet fleet = fleet("flapper", network, 0, 1, 2)) {

@@ -93,7 +93,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-17")
+	@Tag("turn-transport")
 	void secretRotatesOnPostgres() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			rotateSecret(server.url());
@@ -101,7 +101,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-20")
+	@Tag("turn-stores")
 	void secretRotatesOnMariaDb() throws Exception {
 		int port = ServerProcess.freePort();
 		String url = "jdbc:mariadb://%s:%d/shop?createDatabaseIfNotExist=true".formatted(this.network.machine(), port);
@@ -116,7 +116,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-24")
+	@Tag("turn-operations")
 	void configurationsForEcsCloudFoundryAndNomadFormACluster() throws Exception {
 		try (PostgresServer server = startPostgres()) {
 			for (Platform platform : List.of(Platform.ECS, Platform.CLOUD_FOUNDRY, Platform.NOMAD)) {
@@ -127,7 +127,7 @@ class ProductionIT {
 	}
 
 	@Test
-	@Tag("turn-24")
+	@Tag("turn-operations")
 	void configurationsForMachinesAndComposeFormACluster() throws IOException {
 		HostsFile names = new HostsFile(this.name);
 		for (Platform platform : List.of(Platform.MACHINES, Platform.COMPOSE, Platform.MACHINES)) {

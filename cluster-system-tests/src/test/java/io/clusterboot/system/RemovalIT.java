@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * declares DOWN.
  */
 @Tag("long")
-@Tag("turn-31")
+@Tag("turn-membership")
 class RemovalIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

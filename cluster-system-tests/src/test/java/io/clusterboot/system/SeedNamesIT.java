@@ -60,7 +60,7 @@ class SeedNamesIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-33")
+	@Tag("turn-transport")
 	void aNameThatGetsASecondHostEndsTheNodeAndFailsItsNextStart() {
 		try (Network network = Network.create(2)) {
 			HostsFile names = new HostsFile("scaled-name");

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("network")
 @Tag("long")
-@Tag("turn-1")
+@Tag("turn-failures")
 class SlowReceiverIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -19,7 +19,7 @@ class StartIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-15")
+	@Tag("turn-transport")
 	void tenNodesThatStartTogetherFormOneCluster() {
 		try (Fleet fleet = new Fleet(samples("ten", 10))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(List.of(fleet.node(0))));
@@ -33,7 +33,7 @@ class StartIT {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-22")
+	@Tag("turn-membership")
 	void fiveNodesFormOneClusterAfterAllWereKilled() {
 		try (Fleet fleet = new Fleet(samples("again", 5))) {
 			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes().subList(0, 3)));

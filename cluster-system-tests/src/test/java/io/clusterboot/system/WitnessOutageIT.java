@@ -26,13 +26,13 @@ class WitnessOutageIT {
 	private static final Duration POOL_OUTAGE = Duration.ofSeconds(30);
 
 	@Test
-	@Tag("turn-13")
+	@Tag("turn-stores")
 	void workContinuesWithoutTheDatabase() {
 		Concurrently.run(List.of(WitnessOutageIT::threeReplicas, WitnessOutageIT::oneReplica));
 	}
 
 	@Test
-	@Tag("turn-14")
+	@Tag("turn-ownership")
 	void workResumesAfterSeveralFailuresAtOnce() {
 		Concurrently.run(List.of(WitnessOutageIT::failuresWithoutTheDatabase, WitnessOutageIT::allCrash));
 	}

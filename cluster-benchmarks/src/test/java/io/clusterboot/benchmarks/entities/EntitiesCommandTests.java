@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs each part briefly, and checks the figures that do not depend on the machine. */
 @Tag("long")
-@Tag("turn-40")
+@Tag("turn-entities")
 class EntitiesCommandTests {
 
 	@Test

@@ -23,7 +23,7 @@ class MembershipCommandTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-21")
+	@Tag("turn-membership")
 	void printsALineForEachMeasure() {
 		assertThat(execute("--system", "clusterboot", "--nodes", "3", "--measures", "formation,leave,crash", "--here"))
 			.isZero();

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the command measures each system. The tests do not check the results.
  */
 @Tag("long")
-@Tag("turn-21")
+@Tag("turn-messaging")
 class MessagingCommandTests {
 
 	@ParameterizedTest

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link MessagingRatioCommand}.
  */
 @Tag("long")
-@Tag("turn-21")
+@Tag("turn-messaging")
 class MessagingRatioCommandTests {
 
 	@Test

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the results.
  */
 @Tag("long")
-@Tag("turn-21")
+@Tag("turn-ownership")
 class OwnershipCommandTests {
 
 	@Test

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the command measures the topology that needs no server.
  */
 @Tag("long")
-@Tag("turn-21")
+@Tag("turn-ownership")
 class TakeoverCommandTests {
 
 	@Test

@@ -67,7 +67,7 @@ class ClusterWithTlsTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-18")
+	@Tag("turn-transport")
 	void aNodeWithAnotherSecretFormsNoGroupOfItsOwn() {
 		TlsMaterial secret = TlsMaterial.of(new QuickKeys().accepting());
 		ClusterRuntime member = add(secret);

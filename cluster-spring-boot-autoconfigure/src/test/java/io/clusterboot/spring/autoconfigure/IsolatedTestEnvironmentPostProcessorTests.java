@@ -77,7 +77,7 @@ class IsolatedTestEnvironmentPostProcessorTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-18")
+	@Tag("turn-transport")
 	void contextsOfATestShareASecretIfItsVariableIsMissing() throws IOException {
 		Files.writeString(this.directory.resolve("application.properties"), """
 				clusterboot.security.secret=${NO_SUCH_SECRET}

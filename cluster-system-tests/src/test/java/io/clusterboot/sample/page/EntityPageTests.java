@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"spring.test.metrics.export=true" })
 @DirtiesContext
 @Tag("long")
-@Tag("turn-39")
+@Tag("turn-entities")
 class EntityPageTests {
 
 	@RegisterExtension

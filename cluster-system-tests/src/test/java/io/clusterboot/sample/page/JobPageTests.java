@@ -52,7 +52,7 @@ import static org.awaitility.Awaitility.await;
 @MockitoBean(types = TrafficController.class)
 @DirtiesContext
 @Tag("long")
-@Tag("turn-23")
+@Tag("turn-operations")
 class JobPageTests {
 
 	private static final Instant LAST_NIGHT = Instant.parse("2026-01-30T02:00:00Z");

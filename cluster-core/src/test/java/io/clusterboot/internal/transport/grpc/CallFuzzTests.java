@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * CONTRIBUTING.md.
  */
 @Tag("long")
-@Tag("turn-32")
+@Tag("turn-transport")
 class CallFuzzTests {
 
 	/**

@@ -77,7 +77,7 @@ class StalenessBoundTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-26")
+	@Tag("turn-entities")
 	void noReadIsStalerThanTheBoundAroundManyCuts() throws Exception {
 		run(14);
 	}

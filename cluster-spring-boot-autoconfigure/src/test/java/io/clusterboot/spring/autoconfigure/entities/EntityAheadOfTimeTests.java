@@ -38,7 +38,7 @@ class EntityAheadOfTimeTests {
 
 	@Test
 	@Tag("long")
-	@Tag("turn-38")
+	@Tag("turn-entities")
 	void generatedDefinitionsKeepTheProxyAndTheGuard(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(EntityAotApplication.class, directory)).contains("Starting AOT-processed",
 				"[activate a in transaction, add in transaction, passivate, destroy]");

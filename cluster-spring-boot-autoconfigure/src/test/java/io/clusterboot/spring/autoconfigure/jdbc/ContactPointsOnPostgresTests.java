@@ -39,7 +39,7 @@ import static org.awaitility.Awaitility.await;
  * and crashes. Skipped if PostgreSQL is not installed.
  */
 @Tag("long")
-@Tag("turn-25")
+@Tag("turn-stores")
 @ExtendWith(OutputCaptureExtension.class)
 class ContactPointsOnPostgresTests {
 
