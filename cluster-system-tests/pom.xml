@@ -13,6 +13,7 @@
 
 	<properties>
 		<japicmp.version>0.27.0</japicmp.version>
+		<processes.forkCount>3</processes.forkCount>
 	</properties>
 
 	<dependencies>
@@ -118,6 +119,8 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
+					<!-- These tests mostly wait. -Dprocesses.forkCount=1 runs them one at a time, for measurements. -->
+					<forkCount>${processes.forkCount}</forkCount>
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 					<excludes>
 						<!-- They need the released build. .ci/released makes it and names them. -->
