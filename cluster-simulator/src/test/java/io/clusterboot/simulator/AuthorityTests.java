@@ -14,6 +14,7 @@ import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulatedStore;
 import io.clusterboot.simulator.ownership.OwnershipSimulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class AuthorityTests {
 	@CsvSource({ "THREE_SEEDS, CRASH", "THREE_SEEDS, REFUSAL", "TWO_SEEDS_AND_WITNESS, CRASH",
 			"TWO_SEEDS_AND_WITNESS, FREEZE", "THREE_SEEDS_AND_WITNESS, FREEZE", "DATABASE, CRASH", "DATABASE, FREEZE",
 			"DATABASE, REFUSAL" })
+	@Tag("slow")
 	void theOthersKeepWorkingAndTakeOverWhenAnotherMemberFails(Topology topology, Failure failure) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode owner = others(leader()).get(0);
@@ -85,6 +87,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "DATABASE, 2", "DATABASE, 8", "KUBERNETES, 3" })
+	@Tag("slow")
 	void theLeaderOutlastsAnOutageOfTheStore(Topology topology, int size) {
 		forSeeds(topology, size, () -> {
 			SimulatedNode leader = leader();
@@ -99,6 +102,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "DATABASE", "KUBERNETES" })
+	@Tag("slow")
 	void aLeaderWithoutTheStoreHandsOverToADeputy(Topology topology) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode leader = leader();
@@ -111,6 +115,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "DATABASE", "KUBERNETES" })
+	@Tag("slow")
 	void aStartAfterAnOrderlyStopDoesNotWait(Topology topology) {
 		forSeeds(topology, 2, () -> {
 			this.cluster.nodes().forEach((node) -> node.setBeforeLeaving(Runnable::run));
@@ -183,6 +188,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 2 })
+	@Tag("slow")
 	void theLastOfThreeSeedNodesKeepsTheKeysIfTheOthersLeaveInOrder(int last) {
 		forSeeds(Topology.THREE_SEEDS, 3, () -> {
 			SimulatedNode node = this.cluster.node(last);
@@ -208,6 +214,7 @@ class AuthorityTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "ONE_SEED", "TWO_SEEDS_AND_WITNESS" })
+	@Tag("slow")
 	void newSeedNodesGetTheKeysIfTheOldOnesLeaveInOrder(Topology topology) {
 		forSeeds(topology, 6, () -> {
 			List<SimulatedNode> next = this.cluster.nodes().subList(3, 6);

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.scenario.Scenarios;
 import io.clusterboot.simulator.schedule.ScheduleReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ class DocumentationTests {
 
 	@ParameterizedTest
 	@MethodSource("examples")
+	@Tag("slow")
 	void everyExamplePasses(String yaml) {
 		assertThat(Simulation.run(ScheduleReader.read(yaml), 1).violations()).isEmpty();
 	}

@@ -13,6 +13,7 @@ import io.clusterboot.settings.OnForeignCluster;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,6 +62,7 @@ class ForeignClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@Tag("slow")
 	void bothClustersContinueAndAreReportedIfConfigured(long seed) {
 		SimulatedCluster cluster = twoClusters(seed, OnForeignCluster.REPORT);
 		cluster.node(2).start();

@@ -61,6 +61,7 @@ class MembershipProtocolTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void threeSeedNodesThatStartTogetherFormOneCluster() {
 		for (long seed = 0; seed < 500; seed++) {
 			SimulatedCluster cluster = cluster(seed, 3, 3);
@@ -78,6 +79,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 5, 10, 30, 100 })
+	@Tag("slow")
 	void aCrashIsDetectedWithinASecondAndTheMemberRemoved(int size) {
 		SimulatedCluster cluster = formed(7, size);
 		SimulatedNode target = cluster.node(size / 2);
@@ -97,6 +99,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5, 10, 30, 100 })
+	@Tag("slow")
 	void aPausedProcessBecomesUnreachableAndReachableAgain(int size) {
 		SimulatedCluster cluster = formed(11, size);
 		SimulatedNode target = cluster.node(size / 2);
@@ -118,6 +121,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3, 10, 30, 100 })
+	@Tag("slow")
 	void aLeavingNodeIsRemovedWithinASecond(int size) {
 		SimulatedCluster cluster = formed(13, size);
 		SimulatedNode leaving = cluster.node(size / 3);
@@ -171,6 +175,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5, 10, 30 })
+	@Tag("slow")
 	void theGroupWithMoreSeedNodesActsAndTheOtherOneServesUntilTheHeal(int size) {
 		SimulatedCluster cluster = formed(23, size);
 		List<SimulatedNode> acting = cluster.nodes(0, 2);
@@ -304,6 +309,7 @@ class MembershipProtocolTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdleClusterExchangesOnlyProbes() {
 		for (int size : new int[] { 10, 50, 100 }) {
 			SimulatedCluster cluster = formed(41, size);

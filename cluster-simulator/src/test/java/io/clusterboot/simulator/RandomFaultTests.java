@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs random faults and checks that the invariants hold, and that a cluster recovers
  * once the faults end.
  */
+@Tag("slow")
 class RandomFaultTests {
 
 	private Recorder recorder;
@@ -46,7 +47,6 @@ class RandomFaultTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void formsOneClusterAgainAfterRandomFaults() {
 		long first = Long.getLong("random-fault-from", 0);
 		for (long seed = first; seed < first + Long.getLong("random-fault-seeds", 150); seed++) {

@@ -57,6 +57,7 @@ class EntitiesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBlockedEntityDelaysOnlyItsShardWhileThatMoves() {
 		forSeeds(1, 4, () -> {
 			SimulatedNode node = this.cluster.node(3);
@@ -86,6 +87,7 @@ class EntitiesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void othersServeTheShardsOfAHostThatGetsNoLease() {
 		forSeeds(1, 4, () -> {
 			NodeId leader = this.cluster.node(0).state().leader();
@@ -114,6 +116,7 @@ class EntitiesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void entitiesAreUniqueUnderRandomFaults() {
 		forSeeds(2, 4, this::injectRandomFaults);
 	}

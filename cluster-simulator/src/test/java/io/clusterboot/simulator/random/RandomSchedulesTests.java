@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RandomSchedules}.
  */
+@Tag("slow")
 class RandomSchedulesTests {
 
 	@Test
@@ -30,7 +31,6 @@ class RandomSchedulesTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void everyScheduleCanBeWrittenAndReadAgain() {
 		for (long seed = 1; seed <= 200; seed++) {
 			assertThat(ScheduleReader.read(ScheduleWriter.write(safety(seed)))).isEqualTo(safety(seed));
@@ -54,7 +54,6 @@ class RandomSchedulesTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void drawsTheNumberOfNodesUnlessItIsGiven() {
 		assertThat(LongStream.rangeClosed(1, 2000).mapToObj((seed) -> safety(seed).nodes()))
 			.allMatch((nodes) -> nodes >= 2 && nodes <= 20)

@@ -9,6 +9,7 @@ import io.clusterboot.simulator.run.RunReport;
 import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,6 +59,7 @@ class HtmlReportTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void pageShowsAffectedNodesOfALargeCluster() {
 		Schedule schedule = ScheduleReader
 			.read("name: x\nnodes: 125\nduration: 6s\nwire: false\nfaults:\n  - {crash: 124, at: 5s}\n");

@@ -61,6 +61,7 @@ class SimulationTests {
 			max-distinct-sizes: 5
 			max-false-positives: 0
 			""", quoteCharacter = '"')
+	@Tag("slow")
 	void passesWhenTheExpectationIsMet(String expectation) {
 		assertThat(play(expectation).violations()).isEmpty();
 	}
@@ -88,6 +89,7 @@ class SimulationTests {
 			max-queue: 10B                                     | bytes waiting on a link:
 			max-distinct-sizes: 1                                       | different cluster sizes seen:
 			""", quoteCharacter = '"')
+	@Tag("slow")
 	void reportsAnExpectationThatIsNotMet(String expectation, String message) {
 		Result result = play(expectation);
 		assertThat(result.passed()).as(expectation).isFalse();

@@ -26,21 +26,20 @@ class ScenariosTests {
 	/** The length of long scenarios in this test, in virtual minutes. */
 	private static final Map<String, Integer> SHORTER = Map.of("churn", 10);
 
-	/** The scenarios that take more than a second even with their smallest size. */
-	private static final List<String> EXPENSIVE = List.of("bootstrap-storm", "scale-up-and-crash", "starvation",
-			"split-for-an-hour", "egress-loss", "ingress-loss", "loss-50-percent", "churn", "scale", "random-seedless",
-			"random-succession");
+	/** One scenario for each kind of event. All of them together take too long. */
+	private static final List<String> BASIC = List.of("formation", "leave", "leader-crash", "pause-15s", "split-60-40",
+			"two-replicas-witness", "owners-crash");
 
 	@ParameterizedTest
-	@MethodSource("cheapNames")
-	void passesWithTheSmallestNumberOfNodes(String name) {
+	@FieldSource("BASIC")
+	void basicScenarioPassesWithTheSmallestNumberOfNodes(String name) {
 		assertPasses(name);
 	}
 
 	@ParameterizedTest
-	@FieldSource("EXPENSIVE")
+	@MethodSource("otherNames")
 	@Tag("slow")
-	void expensiveScenarioPassesWithTheSmallestNumberOfNodes(String name) {
+	void otherScenarioPassesWithTheSmallestNumberOfNodes(String name) {
 		assertPasses(name);
 	}
 
@@ -54,8 +53,8 @@ class ScenariosTests {
 		assertThat(result.violations()).as("%s with %s nodes, seed 1", name, nodes).isEmpty();
 	}
 
-	private static List<String> cheapNames() {
-		return names().stream().filter((name) -> !EXPENSIVE.contains(name)).toList();
+	private static List<String> otherNames() {
+		return names().stream().filter((name) -> !BASIC.contains(name)).toList();
 	}
 
 	private static List<String> names() {

@@ -147,6 +147,7 @@ class TopicsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nothingIsLostSilentlyUnderRandomFaults() {
 		forSeeds(3, TINY, this::injectRandomFaults);
 	}
