@@ -14,6 +14,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.clusterboot.spring.MainClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that each module does its one job, as in the table of modules in
  * {@code docs/internals/architecture.md}.
  */
+@Tag("slow")
 class ModuleTests {
 
 	private static final JavaClasses CLASSES = MainClasses.in("io.clusterboot");

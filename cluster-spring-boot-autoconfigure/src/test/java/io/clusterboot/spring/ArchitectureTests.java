@@ -8,6 +8,7 @@ import java.util.List;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Architecture rules for the modules that use Spring.
  */
+@Tag("slow")
 class ArchitectureTests {
 
 	private static final JavaClasses SPRING_CLASSES = MainClasses.in("io.clusterboot.spring",
