@@ -23,6 +23,7 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,6 +141,7 @@ class CallsByRoleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anUnreachableMemberGetsNoCallsAlthoughItsServerStillRuns() {
 		this.caller.join();
 		member("one", "pricing");

@@ -102,6 +102,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void manyThreadsOfThreeMembersTakeTurnsWithRisingTokens() throws Exception {
 		List<ClusterNode> members = List.of(this.nodes.start(), this.nodes.start(), this.nodes.start());
 		AtomicInteger inside = new AtomicInteger();

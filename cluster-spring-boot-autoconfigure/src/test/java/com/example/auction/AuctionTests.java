@@ -3,6 +3,7 @@ package com.example.auction;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @SpringBootTest(classes = RunningAuction.class, webEnvironment = WebEnvironment.NONE)
 @ImportAutoConfiguration({ ClusterEntitiesAutoConfiguration.class, DataSourceAutoConfiguration.class,
 		JdbcTemplateAutoConfiguration.class, JdbcClientAutoConfiguration.class })
+@Tag("slow")
 class AuctionTests {
 
 	@Test

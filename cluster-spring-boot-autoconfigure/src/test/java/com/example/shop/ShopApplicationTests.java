@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.clusterboot.Cluster;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -13,6 +14,7 @@ import org.springframework.test.annotation.DirtiesContext;
 // other tests of this module expect that no application runs
 @DirtiesContext
 @SpringBootTest
+@Tag("slow")
 class ShopApplicationTests {
 
 	@Autowired

@@ -2,6 +2,7 @@ package com.example.shop;
 
 import io.clusterboot.spring.test.AutoConfigureTestCluster;
 import io.clusterboot.spring.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @SpringBootTest
 @AutoConfigureTestCluster(members = 3)
+@Tag("slow")
 class FailoverTests {
 
 	@Autowired

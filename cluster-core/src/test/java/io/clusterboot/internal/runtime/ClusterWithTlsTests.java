@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests clusters of real nodes with certificates.
  */
+@Tag("slow")
 class ClusterWithTlsTests {
 
 	@TempDir
@@ -86,7 +87,6 @@ class ClusterWithTlsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aNodeFormsAGroupAlthoughItsOnlyContactHasAnUnknownCertificate() {
 		ClusterRuntime stranger = add(foreign);
 		stranger.join();

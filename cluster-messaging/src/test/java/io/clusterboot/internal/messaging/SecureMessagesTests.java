@@ -15,6 +15,7 @@ import io.clusterboot.messaging.MessagingSettings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests messages between nodes that use TLS.
  */
+@Tag("slow")
 class SecureMessagesTests {
 
 	private static final Duration SOON = Duration.ofSeconds(20);

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.clusterboot.Member;
@@ -124,6 +125,7 @@ class ClusterTopicsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSubscriberThatNeverReadsCostsOneWaitAndBoundedMemoryAndDelaysNothingElse() throws Exception {
 		Topic<byte[]> bulk = this.here.topic("bulk", byte[].class);
 		awaitFlag();

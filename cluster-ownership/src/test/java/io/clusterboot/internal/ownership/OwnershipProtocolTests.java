@@ -11,6 +11,7 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.KeyTerm;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -540,6 +541,7 @@ class OwnershipProtocolTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHundredThousandLocksLeaveNothingBehindWhenTheyAreReleased() {
 		Processes.Process process = this.processes.get(2);
 		for (int i = 0; i < 100_000; i++) {

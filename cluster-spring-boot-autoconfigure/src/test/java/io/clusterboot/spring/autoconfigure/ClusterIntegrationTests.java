@@ -143,6 +143,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void closesTheApplicationAfterTheJoinTimeout() {
 		this.contextRunner
 			.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:" + closedPort(), "clusterboot.join-timeout=1s")

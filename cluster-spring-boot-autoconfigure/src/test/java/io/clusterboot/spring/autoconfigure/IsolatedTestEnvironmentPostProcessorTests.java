@@ -71,6 +71,7 @@ class IsolatedTestEnvironmentPostProcessorTests {
 	@ParameterizedTest
 	@CsvSource({ "--mode-of-file=witness, SEEDS", "--mode-of-file=WITNESS, SEEDS", "--mode-of-file=none, NONE",
 			"--clusterboot.quorum.mode=witness, WITNESS" })
+	@Tag("slow")
 	void onlyTheTestCanSetAWitness(String argument, QuorumMode mode) {
 		assertThat(start(argument).quorum().mode()).isEqualTo(mode);
 	}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that an application works with the starter only, without optional dependencies
  * such as Actuator, Micrometer, JDBC, a web server or Spring Cloud.
  */
+@Tag("slow")
 class WithoutActuatorTests {
 
 	private static final String OPTIONAL = ".*/(spring-boot-(actuator|grpc|health|jdbc|micrometer|sql|web|servlet|tomcat)|micrometer|"

@@ -10,6 +10,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests what a transport reports when the process of its peer is killed.
  */
+@Tag("slow")
 class KilledProcessTests {
 
 	@Test

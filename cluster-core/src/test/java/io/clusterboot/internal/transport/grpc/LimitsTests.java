@@ -16,6 +16,7 @@ import io.clusterboot.internal.v1.Wire;
 import io.grpc.Status;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,7 @@ class LimitsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFrameWithAMillionEmptyElementsIsRejectedWithLittleMemory() {
 		List<byte[]> floods = List.of(repeated(wrapped(Wire.Gossip.DELTA_FIELD_NUMBER, Wire.Delta.NODES_FIELD_NUMBER)),
 				repeated(wrapped(Wire.Gossip.DELTA_FIELD_NUMBER, Wire.Delta.MEMBERS_FIELD_NUMBER)),

@@ -168,12 +168,14 @@ class MutualTlsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anExpiredCertificateIsNamedWithItsDate() {
 		assertExplained(authority.issue("ip:127.0.0.1", "2020/01/15 12:00:00"),
 				"the certificate 'CN=127.0.0.1' expired on 2020-02-1");
 	}
 
 	@Test
+	@Tag("slow")
 	void aCertificateThatIsNotValidYetIsNamedWithItsDate() {
 		assertExplained(authority.issue("ip:127.0.0.1", "2090/01/15 12:00:00"),
 				"the certificate 'CN=127.0.0.1' is not valid before 2090-01-1");
@@ -224,6 +226,7 @@ class MutualTlsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLinkOutlivesTheRotationOfTheCertificatesOnBothSides() {
 		try (Peer client = Peer.secure(ours)) {
 			client.greet(this.server);

@@ -19,6 +19,7 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link ClusterEndpoint} over HTTP. Tools rely on the names in the responses.
  */
+@Tag("slow")
 class ClusterEndpointWebTests {
 
 	private static final Member SELF = FakeCluster.member(7946, MemberStatus.UP,

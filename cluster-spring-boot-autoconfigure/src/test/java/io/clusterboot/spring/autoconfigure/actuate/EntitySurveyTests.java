@@ -16,6 +16,7 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Unanswered;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,6 +70,7 @@ class EntitySurveyTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void frozenHostsShareOneTimeout() {
 		Member[] frozen = IntStream.range(7946, 7966)
 			.mapToObj((port) -> answering(host(port, "Room"), new CompletableFuture<>()))

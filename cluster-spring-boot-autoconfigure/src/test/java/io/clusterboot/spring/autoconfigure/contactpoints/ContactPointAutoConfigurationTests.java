@@ -85,6 +85,7 @@ class ContactPointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aBeanProvidesContactPointsWhileTheNameServerIsAway() {
 		this.runner.withBean(ContactPointProvider.class, () -> () -> List.of(new NodeAddress("localhost", this.port)))
 			.run((context) -> awaitUp(context.getBean(Cluster.class), 1));

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.runtime.HistoryEntryType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +51,7 @@ class DashboardTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "--clusterboot.dashboard.enabled=false", "--management.endpoint.cluster.access=none",
 			"--management.endpoints.web.exposure.include=health" })
+	@Tag("slow")
 	void isAbsentUnlessItIsEnabledAndTheEndpointIsExposed(String argument) throws Exception {
 		try (ConfigurableApplicationContext context = application().properties(ENABLED).run(argument)) {
 			assertThat(get(context, "server", "/actuator/cluster/dashboard").statusCode()).isEqualTo(404);

@@ -9,6 +9,7 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests for the failure analyzers with a {@link SpringApplication} that fails to start.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class FailureAnalysisTests {
 
 	@Test

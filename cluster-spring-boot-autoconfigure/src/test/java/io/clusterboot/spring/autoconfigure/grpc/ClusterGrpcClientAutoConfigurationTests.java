@@ -55,6 +55,7 @@ class ClusterGrpcClientAutoConfigurationTests {
 		.withPropertyValues("clusterboot.port=0", "clusterboot.roles=pricing", "spring.grpc.server.port=0");
 
 	@Test
+	@Tag("slow")
 	void channelUsesTheCurrentMembersWithTheRole() {
 		this.client.run((caller) -> {
 			GrpcChannelFactory channels = caller.getBean(GrpcChannelFactory.class);

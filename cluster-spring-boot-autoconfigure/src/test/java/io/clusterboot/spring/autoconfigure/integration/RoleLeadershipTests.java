@@ -31,6 +31,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -359,6 +360,7 @@ class RoleLeadershipTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void waitsForADiscardedMessageUntilTheTimeoutAndThenForgetsIt() throws Exception {
 		this.timeout = Duration.ofSeconds(1);
 		revokeWithQueuedMessage((task) -> {

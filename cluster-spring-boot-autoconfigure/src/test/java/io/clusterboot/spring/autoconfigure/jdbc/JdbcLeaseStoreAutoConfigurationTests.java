@@ -121,6 +121,7 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void createsTheTablesOnceTheApplicationIsReady() throws Exception {
 		Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
 		String url = "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:ready;DB_CLOSE_DELAY=-1";

@@ -22,6 +22,7 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.ImportClusterServices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for services that return a {@link Flux}.
  */
+@Tag("slow")
 class FluxTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -15,6 +15,7 @@ import io.clusterboot.spring.autoconfigure.metrics.ClusterMessagingMetrics;
 import io.clusterboot.spring.autoconfigure.metrics.ClusterMessagingMetricsAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
@@ -89,6 +90,7 @@ class MessagingMetricsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void publishesTheLoadOfOtherMembers() {
 		TwoNodes.run(node(this.sender), node(this.receiver), (one, two) -> {
 			NodeId other = two.getBean(Cluster.class).self();
