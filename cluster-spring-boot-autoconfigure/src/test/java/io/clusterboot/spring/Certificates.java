@@ -1,9 +1,15 @@
 package io.clusterboot.spring;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,12 +35,8 @@ public final class Certificates {
 	public Certificates(Path directory, String authority) {
 		this.directory = directory;
 		this.authority = authority;
-		keytool("-genkeypair", "-alias", "ca", "-dname", "CN=" + authority, "-ext", "bc:c", "-keystore",
-				file(authority + "-ca.p12"));
-		keytool("-exportcert", "-rfc", "-alias", "ca", "-keystore", file(authority + "-ca.p12"), "-file",
-				file(authority + "-ca.crt"));
-		keytool("-importcert", "-noprompt", "-alias", "ca", "-file", file(authority + "-ca.crt"), "-keystore",
-				trustStore());
+		generateKeys("-alias", "ca", "-dname", "CN=" + authority, "-ext", "bc:c", "-keystore", authorityStore());
+		copyWithoutTheKeyOfTheAuthority(authorityStore(), trustStore());
 	}
 
 	/** Returns a store that trusts this authority. */
@@ -45,13 +47,15 @@ public final class Certificates {
 	/** Creates a store with a key and a certificate for 127.0.0.1. */
 	public String keyStore(String node) {
 		String store = file(this.authority + "-" + node + ".p12");
-		keytool("-genkeypair", "-alias", "node", "-dname", "CN=" + node, "-keystore", store);
-		keytool("-certreq", "-alias", "node", "-keystore", store, "-file", store + ".csr");
-		keytool("-gencert", "-alias", "ca", "-rfc", "-ext", "san=ip:127.0.0.1,dns:localhost", "-keystore",
-				file(this.authority + "-ca.p12"), "-infile", store + ".csr", "-outfile", store + ".crt");
-		keytool("-importcert", "-noprompt", "-alias", "ca", "-file", file(this.authority + "-ca.crt"), "-keystore",
-				store);
-		keytool("-importcert", "-noprompt", "-alias", "node", "-file", store + ".crt", "-keystore", store);
+		try {
+			Files.copy(Path.of(authorityStore()), Path.of(store));
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException(ex);
+		}
+		generateKeys("-alias", "node", "-dname", "CN=" + node, "-signer", "ca", "-ext",
+				"san=ip:127.0.0.1,dns:localhost", "-keystore", store);
+		copyWithoutTheKeyOfTheAuthority(store, store);
 		return store;
 	}
 
@@ -67,16 +71,32 @@ public final class Certificates {
 		return this.directory.resolve(name).toString();
 	}
 
-	private static void keytool(String... arguments) {
+	private String authorityStore() {
+		return file(this.authority + "-ca.p12");
+	}
+
+	private static void copyWithoutTheKeyOfTheAuthority(String from, String to) {
+		try {
+			KeyStore store = KeyStore.getInstance(new File(from), PASSWORD.toCharArray());
+			Certificate certificate = store.getCertificate("ca");
+			store.deleteEntry("ca");
+			store.setCertificateEntry("ca", certificate);
+			try (OutputStream out = Files.newOutputStream(Path.of(to))) {
+				store.store(out, PASSWORD.toCharArray());
+			}
+		}
+		catch (IOException | GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static void generateKeys(String... arguments) {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
 		// for a quick start
 		command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
 		command.addAll(Arrays.asList(arguments));
-		if (arguments[0].equals("-genkeypair")) {
-			command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
-		}
-		command.addAll(List.of("-storepass", PASSWORD));
+		command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-storepass", PASSWORD));
 		try {
 			Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
 			try (InputStream output = process.getInputStream()) {
