@@ -63,8 +63,8 @@
 		<excludedGroups>slow,long</excludedGroups>
 		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
 		<packing.skip>true</packing.skip>
-		<!-- For a start that costs little; the best code pays only after minutes. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. -->
+		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djdk.attach.allowAttachSelf=true</argLine>
 	</properties>
 
 	<dependencyManagement>
