@@ -11,11 +11,6 @@
 	<name>Cluster Simulator</name>
 	<description>Whole clusters of the real protocol under virtual time, with everything that can go wrong</description>
 
-	<properties>
-		<!-- Simulations use virtual time, so they cannot disturb each other. -->
-		<forkCount>2</forkCount>
-	</properties>
-
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
@@ -94,6 +89,8 @@
 			<properties>
 				<!-- These simulations run long enough for the optimising compiler to pay. -->
 				<argLine>-XX:+UseParallelGC</argLine>
+				<!-- They use virtual time, so they cannot disturb each other. -->
+				<forkCount>2</forkCount>
 			</properties>
 		</profile>
 	</profiles>
