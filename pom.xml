@@ -61,6 +61,8 @@
 
 		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
 		<excludedGroups>slow,long</excludedGroups>
+		<!-- A test without a tag should take up to 3 s. It fails after this time, which leaves room for a slow and busy machine. -->
+		<test.time-limit>20s</test.time-limit>
 		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
 		<packing.skip>true</packing.skip>
 		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. -->
@@ -212,6 +214,7 @@
 						<systemPropertyVariables>
 							<!-- One file for each process, in modules that set forkCount. -->
 							<jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+							<junit.jupiter.execution.timeout.testable.method.default>${test.time-limit}</junit.jupiter.execution.timeout.testable.method.default>
 						</systemPropertyVariables>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
@@ -332,6 +335,7 @@
 				<groups>slow</groups>
 				<excludedGroups>long</excludedGroups>
 				<packing.skip>false</packing.skip>
+				<test.time-limit>1d</test.time-limit>
 			</properties>
 		</profile>
 		<profile>
@@ -349,6 +353,7 @@
 			</modules>
 			<properties>
 				<packing.skip>false</packing.skip>
+				<test.time-limit>1d</test.time-limit>
 			</properties>
 		</profile>
 		<profile>
@@ -361,6 +366,7 @@
 			</activation>
 			<properties>
 				<excludedGroups>none</excludedGroups>
+				<test.time-limit>1d</test.time-limit>
 			</properties>
 		</profile>
 		<profile>
@@ -374,6 +380,7 @@
 			<properties>
 				<excludedGroups>none</excludedGroups>
 				<packing.skip>false</packing.skip>
+				<test.time-limit>1d</test.time-limit>
 			</properties>
 		</profile>
 		<profile>

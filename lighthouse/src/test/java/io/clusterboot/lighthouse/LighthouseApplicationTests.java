@@ -6,6 +6,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.SpringApplication;
@@ -22,6 +23,8 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link LighthouseApplication}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+// the first application of a JVM loads thousands of classes
+@Timeout(60)
 class LighthouseApplicationTests {
 
 	@Test

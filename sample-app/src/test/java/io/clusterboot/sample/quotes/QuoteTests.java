@@ -6,6 +6,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,6 +20,8 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the quotes of a cluster with one node.
  */
+// the first application of a JVM loads thousands of classes
+@Timeout(60)
 class QuoteTests {
 
 	@Test
