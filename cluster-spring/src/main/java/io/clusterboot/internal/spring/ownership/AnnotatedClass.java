@@ -30,6 +30,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
@@ -243,7 +244,20 @@ final class AnnotatedClass {
 					"cannot tell when the work has ended, so another member could start too early",
 					"Remove @Async, and return when the work has ended. A Mono, a Flux or a suspending function also works");
 		}
-		ReactiveMethodRunnable.verify(method, place(method));
+		verifyCallable(method, place(method));
+	}
+
+	/** Fails if a run could not call the method. */
+	private static void verifyCallable(Method method, String place) {
+		boolean suspends = KotlinDetector.isSuspendingFunction(method);
+		if (method.getParameterCount() != (suspends ? 1 : 0)) {
+			throw new UnguardedAnnotationException(place, "cannot call a method with parameters", "Remove them");
+		}
+		if (suspends && !ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt",
+				method.getDeclaringClass().getClassLoader())) {
+			throw new UnguardedAnnotationException(place, "cannot call a suspending function",
+					"Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
+		}
 	}
 
 	private void verifyNotCalledElsewhere(Method method) {

@@ -16,7 +16,6 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationConvention;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
-import org.springframework.util.ClassUtils;
 
 /**
  * Calls a reactive or suspending method, and returns when its work has ended. Spring's
@@ -36,19 +35,6 @@ final class ReactiveMethodRunnable extends ScheduledMethodRunnable {
 	static boolean isReactive(Method method) {
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
 		return KotlinDetector.isSuspendingFunction(method) || (adapter != null && adapter.getDescriptor().isDeferred());
-	}
-
-	/** Fails if a run could not call the method. */
-	static void verify(Method method, String place) {
-		boolean suspends = KotlinDetector.isSuspendingFunction(method);
-		if (method.getParameterCount() != (suspends ? 1 : 0)) {
-			throw new UnguardedAnnotationException(place, "cannot call a method with parameters", "Remove them");
-		}
-		if (suspends && !ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt",
-				method.getDeclaringClass().getClassLoader())) {
-			throw new UnguardedAnnotationException(place, "cannot call a suspending function",
-					"Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
-		}
 	}
 
 	/** Returns the exception that the method of a job has thrown. */
