@@ -11,6 +11,9 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.spring.jobs.JobDefinition;
+import io.clusterboot.internal.spring.jobs.ReactiveMethodRunnable;
+import io.clusterboot.internal.spring.jobs.ScheduledCall;
 import io.clusterboot.spring.AfterCrash;
 import org.jspecify.annotations.Nullable;
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.clusterboot.internal.spring.jobs.ReactiveMethodRunnable;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
 
+import io.clusterboot.internal.spring.jobs.ScheduledCall;
 import io.clusterboot.internal.spring.schedule.CronPolicy;
 import io.clusterboot.internal.spring.schedule.IntervalPolicy;
 import io.clusterboot.internal.spring.schedule.OncePolicy;

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 
+import io.clusterboot.internal.spring.jobs.SingletonJobs;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 

@@ -14,7 +14,9 @@ import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
 import io.clusterboot.internal.spring.jobs.JobCommandHandler;
+import io.clusterboot.internal.spring.jobs.JobDefinition;
 import io.clusterboot.internal.spring.jobs.JobReports;
+import io.clusterboot.internal.spring.jobs.Retirement;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 

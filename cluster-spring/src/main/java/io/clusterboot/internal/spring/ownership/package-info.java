@@ -8,7 +8,8 @@
  * <p>
  * {@link io.clusterboot.internal.spring.ownership.Singletons} claims the key of each
  * name. While this member owns it, a {@code Singleton} runs its {@code OwnedBean}s and
- * {@code Job}s. The locks of these classes are taken in this order.
+ * {@link io.clusterboot.internal.spring.jobs.SingletonJobs}. The locks of these classes
+ * are taken in this order, and that of a job last.
  */
 @NullMarked
 package io.clusterboot.internal.spring.ownership;

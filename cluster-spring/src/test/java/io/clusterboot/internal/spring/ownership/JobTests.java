@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
 import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.spring.jobs.JobDefinition;
 import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.spring.jobs.ScheduledCall;
 import io.clusterboot.internal.spring.schedule.CronPolicy;
 import io.clusterboot.internal.spring.schedule.IntervalPolicy;
 import io.clusterboot.internal.spring.schedule.OncePolicy;
@@ -45,7 +47,7 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests when a {@link Job} runs while owners change, leases expire and operators send
+ * Tests when a job runs while owners change, leases expire and operators send
  * commands.
  */
 class JobTests {

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.clusterboot.internal.spring.run.CurrentRun;
 import io.clusterboot.internal.spring.schedule.OncePolicy;
@@ -24,7 +23,7 @@ import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * A scheduled method of one bean. While this member owns its {@link Singleton}, it runs
+ * A scheduled method of one bean. While this member owns its singleton, it runs
  * whenever one of its schedules is due, and one run at a time.
  */
 final class Job {

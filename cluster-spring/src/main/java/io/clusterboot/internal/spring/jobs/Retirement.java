@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import io.clusterboot.ownership.KeyOwner;
  *
  * @param onDone called when the claim is no longer needed
  */
-record Retirement(Runnable onDone) implements KeyOwner {
+public record Retirement(Runnable onDone) implements KeyOwner {
 
 	@Override
 	public void onGranted(KeyClaim claim) throws InterruptedException {

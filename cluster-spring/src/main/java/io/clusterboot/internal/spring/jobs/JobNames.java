@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import io.clusterboot.internal.spring.schedule.Pause;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
-import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.RunLedger;
 import io.clusterboot.ownership.KeyClaim;

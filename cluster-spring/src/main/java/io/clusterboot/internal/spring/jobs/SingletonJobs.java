@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -13,10 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
-import io.clusterboot.internal.spring.jobs.JobReports;
 import io.clusterboot.internal.spring.schedule.NextOwner;
 import io.clusterboot.internal.spring.schedule.Pause;
 import io.clusterboot.internal.spring.schedule.RunLedger;
@@ -27,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The jobs of one {@link Singleton}, which share a checkpoint. Beans may add and cancel
+ * The jobs of one singleton, which share a checkpoint. Beans may add and cancel
  * jobs at any time.
  */
-final class SingletonJobs {
+public final class SingletonJobs {
 
 	private final String name;
 
@@ -61,29 +58,29 @@ final class SingletonJobs {
 	/** Lasts until all runs have ended. Null while there was no job. */
 	private @Nullable Tenure tenure;
 
-	SingletonJobs(String name, String role, boolean explicitName) {
+	public SingletonJobs(String name, String role, boolean explicitName) {
 		this.name = name;
 		this.role = role;
 		this.explicitName = explicitName;
 	}
 
-	synchronized int size() {
+	public synchronized int size() {
 		return this.definitions.size();
 	}
 
 	/** Whether the jobs could start. */
-	synchronized boolean isReady() {
+	public synchronized boolean isReady() {
 		return this.definitions.isEmpty() || this.scheduler != null;
 	}
 
-	synchronized void add(JobDefinition definition) {
+	public synchronized void add(JobDefinition definition) {
 		this.definitions.add(definition);
 		update();
 	}
 
 	/** Starts no further run of a job. The key is not released before a run has ended. */
 	@SuppressWarnings("FutureReturnValueIgnored") // the end of a run is no failure
-	synchronized void cancel(JobDefinition definition, boolean interrupt) {
+	public synchronized void cancel(JobDefinition definition, boolean interrupt) {
 		Job job = definition.job;
 		if (!this.definitions.remove(definition) || job == null) {
 			return;
@@ -113,7 +110,7 @@ final class SingletonJobs {
 	 * @param scheduler null until Spring has chosen it
 	 * @param canRun whether this member takes part in the singleton at the moment
 	 */
-	synchronized void activate(@Nullable TaskScheduler scheduler, JobReports reports, boolean canRun) {
+	public synchronized void activate(@Nullable TaskScheduler scheduler, JobReports reports, boolean canRun) {
 		if (this.canRun != canRun) {
 			this.reported.keySet().forEach((job) -> reports.onDeclared(job, this.name, this.role, canRun));
 		}
@@ -210,7 +207,7 @@ final class SingletonJobs {
 	}
 
 	/** Saves the checkpoint if it has changed, as after a member has joined. */
-	void save() {
+	public void save() {
 		Tenure present;
 		synchronized (this) {
 			present = this.tenure;
@@ -244,14 +241,14 @@ final class SingletonJobs {
 	}
 
 	/** Completes when a new owner knows all that the members know of the last runs. */
-	CompletableFuture<Void> prepare(KeyClaim claim) {
+	public CompletableFuture<Void> prepare(KeyClaim claim) {
 		JobReports board = this.reports;
 		return (board != null && size() > 0 && claim.checkpoint().isEmpty()) ? board.collectCheckpoints(this.name)
 				: CompletableFuture.completedFuture(null);
 	}
 
 	/** This member has become the owner. */
-	void start(KeyClaim claim) {
+	public void start(KeyClaim claim) {
 		JobReports board = this.reports;
 		synchronized (this) {
 			this.claim = claim;
@@ -269,17 +266,17 @@ final class SingletonJobs {
 	 * Starts no further run.
 	 * @return completes when all runs have ended
 	 */
-	synchronized CompletableFuture<Void> stop() {
+	public synchronized CompletableFuture<Void> stop() {
 		this.claim = null;
 		return CompletableFuture.allOf(this.started.stream().map(Job::stop).toArray(CompletableFuture[]::new));
 	}
 
-	synchronized void interrupt(String reason) {
+	public synchronized void interrupt(String reason) {
 		this.started.forEach((job) -> job.interrupt(reason));
 	}
 
 	/** Leaves the last runs to the next owner, after all of them have ended. */
-	void handOver() {
+	public void handOver() {
 		Tenure ended;
 		synchronized (this) {
 			ended = this.tenure;
@@ -296,7 +293,7 @@ final class SingletonJobs {
 	 * Carries out a command.
 	 * @param meant one of the names of one or more jobs
 	 */
-	void execute(JobCommand command, String meant) {
+	public void execute(JobCommand command, String meant) {
 		Tenure present;
 		synchronized (this) {
 			present = this.tenure;

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import org.springframework.scheduling.TaskScheduler;
  * default
  * @param policy returns the rules of the trigger, given the time zone of the scheduler
  */
-record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
+public record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
 
 	/** Only a trigger gets the clock of the scheduler that the qualifier stands for. */
 	@SuppressWarnings("FutureReturnValueIgnored") // the trigger never fires

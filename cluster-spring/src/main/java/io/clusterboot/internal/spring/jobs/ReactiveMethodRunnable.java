@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -21,18 +21,18 @@ import org.springframework.scheduling.support.ScheduledTaskObservationDocumentat
  * Calls a reactive or suspending method, and returns when its work has ended. Spring's
  * own task calls the method at the start on each member, and returns from a run at once.
  */
-final class ReactiveMethodRunnable extends ScheduledMethodRunnable {
+public final class ReactiveMethodRunnable extends ScheduledMethodRunnable {
 
 	private static final ScheduledTaskObservationConvention CONVENTION = new DefaultScheduledTaskObservationConvention();
 
 	private final Supplier<@Nullable ObservationRegistry> observations;
 
-	ReactiveMethodRunnable(Object target, Method method, Supplier<@Nullable ObservationRegistry> observations) {
+	public ReactiveMethodRunnable(Object target, Method method, Supplier<@Nullable ObservationRegistry> observations) {
 		super(target, method);
 		this.observations = observations;
 	}
 
-	static boolean isReactive(Method method) {
+	public static boolean isReactive(Method method) {
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
 		return KotlinDetector.isSuspendingFunction(method) || (adapter != null && adapter.getDescriptor().isDeferred());
 	}

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Instant;
 import java.util.List;
@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * A scheduled method of one bean, as the bean declares it. It becomes a {@link Job} when
  * the application has started, as only then is its scheduler known.
  */
-final class JobDefinition {
+public final class JobDefinition {
 
 	final String method;
 
-	final String bean;
+	public final String bean;
 
 	/** Whether the annotation is on the class or the bean rather than on the method. */
 	final boolean ofClass;
@@ -21,11 +21,11 @@ final class JobDefinition {
 	/** Whether a run is repeated if it was interrupted. */
 	final boolean repeats;
 
-	final List<ScheduledCall> calls;
+	public final List<ScheduledCall> calls;
 
 	volatile @Nullable Job job;
 
-	JobDefinition(String method, String bean, boolean ofClass, boolean repeats, List<ScheduledCall> calls) {
+	public JobDefinition(String method, String bean, boolean ofClass, boolean repeats, List<ScheduledCall> calls) {
 		this.method = method;
 		this.bean = bean;
 		this.ofClass = ofClass;
@@ -33,7 +33,7 @@ final class JobDefinition {
 		this.calls = List.copyOf(calls);
 	}
 
-	@Nullable Instant nextRun() {
+	public @Nullable Instant nextRun() {
 		Job present = this.job;
 		return (present != null) ? present.nextRun() : null;
 	}
