@@ -28,7 +28,8 @@ import org.springframework.web.bind.annotation.RestController;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableScheduling
-@Import({ Workload.class, Checkout.class, TopicAnnouncer.class, EventAnnouncer.class, Flood.class, Accounts.class })
+@Import({ Workload.class, Checkout.class, TopicAnnouncer.class, EventAnnouncer.class, Flood.class, Accounts.class,
+		Catalog.class })
 public class Replica {
 
 	public static void main(String[] args) {
