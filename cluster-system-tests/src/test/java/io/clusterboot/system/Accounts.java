@@ -32,7 +32,8 @@ class Accounts {
 	/** The property with the file of the {@link DepositJournal}. */
 	static final String JOURNAL = "accounts.journal";
 
-	static final int COUNT = 10_000;
+	/** The property with the number of accounts. */
+	static final String COUNT = "accounts.count";
 
 	@Bean
 	DepositJournal.Recorder depositRecorder(Environment environment) throws IOException {

@@ -33,7 +33,7 @@ abstract class Announcer implements SmartLifecycle {
 	/** Stops immediately before the topics of the node do. */
 	private static final int PHASE = Integer.MAX_VALUE - 1519;
 
-	private static final long INTERVAL_MILLIS = 50;
+	private static final long INTERVAL_MILLIS = 200;
 
 	private static final int BATCH = 5;
 

@@ -40,18 +40,25 @@ final class Bank {
 
 	private final DepositJournal journal;
 
+	/** Creates a bank with 10,000 accounts. */
+	Bank(String name, List<ClusterProcess> replicas, String databaseUrl, int perSecond) throws IOException {
+		this(name, replicas, databaseUrl, perSecond, 10_000);
+	}
+
 	/**
 	 * Creates the tables, and configures replicas that have a database and do not run
 	 * yet.
 	 * @param perSecond the deposits of all replicas together
 	 */
-	Bank(String name, List<ClusterProcess> replicas, String databaseUrl, int perSecond) throws IOException {
+	Bank(String name, List<ClusterProcess> replicas, String databaseUrl, int perSecond, int accounts)
+			throws IOException {
 		this.name = name;
 		this.database = new Database(databaseUrl);
 		this.perSecond = perSecond;
 		Path file = Files.createDirectories(Path.of("target", "deposits")).resolve(name).toAbsolutePath();
 		this.journal = new DepositJournal(Files.writeString(file, ""));
-		replicas.forEach((node) -> node.with("--" + Accounts.JOURNAL + "=" + file));
+		replicas
+			.forEach((node) -> node.with("--" + Accounts.JOURNAL + "=" + file, "--" + Accounts.COUNT + "=" + accounts));
 		// Deposits have no key, which would hide a call that runs twice. Without the
 		// timeout, a frozen process would keep its rows locked.
 		this.database.execute("""
@@ -59,7 +66,7 @@ final class Bank {
 				CREATE TABLE deposit (id text, account int, amount int);
 				INSERT INTO account SELECT generate_series(0, %d);
 				ALTER DATABASE postgres SET idle_in_transaction_session_timeout = '5s'
-				""".formatted(Accounts.COUNT - 1));
+				""".formatted(accounts - 1));
 	}
 
 	/** Creates replicas on this machine whose only locks are those of their shards. */
@@ -151,7 +158,12 @@ final class Bank {
 	}
 
 	void assertNoneFailedSince(Instant time) {
-		assertThat(this.journal.deposits()).filteredOn((deposit) -> deposit.start().isAfter(time))
+		assertNoneFailedBetween(time, Instant.MAX);
+	}
+
+	void assertNoneFailedBetween(Instant from, Instant to) {
+		assertThat(this.journal.deposits())
+			.filteredOn((deposit) -> deposit.start().isAfter(from) && deposit.start().isBefore(to))
 			.isNotEmpty()
 			.filteredOn((deposit) -> !deposit.isAnswered())
 			.as("failed deposits")
@@ -189,7 +201,7 @@ final class Bank {
 
 	private void assertEntitiesHaveStoredBalances(List<ClusterProcess> nodes) {
 		List<String> stored = this.database.query("SELECT id || '=' || balance FROM account ORDER BY id");
-		for (int first = 0; first < Accounts.COUNT; first += BALANCES_AT_ONCE) {
+		for (int first = 0; first < stored.size(); first += BALANCES_AT_ONCE) {
 			ClusterProcess node = nodes.get(first / BALANCES_AT_ONCE % nodes.size());
 			assertThat(Shop.send(node, "GET", "/balances/" + first + "/" + BALANCES_AT_ONCE, "").body().lines())
 				.as("balances of the entities, called from %s", node)

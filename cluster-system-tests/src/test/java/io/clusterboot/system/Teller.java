@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 class Teller implements SmartLifecycle {
 
 	/** Stops when a web server finishes its requests. */
-	private static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 1024;
+	static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 1024;
 
 	/** They receive half of the deposits, so that a stale balance is soon written. */
 	private static final int BUSY_ACCOUNTS = 100;
@@ -52,6 +52,8 @@ class Teller implements SmartLifecycle {
 
 	private final DepositJournal.Recorder recorder;
 
+	private final int accounts;
+
 	private final long delayMillis;
 
 	private final int writePercent;
@@ -60,11 +62,12 @@ class Teller implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	Teller(ClusterEntities entities, DepositJournal.Recorder recorder,
+	Teller(ClusterEntities entities, DepositJournal.Recorder recorder, @Value("${" + Accounts.COUNT + "}") int accounts,
 			@Value("${accounts.delay-millis:0}") long delayMillis,
 			@Value("${accounts.write-percent:100}") int writePercent) {
 		this.entities = entities;
 		this.recorder = recorder;
+		this.accounts = accounts;
 		this.delayMillis = delayMillis;
 		this.writePercent = writePercent;
 	}
@@ -97,7 +100,7 @@ class Teller implements SmartLifecycle {
 		boolean busy = random.nextBoolean();
 		long delay = (busy && random.nextInt(3) == 0) ? this.delayMillis : 0;
 		try {
-			Account account = account(random.nextInt(busy ? BUSY_ACCOUNTS : Accounts.COUNT));
+			Account account = account(random.nextInt(busy ? BUSY_ACCOUNTS : this.accounts));
 			if (random.nextInt(100) < this.writePercent) {
 				this.recorder.onAnswered(deposit, Outcome.CONFIRMED, account.deposit(deposit, amount, delay));
 			}
