@@ -1,7 +1,7 @@
 # The configuration of Replica.
 spring:
   application.name: replica
-  task.scheduling.pool.size: 2
+  task.scheduling.pool.size: 3
 management:
   endpoints.web.exposure.include: health, cluster
   endpoint.health:

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -35,6 +36,8 @@ final class Deployment implements AutoCloseable {
 
 	/** Longer than the long lease and the start of all processes on a busy machine. */
 	static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+	private static final int DEFAULT_PORT = 7946;
 
 	private final String name;
 
@@ -70,6 +73,12 @@ final class Deployment implements AutoCloseable {
 			.toList());
 		if (topology == Topology.SEEDS) {
 			nodes().forEach((node) -> node.withSeeds(nodes().subList(0, 3)));
+		}
+		else if (topology == Topology.DATABASE) {
+			provideDatabase();
+			String secret = UUID.randomUUID().toString();
+			nodes().forEach((node) -> node.withoutClusterArguments(DEFAULT_PORT)
+				.with("--clusterboot.contact-points.jdbc=true", "--clusterboot.security.secret=" + secret));
 		}
 		else {
 			provideDatabase();
@@ -232,10 +241,6 @@ final class Deployment implements AutoCloseable {
 		};
 	}
 
-	boolean hasDatabase() {
-		return this.database != null;
-	}
-
 	Fault stopDatabase() {
 		ThrowingConsumer.of(PostgresServer::stop).accept(database());
 		return () -> ThrowingConsumer.of(PostgresServer::resume).accept(database());
@@ -292,7 +297,10 @@ final class Deployment implements AutoCloseable {
 		SEEDS,
 
 		/** The replicas have contact points, and PostgreSQL is the witness. */
-		WITNESS
+		WITNESS,
+
+		/** The replicas have only the two properties of the README, and PostgreSQL. */
+		DATABASE
 
 	}
 

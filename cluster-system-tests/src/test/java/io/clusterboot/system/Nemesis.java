@@ -24,24 +24,20 @@ final class Nemesis {
 
 	private static final int MAX_OFFSET_MILLIS = 12_000;
 
+	/** Each kind is as likely as it is frequent here. */
+	private static final List<Kind> KINDS = List.of(Kind.KILL, Kind.KILL, Kind.PROXY, Kind.LOST_MACHINE, Kind.CUT,
+			Kind.CUT, Kind.CUT, Kind.CUT, Kind.DATABASE_RESTART, Kind.DATABASE_RESTART, Kind.DATABASE_CUT, Kind.FREEZE,
+			Kind.FREEZE, Kind.FREEZE, Kind.FREEZE);
+
 	private final Deployment deployment;
 
 	private final Random random;
 
-	private final List<Kind> kinds = new ArrayList<>(
-			List.of(Kind.KILL, Kind.KILL, Kind.PROXY, Kind.LOST_MACHINE, Kind.CUT, Kind.CUT, Kind.CUT, Kind.CUT));
-
 	private final Map<Kind, Integer> applied = new TreeMap<>();
 
-	Nemesis(Deployment deployment, long seed, boolean freezes) {
+	Nemesis(Deployment deployment, long seed) {
 		this.deployment = deployment;
 		this.random = new Random(seed);
-		if (deployment.hasDatabase()) {
-			this.kinds.addAll(List.of(Kind.DATABASE_RESTART, Kind.DATABASE_RESTART, Kind.DATABASE_CUT));
-		}
-		if (freezes) {
-			this.kinds.addAll(List.of(Kind.FREEZE, Kind.FREEZE, Kind.FREEZE, Kind.FREEZE));
-		}
 	}
 
 	/** Applies the faults of one round, and returns when all have ended. */
@@ -52,7 +48,7 @@ final class Nemesis {
 		List<Step> steps = new ArrayList<>();
 		Set<Object> taken = new HashSet<>();
 		for (int left = 1 + this.random.nextInt(3); left > 0; left--) {
-			Kind kind = pick(this.kinds);
+			Kind kind = pick(KINDS);
 			ClusterProcess victim = pick(this.random.nextBoolean() ? roles : this.deployment.nodes());
 			Plan plan = plan(kind, victim);
 			Instant start = now.plusMillis(this.random.nextInt(MAX_OFFSET_MILLIS));

@@ -42,6 +42,11 @@ class Workload {
 	 */
 	static final String INVOICES = "invoices";
 
+	/** A job whose hand-over fits between two runs, so that a restart must lose none. */
+	static final String REMINDERS = "reminders";
+
+	static final Duration REMINDER_PERIOD = Duration.ofSeconds(5);
+
 	private static final Logger logger = LoggerFactory.getLogger(Workload.class);
 
 	private static final Duration WRITE_INTERVAL = Duration.ofMillis(100);
@@ -107,6 +112,12 @@ class Workload {
 	@OnOneMember(INVOICES)
 	void sendInvoices() {
 		run(Duration.ofSeconds(2));
+	}
+
+	@Scheduled(cron = "*/5 * * * * *")
+	@OnOneMember(REMINDERS)
+	void sendReminders() {
+		run(WRITE_INTERVAL);
 	}
 
 	private void run(Duration time) {

@@ -1,0 +1,177 @@
+package io.clusterboot.system;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+
+import io.clusterboot.system.Deposit.Outcome;
+import io.clusterboot.system.History.Work;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Applies one fault at a time to a {@link Deployment}. In addition to the
+ * {@link Promises} that hold under any fault, it checks what this fault may cost.
+ */
+final class FixedFaults {
+
+	/** The time in which the keys of a member that has failed pass on. */
+	private static final Duration OWNER = Duration.ofSeconds(8);
+
+	/** The same if the member was the leader. */
+	private static final Duration LEADER = Duration.ofSeconds(11);
+
+	/** For six busy processes on two cores. A further lease or vote takes 5 s. */
+	private static final Duration ALLOWANCE = Duration.ofSeconds(4);
+
+	/** Longer than the lease of an owner and the short lease at the witness. */
+	private static final Duration DATABASE_OUTAGE = Duration.ofSeconds(15);
+
+	/** Too short for a member to be unreachable. */
+	private static final Duration BRIEF = Duration.ofSeconds(2);
+
+	private final Deployment deployment;
+
+	private final Promises promises;
+
+	private final Bank bank;
+
+	private final Announcements announcements;
+
+	FixedFaults(Deployment deployment, Promises promises) {
+		this.deployment = deployment;
+		this.promises = promises;
+		this.bank = promises.bank();
+		this.announcements = promises.announcements();
+	}
+
+	/** Kills a replica. The others are notified that they may have missed messages. */
+	void kill(ClusterProcess victim, Function<ClusterProcess, Fault> kill) {
+		long process = victim.pid();
+		withoutFencing(() -> replace("is killed", victim, kill).end());
+		this.announcements.awaitGap(this.deployment.without(victim), process);
+	}
+
+	/** Freezes a replica until it is replaced. Only then may a token reject a write. */
+	void freeze(ClusterProcess victim) {
+		replace("is frozen", victim, this.deployment::freeze).end();
+		this.promises.recover();
+	}
+
+	/** Lets a firewall reject the connections of a replica until it is replaced. */
+	void reject(ClusterProcess victim) {
+		withoutFencing(() -> replace("is rejected", victim, (node) -> isolate(Firewall.RESET, node)).end());
+	}
+
+	/** Drops the packets of a replica until its calls have failed at their deadline. */
+	void cut(ClusterProcess victim) {
+		withoutFencing(() -> {
+			Fault cut = replace("is cut off", victim, (node) -> isolate(Firewall.DROP, node));
+			Instant replaced = Instant.now();
+			Fleet.until(
+					() -> this.bank.journal()
+						.deposits()
+						.stream()
+						.anyMatch((deposit) -> deposit.outcome() == Outcome.NOT_HANDLED
+								&& deposit.end().isAfter(replaced)),
+					Deployment.TIMEOUT, () -> "a call fails as not handled");
+			cut.end();
+		});
+	}
+
+	/** Cuts a replica off and freezes it, both too briefly to lose a message. */
+	void disturb(ClusterProcess victim) {
+		announce(victim + " is briefly cut off and frozen");
+		this.announcements.forgetGaps();
+		endAfter(BRIEF, isolate(Firewall.DROP, victim));
+		this.promises.recover();
+		endAfter(BRIEF, this.deployment.freeze(victim));
+		this.promises.recover();
+		this.announcements.assertNoGap();
+	}
+
+	/** Stops the database. Jobs, locks and topics do not notice it. */
+	void stopDatabase() {
+		announce("the database is away");
+		Instant start = Instant.now();
+		withoutFencing(() -> endAfter(DATABASE_OUTAGE, this.deployment.stopDatabase()));
+		History history = this.deployment.history();
+		assertThat(history.interruptedSince(start)).as("interrupted without the database").isEmpty();
+		assertInTime("longest wait for a lock without the database",
+				history.longestGap(Workload.TILL, start, start.plus(DATABASE_OUTAGE)), Duration.ZERO);
+		assertInTime("longest pause of a job without the database",
+				history.longestGap(Workload.REPORT, start, start.plus(DATABASE_OUTAGE)), Duration.ofSeconds(1));
+	}
+
+	/** Restarts each replica. No call fails, and no message or run is lost. */
+	void restartAll() {
+		this.announcements.forgetGaps();
+		Instant start = Instant.now();
+		for (ClusterProcess node : this.deployment.nodes()) {
+			announce(node + " restarts");
+			this.announcements.onStopping(node);
+			withoutFencing(() -> this.bank.terminate(node, this.deployment.without(node)));
+		}
+		Instant end = Instant.now();
+		this.announcements.assertNoGap();
+		this.bank.awaitEnd(this.deployment.nodes(), end);
+		this.bank.assertNoneFailedBetween(start, end);
+		this.deployment.awaitWork(Workload.REMINDERS, end);
+		RunsByDueTime runs = new RunsByDueTime(Workload.REMINDER_PERIOD);
+		this.deployment.history().of(Workload.REMINDERS).forEach((run) -> runs.add(run.due(), "" + run.process()));
+		runs.assertNoneLost(start, end);
+		this.promises.awaitRunsReported(Workload.REMINDERS, start);
+	}
+
+	/**
+	 * Begins a fault, and returns when the other replicas have taken over the lock and
+	 * the entities of its victim. Their own work must continue.
+	 */
+	private Fault replace(String state, ClusterProcess victim, Function<ClusterProcess, Fault> fault) {
+		this.bank.awaitShare(victim);
+		boolean leads = victim.equals(this.deployment.leader());
+		String what = (leads ? "the leader " : "a follower ") + state;
+		Duration promised = leads ? LEADER : OWNER;
+		List<ClusterProcess> others = this.deployment.without(victim);
+		String key = this.deployment.askForLockOf(victim);
+		announce(what + ": " + victim);
+		Instant start = Instant.now();
+		Fault begun = fault.apply(victim);
+		Duration untilService = Duration.between(start, Instant.now()).plus(this.bank.awaitService(others));
+		// The others need two seconds for the deposits that show it.
+		assertInTime(what + ", until its entities answer", untilService, promised.plusSeconds(2));
+		assertInTime(what + ", until its lock passes on",
+				Duration.between(start, this.deployment.awaitWork(key, start)), promised);
+		assertThat(this.deployment.history().interruptedSince(start)).map(Work::process)
+			.as("processes with interrupted work when %s", what)
+			.doesNotContainAnyElementsOf(others.stream().map(ClusterProcess::pid).toList());
+		return begun;
+	}
+
+	/** Without a pause, the lease alone must prevent a second instance of an entity. */
+	private void withoutFencing(Runnable fault) {
+		int fenced = this.bank.journal().fencedWrites();
+		fault.run();
+		this.promises.recover();
+		assertThat(this.bank.journal().fencedWrites() - fenced).as("writes that only the token has stopped").isZero();
+	}
+
+	private Fault isolate(Firewall firewall, ClusterProcess victim) {
+		return firewall.isolate(victim, this.deployment.without(victim));
+	}
+
+	private static void endAfter(Duration time, Fault fault) {
+		Deployment.waitUntil(Instant.now().plus(time));
+		fault.end();
+	}
+
+	private void announce(String fault) {
+		System.out.printf("%s %s: %s%n", Instant.now(), this.deployment, fault);
+	}
+
+	private void assertInTime(String what, Duration taken, Duration promised) {
+		Fleet.assertWithin(this.deployment + ": " + what, taken, promised.plus(ALLOWANCE));
+	}
+
+}

@@ -1,0 +1,149 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+import io.clusterboot.system.History.Freeze;
+import io.clusterboot.system.History.Work;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+/**
+ * Lets the replicas of a {@link Deployment} use all features, and checks what each of
+ * them promises under any fault.
+ * <ul>
+ * <li>Jobs and locks: {@link History}
+ * <li>Entities: {@link Bank}
+ * <li>Topics and events: {@link Announcements}
+ * <li>Caches: {@link CatalogJournal}
+ * </ul>
+ */
+final class Promises {
+
+	private static final int DEPOSITS_PER_SECOND = 75;
+
+	private static final int ACCOUNTS = 500;
+
+	/** The default of {@code clusterboot.entities.timeout}. */
+	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+
+	private final Deployment deployment;
+
+	private final Bank bank;
+
+	private final Announcements announcements;
+
+	private final CatalogJournal catalog;
+
+	/** Starts the replicas, and returns when all features work. */
+	Promises(Deployment deployment) throws IOException, InterruptedException {
+		this.deployment = deployment;
+		String name = deployment.toString();
+		String database = deployment.provideDatabase();
+		this.bank = new Bank(name, nodes(), database, DEPOSITS_PER_SECOND, ACCOUNTS);
+		this.announcements = new Announcements(name, TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
+		this.catalog = new CatalogJournal(name);
+		this.catalog.prepare(new Database(database), nodes());
+		// With the delay, a fault finds calls that have started and have yet to write.
+		nodes().forEach((node) -> node.with(this.announcements.arguments()).with("--accounts.delay-millis=200"));
+		deployment.recover();
+		this.bank.open(nodes());
+		recover();
+	}
+
+	Bank bank() {
+		return this.bank;
+	}
+
+	Announcements announcements() {
+		return this.announcements;
+	}
+
+	/**
+	 * Starts the replicas that do not run, and waits until all features work on all of
+	 * them. Fails if a promise was broken so far.
+	 */
+	void recover() {
+		Instant healed = Instant.now();
+		this.deployment.recover();
+		this.bank.depositFrom(nodes());
+		this.bank.awaitService(nodes());
+		this.announcements.awaitDelivery(nodes());
+		this.catalog.awaitHits(nodes());
+		System.out.printf("%s %s: all features work again after %d ms%n", Instant.now(), this.deployment,
+				Duration.between(healed, Instant.now()).toMillis());
+	}
+
+	/** Stops the deposits, checks the whole history, and prints its figures. */
+	void audit() {
+		recover();
+		History history = this.deployment.history();
+		long runs = history.all().stream().filter((work) -> work.due() != null).count();
+		System.out.printf("measured: %s: %d holds, %d runs, %d interrupted, %d of thawed owners%n", this.deployment,
+				history.all().size() - runs, runs, history.interruptedSince(Instant.EPOCH).size(),
+				history.ofThawedOwners().size());
+		this.announcements.print(this.deployment.toString());
+		this.catalog.print(this.deployment.toString());
+		assertAll(() -> this.bank.audit(nodes()), this::assertCallsEndInTime);
+	}
+
+	/**
+	 * Waits until each replica reports the last runs of a job as the journal has them.
+	 */
+	void awaitRunsReported(String job, Instant since) {
+		List<String> runs = this.deployment.history()
+			.of(job)
+			.stream()
+			.map(Work::due)
+			.filter(since::isBefore)
+			.map((due) -> due + " succeeded")
+			.toList();
+		// Members keep 20 runs, and the job goes on meanwhile.
+		List<String> last = runs.subList(Math.max(0, runs.size() - 15), runs.size());
+		assertThat(last).as("runs of %s since %s", job, since).isNotEmpty();
+		for (ClusterProcess node : nodes()) {
+			Fleet.until(() -> reportedRuns(node, job).containsAll(last), Duration.ofSeconds(20),
+					() -> "%s reports %s, and not only %s".formatted(node, last, reportedRuns(node, job)));
+		}
+	}
+
+	private static List<String> reportedRuns(ClusterProcess node, String job) {
+		return node.get("/actuator/cluster/jobs")
+			.stream()
+			.flatMap((all) -> all.path("jobs").valueStream())
+			.filter((summary) -> summary.path("name").asString().equals(job))
+			.flatMap((summary) -> node.get("/actuator/cluster/jobs/" + summary.path("id").asString()).stream())
+			.flatMap((details) -> details.path("runs").valueStream())
+			.map((run) -> run.path("due").asString() + " " + run.path("outcome").asString())
+			.toList();
+	}
+
+	private void assertCallsEndInTime() {
+		Function<Deposit, Duration> length = (deposit) -> timeAwake(deposit, this.deployment.freezes());
+		Deposit longest = Collections.max(this.bank.journal().deposits(), Comparator.comparing(length));
+		Fleet.assertWithin(this.deployment + ": longest call, " + longest.id(), length.apply(longest),
+				CALL_TIMEOUT.plus(Fleet.ALLOWANCE));
+	}
+
+	/** Returns how long a call took after the last freeze of its caller. */
+	private static Duration timeAwake(Deposit deposit, List<Freeze> freezes) {
+		Instant awake = freezes.stream()
+			.filter((freeze) -> freeze.process() == deposit.caller())
+			.map(Freeze::end)
+			.filter((thawed) -> thawed.isAfter(deposit.start()) && thawed.isBefore(deposit.end()))
+			.max(Comparator.naturalOrder())
+			.orElse(deposit.start());
+		return Duration.between(awake, deposit.end());
+	}
+
+	private List<ClusterProcess> nodes() {
+		return this.deployment.nodes();
+	}
+
+}
