@@ -23,8 +23,8 @@ import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * A scheduled method of one bean. While this member owns its singleton, it runs
- * whenever one of its schedules is due, and one run at a time.
+ * A scheduled method of one bean. While this member owns its singleton, it runs whenever
+ * one of its schedules is due, and one run at a time.
  */
 final class Job {
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The jobs of one singleton, which share a checkpoint. Beans may add and cancel
- * jobs at any time.
+ * The jobs of one singleton, which share a checkpoint. Beans may add and cancel jobs at
+ * any time.
  */
 public final class SingletonJobs {
 

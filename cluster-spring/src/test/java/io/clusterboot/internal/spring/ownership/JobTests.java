@@ -47,8 +47,7 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests when a job runs while owners change, leases expire and operators send
- * commands.
+ * Tests when a job runs while owners change, leases expire and operators send commands.
  */
 class JobTests {
 
