@@ -46,7 +46,7 @@ final class ManualScheduler extends ConcurrentTaskScheduler {
 
 	void runDueTasks() {
 		Instant now = getClock().instant();
-		for (Timer timer : this.timers) {
+		for (Timer timer : List.copyOf(this.timers)) {
 			if (!timer.time().isAfter(now) && this.timers.remove(timer)) {
 				try {
 					timer.task().run();
