@@ -74,8 +74,7 @@ class ClusterMembershipConfiguration {
 
 	@Bean
 	IsolationWarnings clusterIsolationWarnings(ClusterSettings settings, Environment environment) {
-		boolean deployed = ApplicationLaunch.current() != ApplicationLaunch.TEST
-				&& IsolationWarnings.isDeployed(environment);
+		boolean deployed = !ApplicationLaunch.isTest() && IsolationWarnings.isDeployed(environment);
 		return new IsolationWarnings(settings, new LocalMachine(), deployed);
 	}
 

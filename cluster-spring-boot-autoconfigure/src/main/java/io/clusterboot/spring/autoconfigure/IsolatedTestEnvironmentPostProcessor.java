@@ -42,7 +42,7 @@ final class IsolatedTestEnvironmentPostProcessor implements EnvironmentPostProce
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (ApplicationLaunch.current() == ApplicationLaunch.TEST) {
+		if (ApplicationLaunch.isTest()) {
 			Map<String, Object> properties = new ConcurrentHashMap<>(PROPERTIES);
 			environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE_NAME, properties));
 			application.addInitializers((context) -> removeWitness(environment, properties));

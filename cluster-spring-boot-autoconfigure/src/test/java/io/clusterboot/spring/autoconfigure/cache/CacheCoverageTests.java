@@ -46,7 +46,6 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
@@ -245,8 +244,7 @@ class CacheCoverageTests {
 				.applyTo(generation, null);
 			assertThat(hints.reflection().typeHints()).map((hint) -> hint.getType().getName())
 				.anyMatch((name) -> name.startsWith(CaffeineCacheManager.class.getName() + "$$"));
-			assertThat(hints).matches(RuntimeHintsPredicates.reflection().onFieldAccess(SimpleKey.class, "params"))
-				.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Symbol.class, "name"));
+			assertThat(hints).matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Symbol.class, "name"));
 		}
 	}
 

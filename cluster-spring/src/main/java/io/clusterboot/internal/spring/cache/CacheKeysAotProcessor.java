@@ -12,11 +12,10 @@ import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContribution;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.cache.interceptor.SimpleKey;
 
 /**
- * Registers the hints of {@link KeyCodec}: for {@link SimpleKey}, and for the parameters
- * of caching methods, from which keys are made.
+ * Registers the hints of {@link KeyCodec} for the parameters of caching methods, from
+ * which keys are made.
  */
 public final class CacheKeysAotProcessor implements BeanFactoryInitializationAotProcessor {
 
@@ -29,7 +28,6 @@ public final class CacheKeysAotProcessor implements BeanFactoryInitializationAot
 		}
 		return (context, code) -> {
 			ReflectionHints hints = context.getRuntimeHints().reflection();
-			hints.registerType(SimpleKey.class, (type) -> type.withField(KeyCodec.SIMPLE_KEY_ELEMENTS));
 			new BindingReflectionHintsRegistrar().registerReflectionHints(hints, parameters.toArray(Type[]::new));
 		};
 	}

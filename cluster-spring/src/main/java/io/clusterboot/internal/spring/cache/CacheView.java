@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -20,7 +21,7 @@ import org.springframework.cache.Cache;
  */
 public final class CacheView implements Cache {
 
-	private static final String JSR_107_PUT = "org.springframework.cache.jcache.interceptor.CachePutInterceptor";
+	private static final String JSR_107_PACKAGE = "org.springframework.cache.jcache.interceptor.";
 
 	/** Leaves room for the decorators between an interceptor and a view. */
 	private static final int CALLER_DEPTH = 24;
@@ -134,8 +135,13 @@ public final class CacheView implements Cache {
 
 	/** The {@code @CachePut} of JSR-107 asks for the cache only when it has the value. */
 	private static boolean isCreatedAfterTheWrite() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.limit(CALLER_DEPTH).anyMatch((frame) -> frame.getClassName().equals(JSR_107_PUT)));
+		return StackWalker.getInstance().walk((frames) -> frames.limit(CALLER_DEPTH).anyMatch(CacheView::isJsr107Put));
+	}
+
+	/** If its interceptor has another name, any operation of JSR-107 may be the put. */
+	private static boolean isJsr107Put(StackWalker.StackFrame frame) {
+		return frame.getClassName().startsWith(JSR_107_PACKAGE)
+				&& (SpringInternal.JSR_107_PUT.isClassOf(frame) || !SpringInternal.JSR_107_PUT.isPresentOrWarn());
 	}
 
 	/** It changes no value, so it is always a load. */

@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -29,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.SimpleKey;
@@ -47,8 +47,6 @@ import org.springframework.util.ReflectionUtils;
 final class KeyCodec {
 
 	static final int MAX_LENGTH = 8192;
-
-	static final String SIMPLE_KEY_ELEMENTS = "params";
 
 	private static final int MAX_DEPTH = 8;
 
@@ -137,8 +135,9 @@ final class KeyCodec {
 		if (value instanceof List<?> list) {
 			return writeParent(LIST, list, text, depth);
 		}
-		if (value.getClass() == SimpleKey.class) {
-			return writeParent(SIMPLE_KEY, Arrays.asList((Object[]) SimpleKeys.ELEMENTS.get(value)), text, depth);
+		if (value.getClass() == SimpleKey.class && SpringInternal.KEY_ELEMENTS.isPresentOrWarn()) {
+			Object[] elements = (Object[]) Objects.requireNonNull(SpringInternal.KEY_ELEMENTS.get(value));
+			return writeParent(SIMPLE_KEY, Arrays.asList(elements), text, depth);
 		}
 		if (value instanceof Record) {
 			Shape shape = shapeOf(value.getClass());
@@ -254,18 +253,6 @@ final class KeyCodec {
 				.filter((constant) -> ((Enum<?>) constant).name().equals(name))
 				.findFirst()
 				.orElseThrow();
-		}
-
-	}
-
-	/** {@link SimpleKey} has no accessor for its elements. */
-	private static final class SimpleKeys {
-
-		private static final Field ELEMENTS = Objects
-			.requireNonNull(ReflectionUtils.findField(SimpleKey.class, SIMPLE_KEY_ELEMENTS));
-
-		static {
-			ReflectionUtils.makeAccessible(ELEMENTS);
 		}
 
 	}

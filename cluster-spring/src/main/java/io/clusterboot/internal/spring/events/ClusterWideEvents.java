@@ -282,6 +282,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		private final TopicSubscription subscription;
 
 		Channel(Engine engine, ListenerContexts listeners) {
+			ListenerContexts.requireAccessToMulticasters();
 			this.types = new EventTypes(engine.codecs());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;

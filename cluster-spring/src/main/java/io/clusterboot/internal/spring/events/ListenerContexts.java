@@ -3,8 +3,10 @@ package io.clusterboot.internal.spring.events;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
 
@@ -37,6 +39,13 @@ final class ListenerContexts implements TopicListener<Object> {
 				&& known.containsLocalBean(MULTICASTER);
 	}
 
+	/** Fails if an event could not reach the listeners, before the first one is lost. */
+	static void requireAccessToMulticasters() {
+		List.of(SpringInternal.TASK_EXECUTOR, SpringInternal.ERROR_HANDLER, SpringInternal.INVOKE_LISTENER,
+				SpringInternal.LISTENERS)
+			.forEach(SpringInternal::require);
+	}
+
 	void add(ApplicationContext context) {
 		remove(context);
 		this.targets.add(new Target(context, context.getBean(MULTICASTER, ApplicationEventMulticaster.class)));
@@ -49,7 +58,7 @@ final class ListenerContexts implements TopicListener<Object> {
 	/** Returns whether the publishers of a context do not see what a listener throws. */
 	static boolean hasErrorHandler(ConfigurableApplicationContext context) {
 		return context.getBeanFactory().getSingleton(MULTICASTER) instanceof SimpleApplicationEventMulticaster simple
-				&& SpringMethod.ERROR_HANDLER.invokeNullable(simple) != null;
+				&& SpringInternal.ERROR_HANDLER.get(simple) != null;
 	}
 
 	/** Calls all listeners, and then throws what they threw, for the topic to report. */
@@ -84,21 +93,22 @@ final class ListenerContexts implements TopicListener<Object> {
 			multicaster.multicastEvent(event, type);
 			return;
 		}
-		for (Object listener : (Collection<?>) SpringMethod.LISTENERS.invoke(multicaster, event, type)) {
+		for (Object listener : (Collection<?>) Objects
+			.requireNonNull(SpringInternal.LISTENERS.get(multicaster, event, type))) {
 			attempt(() -> invoke(multicaster, listener, event), failures);
 		}
 	}
 
 	private static boolean isSynchronous(ApplicationEventMulticaster multicaster) {
 		return (multicaster instanceof SimpleApplicationEventMulticaster)
-				? SpringMethod.TASK_EXECUTOR.invokeNullable(multicaster) == null
+				? SpringInternal.TASK_EXECUTOR.get(multicaster) == null
 				: multicaster instanceof AbstractApplicationEventMulticaster;
 	}
 
 	@SuppressWarnings("unchecked")
 	private static void invoke(ApplicationEventMulticaster multicaster, Object listener, ApplicationEvent event) {
 		if (multicaster instanceof SimpleApplicationEventMulticaster) {
-			SpringMethod.INVOKE_LISTENER.invokeNullable(multicaster, listener, event);
+			SpringInternal.INVOKE_LISTENER.get(multicaster, listener, event);
 		}
 		else {
 			((ApplicationListener<ApplicationEvent>) listener).onApplicationEvent(event);

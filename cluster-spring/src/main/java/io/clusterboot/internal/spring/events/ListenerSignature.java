@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.logging.Loggers;
+
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -13,8 +16,11 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
  * A type of events that a listener declares.
@@ -28,14 +34,22 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 	/** Returns the signatures in a context whose singletons exist. It creates no bean. */
 	static List<ListenerSignature> in(AbstractApplicationContext context, List<String> packages) {
 		List<ListenerSignature> signatures = new ArrayList<>(ofBeans(context.getBeanFactory(), packages));
+		List<ApplicationListenerMethodAdapter> adapters = new ArrayList<>();
 		for (ApplicationListener<?> listener : List.copyOf(context.getApplicationListeners())) {
 			if (listener instanceof ApplicationListenerMethodAdapter adapter) {
-				signatures.addAll(of((Method) SpringMethod.TARGET_METHOD.invoke(adapter)));
+				adapters.add(adapter);
 			}
 			else {
 				Class<?> type = AopProxyUtils.ultimateTargetClass(listener);
 				signatures.addAll(ofClass(type, ResolvableType.forClass(type), packages));
 			}
+		}
+		try {
+			adapters.forEach((adapter) -> signatures.addAll(of(adapter.getTargetMethod())));
+		}
+		catch (IncompatibleClassChangeError ex) {
+			// The method is not public in early patches of Spring Framework 7.0.
+			signatures.addAll(ofMethods(context.getBeanFactory()));
 		}
 		return signatures;
 	}
@@ -66,8 +80,27 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 		return counts ? List.of(new ListenerSignature(name, type, false)) : List.of();
 	}
 
+	/** Returns the signatures of the methods of all beans, found as Spring finds them. */
+	static List<ListenerSignature> ofMethods(ConfigurableListableBeanFactory beans) {
+		List<ListenerSignature> signatures = new ArrayList<>();
+		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+			try {
+				Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
+				if (type != null && AnnotationUtils.isCandidateClass(type, EventListener.class)) {
+					MethodFilter listens = (method) -> AnnotatedElementUtils.hasAnnotation(method, EventListener.class);
+					MethodIntrospector.selectMethods(type, listens).forEach((method) -> signatures.addAll(of(method)));
+				}
+			}
+			catch (RuntimeException | LinkageError ex) {
+				// It names a missing class. Spring finds no listeners in such a bean.
+				Loggers.MESSAGING.debug("Skipped the bean '{}' in the search for listeners", name, ex);
+			}
+		}
+		return signatures;
+	}
+
 	/** Returns the signatures of a method, which are none if it is not a listener. */
-	static List<ListenerSignature> of(Method method) {
+	private static List<ListenerSignature> of(Method method) {
 		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
 		if (annotation == null) {
 			return List.of();

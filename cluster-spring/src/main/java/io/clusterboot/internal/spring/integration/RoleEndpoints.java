@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import org.aopalliance.aop.Advice;
 
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.integration.channel.AbstractExecutorChannel;
 import org.springframework.integration.channel.PublishSubscribeChannel;
@@ -24,12 +24,6 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
  * lifecycle beans that the application has added.
  */
 final class RoleEndpoints {
-
-	/** The property of a poller that has a setter, but no getter. */
-	private static final String ADVICE_CHAIN = "adviceChain";
-
-	/** The field of a channel that has no getter. */
-	private static final String EXECUTOR = "executor";
 
 	private final String role;
 
@@ -60,7 +54,7 @@ final class RoleEndpoints {
 	/** The advice comes first, so that it also surrounds the commit of a transaction. */
 	private static void advise(AbstractPollingEndpoint poller, Advice first) {
 		List<Advice> chain = new ArrayList<>(List.of(first));
-		if (new DirectFieldAccessor(poller).getPropertyValue(ADVICE_CHAIN) instanceof Collection<?> present) {
+		if (SpringInternal.POLLER_ADVICE.get(poller) instanceof Collection<?> present) {
 			present.stream().map(Advice.class::cast).filter((advice) -> !advice.equals(first)).forEach(chain::add);
 		}
 		poller.setAdviceChain(chain);
@@ -82,8 +76,7 @@ final class RoleEndpoints {
 	}
 
 	private static boolean hasExecutor(AbstractExecutorChannel channel) {
-		return !(channel instanceof PublishSubscribeChannel)
-				|| new DirectFieldAccessor(channel).getPropertyValue(EXECUTOR) != null;
+		return !(channel instanceof PublishSubscribeChannel) || SpringInternal.CHANNEL_EXECUTOR.get(channel) != null;
 	}
 
 	/** Returns the names of the components that do their work without polls. */

@@ -8,22 +8,16 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.integration.channel.AbstractExecutorChannel;
-import org.springframework.integration.endpoint.AbstractPollingEndpoint;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
 /**
- * Hints for the advice around polls, for the executor of a channel, and for finding
- * another leader initiator.
+ * Hints for the advice around polls, and for finding another leader initiator.
  */
 public final class RoleRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-		hints.reflection()
-			.registerType(AbstractPollingEndpoint.class, MemberCategory.ACCESS_DECLARED_FIELDS)
-			.registerType(AbstractExecutorChannel.class, MemberCategory.ACCESS_DECLARED_FIELDS)
-			.registerType(LockRegistryLeaderInitiator.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+		hints.reflection().registerType(LockRegistryLeaderInitiator.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 		hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(Callable.class));
 	}
 

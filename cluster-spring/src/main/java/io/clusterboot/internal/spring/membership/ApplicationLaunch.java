@@ -1,6 +1,9 @@
 package io.clusterboot.internal.spring.membership;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.function.Predicate;
+
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 
 /**
  * Determines from the stack of the starting thread what launches the application.
@@ -16,18 +19,29 @@ public enum ApplicationLaunch {
 	/** A servlet container that the application is deployed to. */
 	CONTAINER;
 
-	private static final String SERVLET_INITIALIZER = "org.springframework.boot.web.servlet.support.SpringBootServletInitializer";
-
 	public static ApplicationLaunch current() {
-		if (isCalledBy((name) -> name.startsWith("org.junit.") || name.startsWith("org.testng."))) {
+		if (isTest()) {
 			return TEST;
 		}
-		return isCalledBy(SERVLET_INITIALIZER::equals) ? CONTAINER : MAIN;
+		return isCalledBy(ApplicationLaunch::isContainer) ? CONTAINER : MAIN;
 	}
 
-	private static boolean isCalledBy(Predicate<String> className) {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(className));
+	public static boolean isTest() {
+		return isCalledBy((frame) -> frame.getClassName().startsWith("org.junit.")
+				|| frame.getClassName().startsWith("org.testng."));
+	}
+
+	/**
+	 * The Servlet API starts each application in {@code onStartup}, but so does an
+	 * embedded server. To mistake that for a container costs only the exit code.
+	 */
+	private static boolean isContainer(StackFrame frame) {
+		return SpringInternal.SERVLET_INITIALIZER.isClassOf(frame)
+				|| (frame.getMethodName().equals("onStartup") && !SpringInternal.SERVLET_INITIALIZER.isPresentOrWarn());
+	}
+
+	private static boolean isCalledBy(Predicate<StackFrame> caller) {
+		return StackWalker.getInstance().walk((frames) -> frames.anyMatch(caller));
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -18,7 +19,6 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Hides beans from the lifecycle processor of Spring, which then neither starts nor stops
@@ -122,13 +122,7 @@ final class LifecycleGuard {
 
 	/** Calls the hook that the processor has for subclasses. */
 	private static Map<?, ?> managedBy(DefaultLifecycleProcessor processor) {
-		Method hook = hook();
-		ReflectionUtils.makeAccessible(hook);
-		return (Map<?, ?>) Objects.requireNonNull(ReflectionUtils.invokeMethod(hook, processor));
-	}
-
-	static Method hook() {
-		return Objects.requireNonNull(ReflectionUtils.findMethod(DefaultLifecycleProcessor.class, "getLifecycleBeans"));
+		return (Map<?, ?>) Objects.requireNonNull(SpringInternal.LIFECYCLE_BEANS.get(processor));
 	}
 
 }

@@ -53,7 +53,6 @@ public final class OwnershipRuntimeHints implements RuntimeHintsRegistrar {
 				.registerMethod(ClassUtils.getMethod(message, "parser"), ExecutableMode.INVOKE);
 		}
 		hints.proxies().registerJdkProxy(ConfigurableListableBeanFactory.class);
-		hints.reflection().registerMethod(LifecycleGuard.hook(), ExecutableMode.INVOKE);
 		for (Method method : ConfigurableListableBeanFactory.class.getMethods()) {
 			hints.reflection().registerMethod(method, ExecutableMode.INVOKE);
 		}
