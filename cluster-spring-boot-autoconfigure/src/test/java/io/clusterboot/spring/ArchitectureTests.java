@@ -4,6 +4,8 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -43,6 +45,38 @@ class ArchitectureTests {
 		noClasses().should()
 			.dependOnClassesThat(assignableTo(ObjectInputStream.class).or(assignableTo(ObjectOutputStream.class)))
 			.check(SPRING_CLASSES);
+	}
+
+	/** What they open belongs to the application, or to Ehcache. */
+	@Test
+	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
+		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
+				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "HostedMethod", "Invocation",
+					"KeyCodec", "MessageReceiver", "ReactiveCall");
+	}
+
+	@Test
+	void onlyTheseClassesReadTheStack() {
+		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
+			.containsOnly("ApplicationLaunch", "CacheView");
+	}
+
+	/** One runs only at build time, the other only for listed caches. */
+	@Test
+	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
+		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
+			.containsOnly("EntityAotProcessor", "CacheManagerPostProcessor");
+	}
+
+	/** Returns the names of the top-level classes that access a method or a field. */
+	private static Stream<String> classesThatAccess(String member) {
+		Pattern pattern = Pattern.compile(member);
+		return SPRING_CLASSES.stream()
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.filter((access) -> pattern.matcher(access.getTargetOwner().getName() + "." + access.getName()).matches())
+			.map((access) -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+			.distinct();
 	}
 
 	@Test
