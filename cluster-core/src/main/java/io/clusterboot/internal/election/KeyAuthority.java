@@ -3,6 +3,7 @@ package io.clusterboot.internal.election;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
@@ -10,15 +11,14 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the leader may grant keys: while it has the votes of the {@link KeyVoters}
- * in addition to its majority. Begins and ends its {@linkplain KeyTerm terms}. Times are
- * monotonic ms.
+ * Begins, renews and ends the {@linkplain KeyTerm terms} in which the leader may grant
+ * keys. {@link TermStart} decides when one begins. It lasts while the leader has the
+ * votes of the {@link KeyVoters} in addition to its majority. Times are monotonic ms.
  */
 public final class KeyAuthority {
 
@@ -31,41 +31,16 @@ public final class KeyAuthority {
 
 	private final KeyVoterChanges changes;
 
-	private @Nullable KeyTerm term;
+	private State state = new Vacant(null, false);
 
-	/** The key voters at the beginning of the term, by which it proves its past. */
-	private @Nullable KeyVoters electors;
+	/** See {@link TermStart.History#lastToken}. */
+	private OptionalLong lastToken = OptionalLong.empty();
 
-	/** The first vote of each voter in the term, even if it has left since. */
-	private final Map<NodeAddress, Votes.KeyVote> firstVotes = new TreeMap<>();
+	/** See {@link TermStart.History#hadVotersAt}. */
+	private OptionalLong hadVotersAt = OptionalLong.empty();
 
-	/**
-	 * A token of the witness that proves nothing, mostly as an earlier term has had it.
-	 */
-	private long usedToken;
-
-	private long lastToken;
-
-	/** Whether the witness was released in order to get an unused token. */
-	private boolean askedForToken;
-
-	/**
-	 * When the group last had voters. Without seed nodes, that is after a take-over,
-	 * whose terms the witness does not know.
-	 */
-	private long hadVotersAt = Validity.NEVER;
-
-	/**
-	 * Since when the leader has lacked key voters; {@link Long#MAX_VALUE} if it does not.
-	 */
-	private long waitsSince = Long.MAX_VALUE;
-
-	/** The inputs of the last renewal of the term. */
-	private long lastVotes = -1;
-
-	private long lastWitnessRenewal;
-
-	private @Nullable MemberTable lastMembers;
+	/** Since when the leader has lacked key voters. No term depends on it. */
+	private OptionalLong waitsSince = OptionalLong.empty();
 
 	private long tickedAt;
 
@@ -77,21 +52,17 @@ public final class KeyAuthority {
 
 	/** The present or last term; null if there has been none. */
 	public @Nullable KeyTerm term() {
-		return this.term;
-	}
-
-	private @Nullable KeyTerm running() {
-		return (this.term != null && !this.term.hasEnded()) ? this.term : null;
+		return this.state.term();
 	}
 
 	/** Whether a change of the key voters still needs the votes of leaving members. */
 	public boolean isChanging() {
-		return running() != null && this.changes.isPending();
+		return this.state instanceof Running && this.changes.isPending();
 	}
 
 	/** An operator has stated that the missing voters have ended. */
 	public void takeOver(long now) {
-		if (running() == null) {
+		if (this.state instanceof Vacant) {
 			this.changes.takeOver(now);
 		}
 	}
@@ -103,112 +74,105 @@ public final class KeyAuthority {
 	public void tick(boolean first, long now) {
 		this.tickedAt = now;
 		if (!this.membership.group().voters().addresses().isEmpty()) {
-			this.hadVotersAt = now;
+			this.hadVotersAt = OptionalLong.of(now);
 		}
 		boolean leads = this.membership.isRecordedAsLeader() && this.election.hasMajority(now);
-		KeyTerm running = running();
-		if (running != null && (now >= running.until() || !this.election.isCandidate())) {
-			end(now);
+		if (this.state instanceof Running running) {
+			Inputs inputs = inputs();
+			if (now >= running.term().until() || !this.election.isCandidate()) {
+				end(now);
+			}
+			else if (!inputs.equals(running.renewedFor())) {
+				renew(running, inputs, leads, now);
+			}
 		}
-		else if (running != null && hasNewInputs()) {
-			renew(running, leads, now);
+		if (leads && this.state instanceof Vacant vacant) {
+			tryToBegin(vacant, first, now);
 		}
-		if (leads && running() == null) {
-			begin(first, now);
-		}
-		boolean waits = leads && running() == null && !hasQuorum(this.election.votes.asked(), now);
-		this.waitsSince = waits ? Math.min(this.waitsSince, now) : Long.MAX_VALUE;
-		this.membership.announceKeysWait(now - SHOW_WAIT_AFTER_MS >= this.waitsSince);
+		boolean waits = leads && this.state instanceof Vacant && !hasQuorum(this.election.votes.asked(), now);
+		this.waitsSince = waits ? OptionalLong.of(this.waitsSince.orElse(now)) : OptionalLong.empty();
+		this.membership.announceKeysWait(waits && now - this.waitsSince.getAsLong() >= SHOW_WAIT_AFTER_MS);
 		if (waits) {
 			this.changes.shrinkIfEnded(now);
 		}
 	}
 
-	private boolean hasNewInputs() {
+	private Inputs inputs() {
 		Witness witness = this.election.witnesses.current();
-		Witness.Tenure tenure = witness.tenure();
-		long witnessed = witness.validUntil() + ((tenure != null) ? tenure.tokenLimit() : 0);
-		boolean same = this.lastVotes == this.election.votes.changes() && this.lastWitnessRenewal == witnessed
-				&& this.lastMembers == this.membership.tables().members();
-		this.lastVotes = this.election.votes.changes();
-		this.lastWitnessRenewal = witnessed;
-		this.lastMembers = this.membership.tables().members();
-		return !same;
+		return new Inputs(this.election.votes.changes(), witness.validUntil(), witness.tenure(),
+				this.membership.tables().members());
 	}
 
 	/** Ends the term, if there is one. */
 	public void end(long now) {
-		KeyTerm running = running();
-		if (running != null) {
-			this.term = running.ended();
-			this.usedToken = this.lastToken;
+		if (this.state instanceof Running running) {
+			this.state = new Vacant(running.term().ended(), false);
 			this.election.votes.beginNextTerm(now);
 		}
 	}
 
-	/**
-	 * A quorum must have seen the state that names this leader, so that the tokens of the
-	 * next one are higher.
-	 */
-	private void begin(boolean first, long now) {
-		List<Votes.KeyVote> votes = this.election.votes.forKeys(now);
-		Witness.Tenure tenure = tenure(now);
-		boolean tooEarly = (this.term != null && now <= this.term.since())
-				|| (tenure != null && now < tenure.vacantSince());
-		if (tooEarly || !this.election.mayAct(now)
-				|| !hasQuorum(Votes.voters(votes, (vote) -> this.membership.hasSeen(vote.voter())), now)) {
-			return;
-		}
-		if (tenure != null && tenure.token() == this.usedToken && !this.askedForToken) {
-			// the handover of the last term must not count for the one after this
-			this.askedForToken = true;
+	private void tryToBegin(Vacant vacant, boolean first, long now) {
+		TermStart.Support support = new TermStart.Support(this.election.mayAct(now), this.election.keyVoters(),
+				needsNoQuorum(), this.election.votes.forKeys(now), this.membership::hasSeen,
+				this.election.hasWitnessVote(now), tenure(now));
+		TermStart.History history = new TermStart.History(this.membership.group().version(), this.election.firstToken(),
+				lastBegunAt(), this.lastToken, vacant.askedForToken(), this.hadVotersAt);
+		TermStart.Decision decision = TermStart.decide(support, history, now);
+		if (decision instanceof TermStart.AskForToken) {
+			this.state = new Vacant(vacant.term(), true);
 			this.election.witnesses.current().release(now);
-			return;
 		}
-		this.askedForToken = false;
-		this.usedToken = (tenure != null && this.hadVotersAt > tenure.vacantSince()) ? tenure.token() : this.usedToken;
-		this.electors = this.election.own.keyVoters();
-		this.firstVotes.clear();
-		this.changes.onTermBegun();
-		long number = Math.max(this.membership.group().version(), this.election.witnesses.firstToken());
-		long vacantSince = vacantSince(votes, now);
-		if (tenure != null) {
-			vacantSince = (tenure.token() != this.usedToken) ? tenure.vacantSince() : now;
+		else if (decision instanceof TermStart.Begin begin) {
+			this.changes.onTermBegun();
+			this.election.onTokensUsed(begin.number());
+			KeyTerm.Past past = new KeyTerm.Past(begin.vacantSince(), Mandate.NONE, false, first);
+			KeyTerm term = new KeyTerm(begin.number(), now, now, now, 0, past, false);
+			renew(new Running(term, begin, Map.of(), null), null, true, now);
 		}
-		this.election.witnesses.onTokensUsed(number);
-		renew(new KeyTerm(number, now, now, now, 0, new KeyTerm.Past(vacantSince, Mandate.NONE, false, first), false),
-				true, now);
 	}
 
 	/**
 	 * A term outlasts a short loss of the majority, such as that between the departure of
 	 * a seed node and the answer of the witness, if its key voters are still bound.
 	 */
-	private void renew(KeyTerm before, boolean leads, long now) {
+	private void renew(Running running, @Nullable Inputs inputs, boolean leads, long now) {
+		KeyTerm before = running.term();
 		List<Votes.KeyVote> votes = this.election.votes.forKeys(now);
 		long majorityUntil = needsNoQuorum() ? now : before.until();
 		long renewedAt = before.renewedAt();
+		boolean adapted = false;
 		if (leads) {
-			if (this.changes.adapt(before, votes, now)) {
-				this.lastVotes = -1;
-			}
+			adapted = this.changes.adapt(before, votes, now);
 			majorityUntil = this.election.majorityUntil(now);
 			renewedAt = this.election.renewedAt(majorityUntil);
 		}
 		long until = Math.min(majorityUntil, quorumUntil(votes, now));
 		Witness.Tenure tenure = tenure(now);
+		Map<NodeAddress, Votes.KeyVote> firstVotes = new TreeMap<>(running.firstVotes());
+		Mandate mandate;
 		if (tenure != null) {
-			this.lastToken = tenure.token();
-			this.election.witnesses.onTokensUsed(before.number());
+			this.lastToken = OptionalLong.of(tenure.token());
+			this.election.onTokensUsed(before.number());
+			mandate = running.begin().mandate(tenure);
+		}
+		else {
+			votes.forEach((vote) -> firstVotes.putIfAbsent(vote.voter().address(), vote));
+			mandate = running.begin().mandate(votes, firstVotes.values());
 		}
 		KeyTerm.Past past = before.past();
-		this.term = new KeyTerm(before.number(), before.since(), until, renewedAt,
-				(tenure != null) ? tenure.tokenLimit() : Long.MAX_VALUE, new KeyTerm.Past(past.vacantSince(),
-						mandate(votes, tenure), hasOnlyMembers(past.first()), past.first()),
+		KeyTerm term = new KeyTerm(before.number(), before.since(), until, renewedAt,
+				(tenure != null) ? tenure.tokenLimit() : Long.MAX_VALUE,
+				new KeyTerm.Past(past.vacantSince(), mandate, hasOnlyMembers(past.first()), past.first()),
 				!this.membership.hasSeenForwardedPort());
+		this.state = new Running(term, running.begin(), firstVotes, adapted ? null : inputs);
 		if (until <= now) {
 			end(now);
 		}
+	}
+
+	private OptionalLong lastBegunAt() {
+		KeyTerm last = term();
+		return (last != null) ? OptionalLong.of(last.since()) : OptionalLong.empty();
 	}
 
 	private Witness.@Nullable Tenure tenure(long now) {
@@ -221,7 +185,7 @@ public final class KeyAuthority {
 	}
 
 	private boolean hasQuorum(Collection<NodeId> voters, long time) {
-		return needsNoQuorum() || this.election.own.keyVoters().holds(voters, this.election.hasWitnessVote(time));
+		return needsNoQuorum() || this.election.keyVoters().holds(voters, this.election.hasWitnessVote(time));
 	}
 
 	private long quorumUntil(List<Votes.KeyVote> votes, long now) {
@@ -230,33 +194,6 @@ public final class KeyAuthority {
 					LongStream.of(this.election.witnesses.current().validUntil(), Long.MAX_VALUE))
 			.filter((end) -> hasQuorum(Votes.voters(votes, (vote) -> vote.until() >= end), end - 1))
 			.reduce(now, Math::max);
-	}
-
-	/**
-	 * Since when a quorum has voted for no other term. The witness does not state that.
-	 */
-	private long vacantSince(List<Votes.KeyVote> votes, long now) {
-		return votes.stream()
-			.mapToLong(Votes.KeyVote::freeSince)
-			.filter((time) -> isProof(this.electors, Votes.voters(votes, (vote) -> vote.freeSince() <= time)))
-			.reduce(now, Math::min);
-	}
-
-	private Mandate mandate(List<Votes.KeyVote> votes, Witness.@Nullable Tenure tenure) {
-		if (tenure != null) {
-			return (tenure.token() != this.usedToken) ? Mandate.ofToken(tenure.token()) : Mandate.NONE;
-		}
-		KeyVoters electors = this.electors;
-		votes.forEach((vote) -> this.firstVotes.putIfAbsent(vote.voter().address(), vote));
-		List<Votes.KeyVote> first = List.copyOf(this.firstVotes.values());
-		return new Mandate(votes.stream().map(Votes.KeyVote::ballot).filter((ballot) -> ballot != 0).toList(),
-				(earlier) -> isProof(electors, Votes.voters(first, (vote) -> earlier.contains(vote.ballot() - 1))));
-	}
-
-	/** Whether each other term has needed the vote of one of some voters. */
-	private static boolean isProof(@Nullable KeyVoters electors, List<NodeId> voters) {
-		return electors != null && electors.current().seeds().mode() != QuorumMode.NONE
-				&& electors.holds(voters, false);
 	}
 
 	private boolean hasOnlyMembers(boolean first) {
@@ -268,18 +205,51 @@ public final class KeyAuthority {
 
 	/** When a term may begin, ends, or its absence is to be shown. */
 	public long deadline() {
-		KeyTerm running = running();
-		if (running != null) {
-			return running.until();
+		if (this.state instanceof Running running) {
+			return running.term().until();
 		}
 		if (!this.membership.isRecordedAsLeader()) {
 			return Long.MAX_VALUE;
 		}
+		LongStream.Builder times = LongStream.builder();
+		this.waitsSince.ifPresent((since) -> times.add(since + SHOW_WAIT_AFTER_MS));
+		lastBegunAt().ifPresent((since) -> times.add(since + 1));
 		Witness.Tenure tenure = tenure(this.tickedAt);
-		long show = (this.waitsSince != Long.MAX_VALUE) ? this.waitsSince + SHOW_WAIT_AFTER_MS : Long.MAX_VALUE;
-		long begin = (tenure != null) ? tenure.vacantSince() : Long.MAX_VALUE;
-		long next = (this.term != null) ? this.term.since() + 1 : Long.MAX_VALUE;
-		return LongStream.of(show, begin, next).filter((time) -> time > this.tickedAt).min().orElse(Long.MAX_VALUE);
+		if (tenure != null) {
+			times.add(tenure.vacantSince());
+		}
+		return times.build().filter((time) -> time > this.tickedAt).min().orElse(Long.MAX_VALUE);
+	}
+
+	private sealed interface State {
+
+		@Nullable KeyTerm term();
+
+	}
+
+	/**
+	 * This node may not grant keys.
+	 *
+	 * @param term its last term, which has ended
+	 * @param askedForToken see {@link TermStart.History#askedForToken}
+	 */
+	private record Vacant(@Nullable KeyTerm term, boolean askedForToken) implements State {
+	}
+
+	/**
+	 * This node may grant keys.
+	 *
+	 * @param term the term
+	 * @param begin the decision to begin it
+	 * @param firstVotes the first vote of each voter in it, even if that has left since
+	 * @param renewedFor the inputs that need no further renewal; null if one is due
+	 */
+	private record Running(KeyTerm term, TermStart.Begin begin, Map<NodeAddress, Votes.KeyVote> firstVotes,
+			@Nullable Inputs renewedFor) implements State {
+	}
+
+	/** What a renewal depends on. The table of members is replaced on each change. */
+	private record Inputs(long voteChanges, long witnessUntil, Witness.@Nullable Tenure tenure, MemberTable members) {
 	}
 
 }
