@@ -1,6 +1,7 @@
 package io.clusterboot.internal.election;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -37,8 +38,8 @@ final class OwnVote {
 
 	private @Nullable KeyVoters keyVoters;
 
-	/** When this node last promised as a deputy; {@link Long#MAX_VALUE} if it is none. */
-	private long promisedAt = Long.MAX_VALUE;
+	/** When this node last promised as a deputy; empty if it is none. */
+	private OptionalLong promisedAt = OptionalLong.empty();
 
 	/** The highest version of the lease that this node has tried to take. */
 	private long attempted;
@@ -88,8 +89,8 @@ final class OwnVote {
 		}
 		this.votedFor = candidate;
 		this.votedUntil = now + Validity.VOTE_BOUND_MS;
-		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self())) ? now
-				: Long.MAX_VALUE;
+		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self()))
+				? OptionalLong.of(now) : OptionalLong.empty();
 		learn(request.keyVoters());
 	}
 
@@ -106,13 +107,13 @@ final class OwnVote {
 				this.membership.self().equals(this.votedFor) ? Validity.NEVER : this.votedUntil);
 	}
 
-	/** When this node last promised as a deputy; {@link Long#MAX_VALUE} if it is none. */
-	long promisedAt() {
+	/** When this node last promised as a deputy; empty if it is none. */
+	OptionalLong promisedAt() {
 		return this.promisedAt;
 	}
 
 	void onNoDeputy() {
-		this.promisedAt = Long.MAX_VALUE;
+		this.promisedAt = OptionalLong.empty();
 	}
 
 	/** This node is about to take the lease, which has a version. */

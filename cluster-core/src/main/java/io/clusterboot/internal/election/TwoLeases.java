@@ -1,12 +1,27 @@
 package io.clusterboot.internal.election;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.election.LeaseAcquisition.Contender;
+import io.clusterboot.internal.election.LeaseAcquisition.Vacancy;
+import io.clusterboot.internal.election.LeaseState.Asking;
+import io.clusterboot.internal.election.LeaseState.Holding;
+import io.clusterboot.internal.election.LeaseState.Idle;
+import io.clusterboot.internal.election.LeaseState.Need;
+import io.clusterboot.internal.election.LeaseState.Reading;
+import io.clusterboot.internal.election.LeaseState.Renewing;
+import io.clusterboot.internal.election.LeaseState.Seeking;
+import io.clusterboot.internal.election.LeaseState.Taken;
+import io.clusterboot.internal.election.LeaseState.Taking;
+import io.clusterboot.internal.election.LeaseState.Waiting;
+import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.LeaseResult;
 import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * ended. All other nodes wait for the long one, or for a release. So the holder outlasts
  * an outage of the store ({@link HeldLease}), and is still replaced quickly.
  * <p>
- * A node that needs the lease reads it until it may take it, takes it on the condition
- * that it is unchanged, and then renews it. It has one request under way at a time. Times
- * are monotonic ms.
+ * A node that needs the lease reads it until {@link LeaseAcquisition} lets it take it,
+ * and then renews it. This class sends the requests, one at a time, and moves between the
+ * {@linkplain LeaseState states}. Times are monotonic ms.
  */
 final class TwoLeases implements Witness {
 
@@ -50,33 +65,17 @@ final class TwoLeases implements Witness {
 
 	private final TwoLeasesStatus status;
 
+	private LeaseState state = new Idle();
+
 	private long requests;
 
-	private Output.@Nullable LeaseRequest pending;
-
-	/** The reading that the pending request wants to replace, and its write. */
-	private @Nullable Attempt attempt;
-
-	private long askAt = Validity.NEVER;
-
-	private long neededSince = Long.MAX_VALUE;
-
-	/** Since when the readings have shown that this node may take the lease. */
-	private long freeSince = Long.MAX_VALUE;
-
 	/** When this node last made way for a larger group. */
-	private long steppedAsideAt = Validity.NEVER;
+	private OptionalLong steppedAsideAt = OptionalLong.empty();
 
+	/** Whether most members were unreachable at the last {@link #request}. */
 	private boolean minority;
 
-	private @Nullable HeldLease held;
-
-	/**
-	 * The last lease that this node has taken and not released, even if it has lapsed.
-	 */
-	private @Nullable Tenure taken;
-
-	/** Whether a term has begun under {@link #taken}. */
+	/** Whether a term has begun since this node last took the lease. */
 	private boolean used;
 
 	/** No term under a former holder has a higher fencing token. */
@@ -103,25 +102,36 @@ final class TwoLeases implements Witness {
 	 * From when on this node contends for the lease as a deputy. It starts to read before
 	 * its promise ends, because a store without a clock needs that time to see an expiry.
 	 */
-	long contendsFrom() {
-		long promisedAt = this.own.promisedAt();
-		return (promisedAt != Long.MAX_VALUE)
-				? Math.min(promisedAt + Votes.OVERDUE_MS, this.own.freeFrom() + CANDIDATE_FIRST_MS) : Long.MAX_VALUE;
+	OptionalLong contendsFrom() {
+		OptionalLong promisedAt = this.own.promisedAt();
+		return promisedAt.isPresent()
+				? OptionalLong
+					.of(Math.min(promisedAt.getAsLong() + Votes.OVERDUE_MS, this.own.freeFrom() + CANDIDATE_FIRST_MS))
+				: OptionalLong.empty();
+	}
+
+	private @Nullable Holding holding() {
+		if (this.state instanceof Renewing renewing) {
+			return renewing.holding();
+		}
+		return (this.state instanceof Holding holding) ? holding : null;
 	}
 
 	/** The members whose promises this node needs or wants. */
 	Set<NodeId> deputies() {
-		if (this.held == null) {
+		Holding holding = holding();
+		if (holding == null) {
 			return Set.of();
 		}
-		Set<NodeId> all = this.held.deputies();
+		Set<NodeId> all = holding.lease().deputies();
 		all.addAll(this.deputies.eligible());
 		return all;
 	}
 
-	/** The confirmed version of the lease; 0 if this node does not hold it. */
+	/** See {@link Frame.VoteRequest#leaseVersion}. */
 	long version() {
-		return (this.held != null) ? this.held.confirmed().version() : 0;
+		Holding holding = holding();
+		return (holding != null) ? holding.lease().confirmed().version() : 0;
 	}
 
 	/** The lowest fencing token that this node may use. */
@@ -137,28 +147,33 @@ final class TwoLeases implements Witness {
 
 	@Override
 	public void request(long now) {
-		this.neededSince = Math.min(this.neededSince, now);
+		if (this.state instanceof Idle) {
+			this.state = new Waiting(new Need(now, null), now);
+		}
 		boolean wasMinority = this.minority;
 		this.minority = this.membership.isMinority();
-		HeldLease held = this.held;
+		Holding held = holding();
 		if (held != null && now >= validUntil()) {
-			lose(WitnessNotices.lapsed(
-					held.deputies().stream().filter((deputy) -> now >= this.deputies.promisedUntil(deputy)).toList()),
-					now);
+			List<NodeId> silent = held.lease()
+				.deputies()
+				.stream()
+				.filter((deputy) -> now >= this.deputies.promisedUntil(deputy))
+				.toList();
+			lose(held, WitnessNotices.lapsed(silent), now);
 		}
-		else if (held != null && now < held.shortUntil() && hasLostMembers(held, wasMinority, now)) {
+		else if (held != null && now < held.lease().shortUntil() && hasLostMembers(held.lease(), wasMinority, now)) {
 			this.membership.notice(Output.Severity.WARN, "witness-lease", WitnessNotices.STEPPED_ASIDE);
 			release(now);
 			this.votes.release(now);
-			this.steppedAsideAt = now;
-			this.neededSince = now;
-			this.askAt = now + SMALLER_GROUP_DELAY_MS;
+			this.steppedAsideAt = OptionalLong.of(now);
+			this.state = new Waiting(new Need(now, null), now + SMALLER_GROUP_DELAY_MS);
 		}
-		if (this.pending == null && this.held != null) {
-			renew(this.held, now);
+		if (this.state instanceof Holding holding) {
+			renewIfDue(holding, now);
 		}
-		else if (this.pending == null && now >= this.askAt) {
-			send(new Output.ReadLease(++this.requests, name(), this.membership.self(), TIMEOUT));
+		else if (this.state instanceof Waiting waiting && now >= waiting.readAt()) {
+			send(new Reading(waiting.need(),
+					new Output.ReadLease(++this.requests, name(), this.membership.self(), TIMEOUT)));
 		}
 	}
 
@@ -167,28 +182,34 @@ final class TwoLeases implements Witness {
 	 * the failure detection does, and it counts once.
 	 */
 	private boolean hasLostMembers(HeldLease held, boolean wasMinority, long now) {
-		return this.deputies.areMostLost(held.confirmed().deputies(), now)
-				|| (this.minority && !wasMinority && now - this.steppedAsideAt > SUCCESSION_MS);
+		return this.deputies.areMostLost(held.confirmed().deputies(), now) || (owesPrecedence(now) && !wasMinority);
+	}
+
+	/** Whether this node is in a minority, and has not just made way for the others. */
+	private boolean owesPrecedence(long now) {
+		return this.minority && this.steppedAsideAt.stream().allMatch((time) -> now - time > SUCCESSION_MS);
 	}
 
 	/** Frees the deputies, one of which may reach the store. */
-	private void lose(String reason, long now) {
+	private void lose(Holding holding, String reason, long now) {
 		this.membership.notice(Output.Severity.WARN, "witness-lease", reason);
-		discard(now);
+		this.state = new Waiting(new Need(now, holding.taken()), now);
+		this.status.onNewWait();
 		this.votes.release(now);
-		this.neededSince = now;
 	}
 
-	private void renew(HeldLease held, long now) {
+	private void renewIfDue(Holding holding, long now) {
+		HeldLease held = holding.lease();
 		HeldLease.Write latest = held.latest();
 		List<NodeId> next = this.deputies.next(latest.deputies(), now);
 		boolean urgent = !next.equals(latest.deputies()) || this.highestToken > latest.tokenBound() - TOKENS / 2;
-		if (this.taken != null && (now >= this.askAt || urgent)) {
+		if (now >= holding.renewAt() || urgent) {
 			HeldLease.Write write = write(latest.version() + 1, next, latest.tokenBound(), now);
 			held.onSent(write);
-			this.askAt = now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS);
-			send(new Output.RenewLease(++this.requests, name(), this.taken.token(),
-					write.toEntry(this.membership.self()), TIMEOUT));
+			send(new Renewing(
+					holding.withRenewalAt(now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS)),
+					new Output.RenewLease(++this.requests, name(), holding.taken().token(),
+							write.toEntry(this.membership.self()), TIMEOUT)));
 		}
 	}
 
@@ -198,99 +219,82 @@ final class TwoLeases implements Witness {
 		return new HeldLease.Write(version, now, deputies, longLease, Math.max(bound, this.highestToken + TOKENS));
 	}
 
-	private void send(Output.LeaseRequest request) {
-		this.pending = request;
-		this.membership.perform(request);
+	private void send(Asking asking) {
+		this.state = asking;
+		this.membership.perform(asking.request());
 	}
 
 	@Override
 	public void onAnswer(Output.LeaseRequest request, LeaseResult result, long now) {
-		if (!request.equals(this.pending)) {
+		if (!(this.state instanceof Asking asking) || !request.equals(asking.request())) {
 			return;
 		}
-		Attempt attempt = this.attempt;
-		this.pending = null;
-		this.attempt = null;
 		if (result instanceof LeaseResult.Unsupported) {
 			this.supported = false;
+			discard(now);
 		}
-		else if (result instanceof LeaseResult.Failed failed) {
-			onFailure(failed, now);
+		else if (asking instanceof Renewing renewing) {
+			onRenewal(renewing.holding(), result, now);
 		}
-		else if (result instanceof LeaseResult.Read read) {
-			onReading(read.reading(), now);
+		else if (asking instanceof Reading reading && result instanceof LeaseResult.Read read) {
+			onReading(reading.need(), read.reading(), now);
 		}
-		else if (result instanceof LeaseResult.Held written) {
-			onWritten(attempt, written.token(), now);
+		else if (asking instanceof Taking taking && result instanceof LeaseResult.Held held) {
+			onTaken(taking, held.token(), now);
 		}
-		else if (this.held != null) {
-			lose(WitnessNotices.REFUSED, now);
-		}
-		else {
-			pause(LAST_PAUSE_MS, now);
-		}
-	}
-
-	private void onFailure(LeaseResult.Failed failure, long now) {
-		HeldLease held = this.held;
-		if (held == null) {
-			this.askAt = now + LAST_PAUSE_MS;
+		else if (asking instanceof Seeking seeking && result instanceof LeaseResult.Failed failure) {
+			this.state = new Waiting(seeking.need(), now + LAST_PAUSE_MS);
 			this.status.onSilence(failure);
-			return;
 		}
-		this.askAt = Math.min(this.askAt, now + Votes.RENEWAL_MS);
-		this.status.onRenewalFailed(failure, held, now);
+		else if (asking instanceof Seeking refused) {
+			pause(refused.need(), LAST_PAUSE_MS, now);
+		}
 	}
 
-	private void onReading(DeputyLeaseStore.@Nullable Reading reading, long now) {
-		if (reading == null) {
-			// the holder of a deleted lease notices that within its short lease
-			takeInTurn(null, now + Validity.VOTE_BOUND_MS, now);
-			return;
+	private void onRenewal(Holding holding, LeaseResult result, long now) {
+		if (result instanceof LeaseResult.Held) {
+			this.state = holding;
+			holding.lease().onConfirmed();
+			this.status.onWritten();
 		}
-		this.formerBound = Math.max(this.formerBound, reading.tokenBound());
-		String self = this.membership.self().toString();
-		long left = reading.longLeft().toMillis();
-		if (left <= 0) {
-			takeInTurn(reading, reading.keysFree() ? Validity.NEVER : Validity.latest(now, left), now);
-			return;
-		}
-		if (reading.holder().equals(self)) {
-			left = 0;
-		}
-		else if (reading.deputies().contains(self)) {
-			left = Math.max(reading.shortLeft().toMillis(), Math.max(now, this.own.freeFrom()) - now);
+		else if (result instanceof LeaseResult.Failed failure) {
+			this.state = holding.withRenewalAt(Math.min(holding.renewAt(), now + Votes.RENEWAL_MS));
+			this.status.onRenewalFailed(failure, holding.lease(), now);
 		}
 		else {
-			this.own.onNoDeputy();
+			lose(holding, WitnessNotices.REFUSED, now);
 		}
-		if (left <= 0) {
-			takeInTurn(reading, now, now);
-			return;
+	}
+
+	private void onReading(Need need, DeputyLeaseStore.@Nullable Reading reading, long now) {
+		if (reading != null) {
+			this.formerBound = Math.max(this.formerBound, reading.tokenBound());
 		}
-		this.freeSince = Long.MAX_VALUE;
-		pause(left, now);
-		this.status.onOtherHolder(reading, now - this.neededSince >= SUCCESSION_MS, now);
+		Contender self = new Contender(this.membership.self(), this.own.freeFrom(), owesPrecedence(now),
+				this.membership.group().isNew(), need.freeSince());
+		LeaseAcquisition.Decision decision = LeaseAcquisition.decide(reading, self, now);
+		if (decision instanceof LeaseAcquisition.Take take) {
+			take(need.onFree(now), reading, take.vacancy(), now);
+		}
+		else if (decision instanceof LeaseAcquisition.AwaitTurn turn) {
+			this.state = new Waiting(need.onFree(now), turn.until());
+		}
+		else if (decision instanceof LeaseAcquisition.AwaitHolder wait) {
+			if (!wait.asDeputy()) {
+				this.own.onNoDeputy();
+			}
+			pause(need.withoutReadings(), wait.millis(), now);
+			this.status.onOtherHolder(Objects.requireNonNull(reading), now - need.since() >= SUCCESSION_MS, now);
+		}
 	}
 
 	/** Reads again when the lease may have become free. A release may come earlier. */
-	private void pause(long most, long now) {
-		long pause = Math.max(FIRST_PAUSE_MS, (now - Math.min(now, this.neededSince)) / 4);
-		this.askAt = now + Math.min(most, Math.min(pause, LAST_PAUSE_MS));
+	private void pause(Need need, long most, long now) {
+		long pause = Math.max(FIRST_PAUSE_MS, (now - need.since()) / 4);
+		this.state = new Waiting(need, now + Math.min(most, Math.min(pause, LAST_PAUSE_MS)));
 	}
 
-	/**
-	 * Takes a free lease. A minority and a new group let a running cluster go first,
-	 * unless the last holder has left nothing behind.
-	 */
-	private void takeInTurn(DeputyLeaseStore.@Nullable Reading reading, long vacantSince, long now) {
-		this.freeSince = Math.min(this.freeSince, now);
-		boolean yields = (this.minority && now - this.steppedAsideAt > SUCCESSION_MS)
-				|| (this.membership.group().isNew() && vacantSince > now - SMALLER_GROUP_DELAY_MS && reading != null);
-		this.askAt = this.freeSince + (yields ? SMALLER_GROUP_DELAY_MS : 0);
-		if (now < this.askAt) {
-			return;
-		}
+	private void take(Need need, DeputyLeaseStore.@Nullable Reading reading, Vacancy vacancy, long now) {
 		long version = (reading != null) ? reading.version() : 0;
 		this.own.onAttempt(version);
 		// the time of day lets versions and tokens rise after the lease was deleted
@@ -299,56 +303,55 @@ final class TwoLeases implements Witness {
 			.version();
 		HeldLease.Write write = write(Math.max(version + 1, this.membership.wallClock(now) * 1000), List.of(),
 				firstToken + TOKENS, now);
-		this.attempt = new Attempt(write, (reading != null) ? reading.token() + 1 : 0, vacantSince);
-		send(new Output.TakeLease(++this.requests, name(), (reading != null) ? reading.revision() : null,
-				write.toEntry(this.membership.self()), TIMEOUT));
+		Output.TakeLease request = new Output.TakeLease(++this.requests, name(),
+				(reading != null) ? reading.revision() : null, write.toEntry(this.membership.self()), TIMEOUT);
+		send(new Taking(need, request, write,
+				(reading != null) ? OptionalLong.of(reading.token() + 1) : OptionalLong.empty(), vacancy));
 	}
 
-	private void onWritten(@Nullable Attempt attempt, long token, long now) {
-		if (attempt != null) {
-			this.held = new HeldLease(attempt.write());
-			this.taken = new Tenure(token, attempt.vacantSince(), 0);
-			this.used = false;
-			this.freeSince = Long.MAX_VALUE;
-			this.askAt = attempt.write().sentAt() + LONE_RENEWAL_MS;
-			this.deputies.onLeaseTaken(now);
-			this.votes.askFrom(now + 1);
-		}
-		else if (this.held != null) {
-			this.held.onConfirmed();
-		}
+	private void onTaken(Taking taking, long token, long now) {
+		this.state = new Holding(taking.need().since(), new Taken(token, taking.vacancy()),
+				new HeldLease(taking.write()), taking.write().sentAt() + LONE_RENEWAL_MS);
+		this.used = false;
+		this.deputies.onLeaseTaken(now);
+		this.votes.askFrom(now + 1);
 		this.status.onWritten();
 	}
 
+	/** Also releases what the store may still regard as the lease of this node. */
 	@Override
 	public void release(long now) {
-		Attempt attempt = this.attempt;
-		if (attempt != null && attempt.token() != 0) {
-			sendRelease(attempt.token(), attempt.vacantSince(), false);
+		Holding holding = holding();
+		if (holding != null) {
+			sendRelease(holding.taken(), this.used);
 		}
-		else if (this.taken != null) {
-			sendRelease(this.taken.token(), this.taken.vacantSince(), this.used);
+		else if (this.state instanceof Taking taking && taking.token().isPresent()) {
+			sendRelease(new Taken(taking.token().getAsLong(), taking.vacancy()), false);
 		}
-		this.taken = null;
-		this.neededSince = Long.MAX_VALUE;
+		else if (this.state instanceof Seeking seeking && seeking.need().lapsed() != null) {
+			sendRelease(seeking.need().lapsed(), this.used);
+		}
+		this.state = new Idle();
 		this.status.onReleased();
-		discard(now);
+		this.status.onNewWait();
 	}
 
-	private void sendRelease(long token, long vacantSince, boolean used) {
-		Output.Keys unused = (vacantSince == Validity.NEVER) ? Output.Keys.FREE : Output.Keys.UNKNOWN;
-		this.membership
-			.perform(new Output.ReturnLease(name(), this.membership.self(), token, used ? Output.Keys.USED : unused));
+	private void sendRelease(Taken taken, boolean used) {
+		Output.Keys unused = (taken.vacancy() instanceof Vacancy.KeysFree) ? Output.Keys.FREE : Output.Keys.UNKNOWN;
+		this.membership.perform(new Output.ReturnLease(name(), this.membership.self(), taken.token(),
+				used ? Output.Keys.USED : unused));
 	}
 
 	@Override
 	public void discard(long now) {
-		this.held = null;
-		this.pending = null;
-		this.attempt = null;
+		Holding holding = holding();
+		if (holding != null) {
+			this.state = new Waiting(new Need(holding.neededSince(), holding.taken()), now);
+		}
+		else if (this.state instanceof Seeking seeking) {
+			this.state = new Waiting(seeking.need().withoutReadings(), now);
+		}
 		this.status.onNewWait();
-		this.freeSince = Long.MAX_VALUE;
-		this.askAt = now;
 	}
 
 	private String name() {
@@ -357,22 +360,29 @@ final class TwoLeases implements Witness {
 
 	@Override
 	public long validUntil() {
-		return (this.held != null) ? this.held.validUntil(this.deputies::promisedUntil) : Validity.NEVER;
+		Holding holding = holding();
+		return (holding != null) ? holding.lease().validUntil(this.deputies::promisedUntil) : Validity.NEVER;
 	}
 
 	@Override
 	public long renewedAt() {
-		if (this.held == null) {
+		Holding holding = holding();
+		if (holding == null) {
 			return Validity.NEVER;
 		}
-		HeldLease.Write confirmed = this.held.confirmed();
+		HeldLease.Write confirmed = holding.lease().confirmed();
 		return confirmed.deputies().isEmpty() ? confirmed.sentAt() : this.deputies.supportedAt(confirmed.deputies());
 	}
 
 	@Override
 	public long deadline(long now) {
-		long deadline = (this.pending == null && this.neededSince != Long.MAX_VALUE) ? this.askAt : Long.MAX_VALUE;
-		return (this.held != null) ? Math.min(deadline, validUntil()) : deadline;
+		if (this.state instanceof Waiting waiting) {
+			return waiting.readAt();
+		}
+		if (this.state instanceof Holding holding) {
+			return Math.min(holding.renewAt(), validUntil());
+		}
+		return (this.state instanceof Renewing) ? validUntil() : Long.MAX_VALUE;
 	}
 
 	@Override
@@ -387,18 +397,9 @@ final class TwoLeases implements Witness {
 
 	@Override
 	public @Nullable Tenure tenure() {
-		return (this.held != null && this.taken != null)
-				? new Tenure(this.taken.token(), this.taken.vacantSince(), this.held.confirmed().tokenBound()) : null;
-	}
-
-	/**
-	 * An attempt to take the lease.
-	 *
-	 * @param write the write
-	 * @param token the token if it succeeds; 0 if that is unknown
-	 * @param vacantSince see {@link Tenure#vacantSince}
-	 */
-	private record Attempt(HeldLease.Write write, long token, long vacantSince) {
+		Holding holding = holding();
+		return (holding != null) ? new Tenure(holding.taken().token(), holding.taken().vacancy().vacantSince(),
+				holding.lease().confirmed().tokenBound()) : null;
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.election;
 
+import java.util.OptionalLong;
 import java.util.Set;
 
 import io.clusterboot.GroupSettings;
@@ -68,14 +69,14 @@ final class Witnesses {
 	 * would not make it the leader.
 	 */
 	long contendsFrom() {
-		long from = this.twoLeases.contendsFrom();
-		if (from == Long.MAX_VALUE || !this.twoLeases.isSupported()) {
+		OptionalLong from = this.twoLeases.contendsFrom();
+		if (from.isEmpty() || !this.twoLeases.isSupported()) {
 			return Long.MAX_VALUE;
 		}
 		MemberRecord own = this.membership.get(this.membership.self());
 		boolean mayLead = own != null && own.status() == MemberStatus.UP
 				&& this.membership.group().allVoters().isEmpty();
-		return mayLead ? from : Long.MAX_VALUE;
+		return mayLead ? from.getAsLong() : Long.MAX_VALUE;
 	}
 
 	/** See {@link TwoLeases#deputies}. */
