@@ -17,6 +17,8 @@
  * {@link io.clusterboot.internal.election.KeyTerm} in which the leader may grant keys,
  * and the {@link io.clusterboot.internal.election.Mandate} that proves which term came
  * before it</li>
+ * <li>{@code TermStart} and {@code LeaseAcquisition}: the pure rules for when a term may
+ * begin and when the lease may be taken. {@code HeldLease} says how long it is valid</li>
  * <li>{@link io.clusterboot.internal.election.MissingVoters}, {@code KeyVoterChanges} and
  * {@link io.clusterboot.internal.election.TakeOverRequest}: how the voters shrink</li>
  * </ul>
@@ -27,7 +29,9 @@
  * <p>
  * What counts as a quorum belongs in {@link io.clusterboot.internal.state.VoterSet} and
  * {@link io.clusterboot.internal.state.KeyVoters}. A new way to obtain the vote of a
- * store is a {@code Witness}, which {@code Witnesses} chooses.
+ * store is a {@code Witness}, which {@code Witnesses} chooses. A new condition for a term
+ * or for the lease is a clause of its rule, with the argument next to it and a row in the
+ * table of its test.
  */
 @NullMarked
 package io.clusterboot.internal.election;
