@@ -43,6 +43,13 @@ class ScenariosTests {
 		assertPasses(name);
 	}
 
+	@Test
+	void theLimitForATakeoverAllowsForASlowAnswerOfTheWitness() {
+		long seed = 880_001;
+		Schedule schedule = Scenarios.find("owners-with-witness").orElseThrow().schedule(seed, 2, 0);
+		assertThat(Simulation.run(schedule, seed).violations()).isEmpty();
+	}
+
 	private static void assertPasses(String name) {
 		Scenario scenario = Scenarios.find(name).orElseThrow();
 		int nodes = Stream.concat(Stream.of(scenario.nodes()), scenario.sizes().stream())
