@@ -18,6 +18,7 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.routing.Router.AskRequest;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +47,7 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void noMessageIsLostWhenAMemberLeaves() {
 		Set<String> handled = ConcurrentHashMap.newKeySet();
 		Map<NodeId, Integer> counts = new ConcurrentHashMap<>();

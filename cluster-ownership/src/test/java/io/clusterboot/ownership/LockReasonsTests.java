@@ -41,6 +41,7 @@ class LockReasonsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeOutsideOfAClusterLogsThatItHasNotJoined() throws Exception {
 		ClusterNode node = this.nodes.startOutside();
 		Logger logger = (Logger) LoggerFactory.getLogger("io.clusterboot.ownership");

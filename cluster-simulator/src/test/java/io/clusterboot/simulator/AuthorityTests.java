@@ -42,6 +42,7 @@ class AuthorityTests {
 			"TWO_SEEDS_AND_WITNESS, CRASH, 11000", "TWO_SEEDS_AND_WITNESS, FREEZE, 13000", "DATABASE, CRASH, 11000",
 			"DATABASE, FREEZE, 11000", "DATABASE, CUT, 11000", "DATABASE, REFUSAL, 11000", "KUBERNETES, CRASH, 12000",
 			"KUBERNETES, FREEZE, 12000" })
+	@Tag("slow")
 	void theOthersKeepWorkingAndTakeOverWhenTheLeaderFails(Topology topology, Failure failure, long limit) {
 		forSeeds(topology, 3, () -> {
 			SimulatedNode leader = leader();

@@ -141,6 +141,7 @@ class MembershipProtocolTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@Tag("slow")
 	void aNodeWithHighInboundLossReachesAllOthersAgainAfterTheHeal(long seed) {
 		SimulatedCluster cluster = formed(seed, 9);
 		SimulatedNode lossy = cluster.node(5);

@@ -13,6 +13,7 @@ import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -220,6 +221,7 @@ class PrimaryGroupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberOfALargeClusterDetectsThatItIsCutOffFromTheLeader() {
 		SimulatedCluster cluster = formed(60, 3, quorum(QuorumMode.SEEDS));
 		SimulatedNode alone = cluster.node(30);
@@ -228,6 +230,7 @@ class PrimaryGroupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void seedNodesThatAreCutOffFromALargeClusterElectALeader() {
 		SimulatedCluster cluster = formed(60, 3, quorum(QuorumMode.SEEDS));
 		List<SimulatedNode> seeds = cluster.nodes(1, 3);

@@ -9,6 +9,7 @@ import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Runs the examples in {@link Payments}.
  */
+@Tag("slow")
 class PaymentsTests {
 
 	private static final Duration LONG = Duration.ofSeconds(30);

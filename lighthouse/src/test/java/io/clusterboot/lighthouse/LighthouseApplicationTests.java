@@ -6,7 +6,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.SpringApplication;
@@ -23,8 +22,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link LighthouseApplication}.
  */
 @ExtendWith(OutputCaptureExtension.class)
-// the first application of a JVM loads thousands of classes
-@Timeout(60)
+@Tag("slow")
 class LighthouseApplicationTests {
 
 	@Test
@@ -50,7 +48,6 @@ class LighthouseApplicationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void servesTheActuatorIfAServerPortIsSet() {
 		try (ConfigurableApplicationContext context = run("--server.port=0")) {
 			awaitAgreement(context);

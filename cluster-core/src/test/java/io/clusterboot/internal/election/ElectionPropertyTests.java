@@ -24,6 +24,7 @@ import io.clusterboot.internal.state.Some;
 import io.clusterboot.settings.ClusterSettings;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ class ElectionPropertyTests {
 	private long deliveries;
 
 	@Property(tries = 50)
+	@Tag("slow")
 	void noTwoMembersHaveAMajorityAtTheSameTime(@ForAll long seed, @ForAll @IntRange(min = 1, max = 5) int voters,
 			@ForAll boolean withWitness) {
 		Random random = new Random(seed);

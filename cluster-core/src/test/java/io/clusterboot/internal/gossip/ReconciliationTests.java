@@ -22,6 +22,7 @@ import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,7 @@ class ReconciliationTests {
 	}
 
 	@Property(tries = 200)
+	@Tag("slow")
 	void twoNodesConvergeToTheUnionOfTheirRecords(@ForAll("sizes") int size, @ForAll long seed) {
 		Random random = new Random(seed);
 		ReconcilingNodes nodes = ReconcilingNodes.random(size, random.nextInt(2 * size), random);

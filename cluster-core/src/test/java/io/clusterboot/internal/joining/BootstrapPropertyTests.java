@@ -10,6 +10,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.state.Some;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,6 +53,7 @@ class BootstrapPropertyTests {
 	}
 
 	@Property(tries = 500)
+	@Tag("slow")
 	void everyNodeJoinsAGroupIfTheTwoLowestSeedNodesCannotReachEachOther(@ForAll long seed) {
 		Random random = new Random(seed);
 		StartingNodes nodes = new StartingNodes(random, List.of(1, 2, 3), oneOf(random, 1, 20, 200));

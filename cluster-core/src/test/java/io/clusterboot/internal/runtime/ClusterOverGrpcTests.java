@@ -124,6 +124,7 @@ class ClusterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDownedNodeRejoins() {
 		this.cluster.form(3);
 		ClusterRuntime downed = this.cluster.node(2);
@@ -216,6 +217,7 @@ class ClusterOverGrpcTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tenNodesThatStartTogetherFormOneCluster() {
 		ClusterRuntime seed = this.cluster.add();
 		for (int i = 1; i < 10; i++) {

@@ -42,6 +42,7 @@ class LifeCycleEventsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberThatIsDeclaredDownIsDownAtBothNodes() {
 		this.cluster.form(2).await("primary", () -> this.cluster.node(0).state().isPrimary());
 		Queue<MemberStatus> atOther = statuses(0, 1);

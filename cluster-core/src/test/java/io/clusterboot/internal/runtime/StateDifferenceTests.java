@@ -35,6 +35,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class StateDifferenceTests {
 	}
 
 	@Property
+	@Tag("slow")
 	void replayingTheEventsLeadsToTheState(@ForAll("states") ClusterState before,
 			@ForAll("states") ClusterState after) {
 		EventReplay replay = new EventReplay();

@@ -11,6 +11,7 @@ import io.clusterboot.messaging.MessageName;
 import io.clusterboot.messaging.MessageNames;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,7 @@ class CodecsTests {
 	}
 
 	@Property(tries = 200)
+	@Tag("slow")
 	void decodesEncodedArguments(@ForAll @Size(max = 255) List<byte[]> values, @ForAll int gap) {
 		List<byte[]> all = new ArrayList<>(values);
 		if (!all.isEmpty()) {

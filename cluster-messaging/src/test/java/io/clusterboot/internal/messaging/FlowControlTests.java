@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.clusterboot.internal.transport.Envelope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class FlowControlTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 200", "1, 200", "1, 65536", "10, 65536", "100, 200", "100, 4000" })
+	@Tag("slow")
 	void blockedHandlersDelayNoOtherAndMemoryIsBounded(int blocked, int largestPayload) {
 		for (int seed = 0; seed < 5; seed++) {
 			Link link = new Link(seed, largestPayload);

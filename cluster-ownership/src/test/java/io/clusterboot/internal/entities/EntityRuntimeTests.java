@@ -174,6 +174,7 @@ class EntityRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aShutdownUnderLoadFailsNoCallAndRaisesTheTokens() {
 		Node caller = this.nodes.startCaller();
 		Node first = this.nodes.startHost();
@@ -209,6 +210,7 @@ class EntityRuntimeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void callsWithoutAHostAreBoundedAndSayWhy() {
 		this.nodes.settings = new EntitySettings(Duration.ofMillis(500), new MailboxLimits(1, 1, 65_536, 1, 1));
 		Node caller = this.nodes.startCaller();

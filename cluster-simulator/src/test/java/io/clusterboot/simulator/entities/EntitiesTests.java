@@ -106,6 +106,7 @@ class EntitiesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void shardsWithSlowPassivationsMove() {
 		forSeeds(1, 4, () -> {
 			restart(this.cluster.node(3), 9000);

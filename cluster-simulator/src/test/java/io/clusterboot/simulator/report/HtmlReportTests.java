@@ -35,6 +35,7 @@ class HtmlReportTests {
 			""";
 
 	@Test
+	@Tag("slow")
 	void pageContainsTheRecordedRun() {
 		JsonNode data = data(HtmlReport.render(Simulation.runWithReport(ScheduleReader.read(YAML), 3), "run it again"));
 		assertThat(data.get("reproduce").stringValue()).isEqualTo("run it again");

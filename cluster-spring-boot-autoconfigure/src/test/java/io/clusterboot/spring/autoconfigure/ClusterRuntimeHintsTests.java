@@ -18,6 +18,7 @@ import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ImportClusterServices;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -39,6 +40,7 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.refl
 /**
  * Tests for the hints that a native image of an application needs.
  */
+@Tag("slow")
 class ClusterRuntimeHintsTests {
 
 	private static RuntimeHints hints;

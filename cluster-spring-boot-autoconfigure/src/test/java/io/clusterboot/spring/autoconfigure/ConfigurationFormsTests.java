@@ -10,6 +10,7 @@ import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import static org.mockito.Mockito.mock;
  * in capitals are environment variables.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ConfigurationFormsTests {
 
 	private static final String TWO = "clusterboot.seed-nodes=127.0.0.1:1,127.0.0.1:2";

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link IsolatedTestEnvironmentPostProcessor} with the configuration file of
  * an application.
  */
+@Tag("slow")
 class IsolatedTestEnvironmentPostProcessorTests {
 
 	@TempDir
@@ -71,7 +72,6 @@ class IsolatedTestEnvironmentPostProcessorTests {
 	@ParameterizedTest
 	@CsvSource({ "--mode-of-file=witness, SEEDS", "--mode-of-file=WITNESS, SEEDS", "--mode-of-file=none, NONE",
 			"--clusterboot.quorum.mode=witness, WITNESS" })
-	@Tag("slow")
 	void onlyTheTestCanSetAWitness(String argument, QuorumMode mode) {
 		assertThat(start(argument).quorum().mode()).isEqualTo(mode);
 	}

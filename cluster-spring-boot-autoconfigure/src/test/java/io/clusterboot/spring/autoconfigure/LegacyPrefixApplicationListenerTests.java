@@ -17,6 +17,7 @@ import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoCon
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ class LegacyPrefixApplicationListenerTests {
 			"SPRING_APPLICATION_JSON={\"cluster\":{\"seed-nodes\":[\"a:1\",\"b:2\"]}}",
 			"--cluster.seed-nodes[0].host=a --cluster.seed-nodes[0].port=1 --cluster.seed-nodes[1]=b:2",
 			"--cluster.seed-nodes=a:1,b:2 CLUSTER_SEEDNODES_0=c:3 CLUSTER_SEEDNODES_1=d:4 CLUSTER_SEEDNODES_2=e:5" })
+	@Tag("slow")
 	void seedNodesApplyInEachForm(String settings, CapturedOutput output) {
 		assertThat(properties(settings.split(" ")).seedNodes()).isEqualTo(ADDRESSES);
 		assertThat(output.getAll()).containsOnlyOnce(DEPRECATED).doesNotContain(IGNORED, "no counterpart");

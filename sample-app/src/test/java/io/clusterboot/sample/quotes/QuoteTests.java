@@ -6,7 +6,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.sample.SampleApplication;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,8 +19,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the quotes of a cluster with one node.
  */
-// the first application of a JVM loads thousands of classes
-@Timeout(60)
+@Tag("slow")
 class QuoteTests {
 
 	@Test
@@ -35,7 +33,6 @@ class QuoteTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aNodeWithoutTheRoleServesNoQuotes() {
 		try (ConfigurableApplicationContext context = start("web")) {
 			assertThat(mvc(context).get().uri("/quotes/ACME")).hasStatus(HttpStatus.SERVICE_UNAVAILABLE)

@@ -41,6 +41,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -58,6 +59,7 @@ class CodecTests {
 	}
 
 	@Property
+	@Tag("slow")
 	void theEncodedSizeOfADeltaDoesNotExceedItsEstimate(@ForAll("deltas") Delta delta) {
 		int bare = new WireFormat().encode(gossip(Delta.EMPTY)).length;
 		assertThat(new WireFormat().encode(gossip(delta)).length).isLessThanOrEqualTo(bare + 16 + delta.maxBytes());
@@ -106,6 +108,7 @@ class CodecTests {
 	}
 
 	@Property
+	@Tag("slow")
 	void aDamagedFrameIsDecodedOrRejected(@ForAll("frames") Frame frame, @ForAll int place, @ForAll byte value) {
 		byte[] bytes = new FrameCodec().encode(frame);
 		bytes[Math.floorMod(place, bytes.length)] = value;
@@ -113,6 +116,7 @@ class CodecTests {
 	}
 
 	@Property
+	@Tag("slow")
 	void aDamagedCallIsDecodedOrRejected(@ForAll("requests") Request request, @ForAll("responses") Response response,
 			@ForAll int place, @ForAll byte value) {
 		byte[] first = CallCodec.encode(request);

@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * and does not reach the node.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LimitsTests {
 
 	private static final byte[] HELLO = WireLimits.hello(Wire.Greeting.newBuilder().setSelf(WireLimits.node(1)));
@@ -95,7 +96,6 @@ class LimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aFrameWithAMillionEmptyElementsIsRejectedWithLittleMemory() {
 		List<byte[]> floods = List.of(repeated(wrapped(Wire.Gossip.DELTA_FIELD_NUMBER, Wire.Delta.NODES_FIELD_NUMBER)),
 				repeated(wrapped(Wire.Gossip.DELTA_FIELD_NUMBER, Wire.Delta.MEMBERS_FIELD_NUMBER)),

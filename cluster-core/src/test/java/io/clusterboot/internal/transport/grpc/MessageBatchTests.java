@@ -18,6 +18,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -35,6 +36,7 @@ class MessageBatchTests {
 	}
 
 	@Property(tries = 200)
+	@Tag("slow")
 	void theEncodingIsCompatibleWithProtobuf(@ForAll("frames") List<Envelope> frame)
 			throws InvalidProtocolBufferException, MalformedFrameException {
 		Wire.MessageBatch batch = Wire.MessageBatch.parseFrom(new MessageBatchEncoder().write(frame));
@@ -52,6 +54,7 @@ class MessageBatchTests {
 	}
 
 	@Property(tries = 200)
+	@Tag("slow")
 	void aTruncatedBatchIsRejectedOrHoldsTheFirstMessages(@ForAll("frames") List<Envelope> frame,
 			@ForAll double where) {
 		byte[] bytes = new MessageBatchEncoder().write(frame);

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests which nodes can connect when certificates are in use.
  */
+@Tag("slow")
 class MutualTlsTests {
 
 	@TempDir
@@ -80,7 +81,6 @@ class MutualTlsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void silentPartialAndPlainConnectionsAreRefused() throws Exception {
 		byte[] halfAHello = { 0x16, 0x03, 0x01, 0x02, 0x00, 0x01 };
 		try (RawHttp2 silent = RawHttp2.connect(this.server.address());
@@ -168,14 +168,12 @@ class MutualTlsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anExpiredCertificateIsNamedWithItsDate() {
 		assertExplained(authority.issue("ip:127.0.0.1", "2020/01/15 12:00:00"),
 				"the certificate 'CN=127.0.0.1' expired on 2020-02-1");
 	}
 
 	@Test
-	@Tag("slow")
 	void aCertificateThatIsNotValidYetIsNamedWithItsDate() {
 		assertExplained(authority.issue("ip:127.0.0.1", "2090/01/15 12:00:00"),
 				"the certificate 'CN=127.0.0.1' is not valid before 2090-01-1");
@@ -226,7 +224,6 @@ class MutualTlsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aLinkOutlivesTheRotationOfTheCertificatesOnBothSides() {
 		try (Peer client = Peer.secure(ours)) {
 			client.greet(this.server);

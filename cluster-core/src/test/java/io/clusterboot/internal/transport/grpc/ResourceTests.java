@@ -7,6 +7,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ class ResourceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIdleConnectionIsClosed() throws Exception {
 		try (Peer server = Peer.plain();
 				Peer client = Peer.plain();

@@ -10,6 +10,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -85,6 +86,7 @@ class ClusterEndpointAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void supportsReadAndWriteOperationsOverJmx() {
 		this.contextRunner.withBean(FakeCluster.class, () -> this.cluster)
 			.withPropertyValues("spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=cluster",

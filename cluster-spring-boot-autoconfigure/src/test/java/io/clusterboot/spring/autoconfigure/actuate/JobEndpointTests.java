@@ -23,6 +23,7 @@ import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.FakeJobs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class JobEndpointTests {
 	private ClusterEndpoint endpoint = new ClusterEndpoint(this.cluster, null, null, List.of());
 
 	@Test
+	@Tag("slow")
 	void aReadOnlyEndpointOfTheApplicationShowsJobsAndRejectsCommands() {
 		this.jobs.put(FakeJobs.status("bill.send[eu/1]", State.IDLE, Outcome.FAILED, Outcome.SUCCEEDED));
 		String failed = """
@@ -89,6 +91,7 @@ class JobEndpointTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void executesCommandsOverHttpAndJmx() {
 		this.contextRunner
 			.withPropertyValues("management.endpoint.cluster.access=unrestricted", "spring.jmx.enabled=true",

@@ -20,6 +20,7 @@ import io.clusterboot.MemberUpEvent;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -87,6 +88,7 @@ class LoadBalancedClientTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void reactiveClientCallsTheCurrentMembersWithTheRole() {
 		this.contextRunner.run((context) -> {
 			WebClient client = context.getBean(WebClient.Builder.class).build();

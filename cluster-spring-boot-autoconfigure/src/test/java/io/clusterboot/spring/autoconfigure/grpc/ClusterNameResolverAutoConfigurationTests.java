@@ -7,6 +7,7 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -69,6 +70,7 @@ class ClusterNameResolverAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void channelsOfSpringGrpcUseTheClusterOfTheirApplicationOnSpringBoot40() {
 		onSpringBoot40()
 			.withPropertyValues("spring.grpc.client.channel.prices.target=cluster:///pricing",

@@ -68,6 +68,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for {@link RoleLeadership} with real endpoints. The test plays the leader.
  */
+@Tag("slow")
 class RoleLeadershipTests {
 
 	private static final String ROLE = "importer";
@@ -360,7 +361,6 @@ class RoleLeadershipTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void waitsForADiscardedMessageUntilTheTimeoutAndThenForgetsIt() throws Exception {
 		this.timeout = Duration.ofSeconds(1);
 		revokeWithQueuedMessage((task) -> {

@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Tests for {@link JdbcLeaseStoreAutoConfiguration} and {@link WitnessCheck}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class JdbcLeaseStoreAutoConfigurationTests {
 
 	private static final String SEED_NODES = "clusterboot.seed-nodes=127.0.0.1:1,127.0.0.1:2";
@@ -121,7 +122,6 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void createsTheTablesOnceTheApplicationIsReady() throws Exception {
 		Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
 		String url = "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:ready;DB_CLOSE_DELAY=-1";
@@ -138,7 +138,6 @@ class JdbcLeaseStoreAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void startsIfTheDatabaseIsNotAvailable(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start("--clusterboot.quorum.mode=witness",
 				"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:1/none",

@@ -12,6 +12,7 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -61,6 +62,7 @@ class ClusterMessagingAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void largerPayloadsRequireTheProperty() {
 		byte[] large = new byte[1_500_000];
 		ApplicationContextRunner plain = TwoNodes.runner().withUserConfiguration(Echo.class);

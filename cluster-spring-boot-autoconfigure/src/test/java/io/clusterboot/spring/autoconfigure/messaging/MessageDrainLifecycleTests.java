@@ -52,6 +52,7 @@ class MessageDrainLifecycleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void stopsWaitingForAListenerAfterTheShutdownTimeout(CapturedOutput output) {
 		TwoNodes.run(this.sender, this.receiver.withPropertyValues("clusterboot.shutdown-timeout=1s"),
 				(first, second) -> {

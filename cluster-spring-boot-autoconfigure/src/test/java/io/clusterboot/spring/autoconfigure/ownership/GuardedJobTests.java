@@ -8,6 +8,7 @@ import io.clusterboot.ownership.OwnershipRevokedEvent;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that {@link OnOneMember} guards a job, however it is declared and scheduled.
  */
+@Tag("slow")
 class GuardedJobTests {
 
 	private static final String ROLE = GuardedApplication.ROLE;

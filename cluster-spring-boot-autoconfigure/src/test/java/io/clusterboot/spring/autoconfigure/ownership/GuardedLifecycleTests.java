@@ -4,6 +4,7 @@ import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.OnOneMember;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -36,6 +37,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that {@link OnOneMember} guards a lifecycle bean, whatever would start it.
  */
+@Tag("slow")
 class GuardedLifecycleTests {
 
 	private static final String ROLE = GuardedApplication.ROLE;

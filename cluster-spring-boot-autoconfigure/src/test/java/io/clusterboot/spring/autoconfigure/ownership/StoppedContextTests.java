@@ -95,6 +95,7 @@ class StoppedContextTests {
 	@ParameterizedTest
 	@ValueSource(classes = { FailingListener.class, FailingLifecycle.class })
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
 	void aFailedStartLeavesTheClusterAndEndsAllWork(Class<?> failing, CapturedOutput output) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		Journal journal = new Journal();

@@ -104,6 +104,7 @@ class UnguardedAnnotationTests {
 
 	@ParameterizedTest
 	@MethodSource("refusals")
+	@Tag("slow")
 	void refusesWhatItCannotGuard(Class<?> beans, String problem) {
 		GuardedApplication.runner(beans).run((context) -> {
 			assertThat(context).hasFailed();

@@ -7,6 +7,7 @@ import java.time.Duration;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
@@ -21,6 +22,7 @@ import static org.mockito.BDDMockito.willThrow;
 /**
  * Tests for {@link LeaseTable} without a database.
  */
+@Tag("slow")
 class LeaseTableTests {
 
 	private static final NodeId OWNER = new NodeId(new NodeAddress("a", 1), 1);
