@@ -226,6 +226,7 @@
 					<version>3.5.6</version>
 					<configuration>
 						<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+						<skipITs>${packing.skip}</skipITs>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
 					<executions>
