@@ -13,8 +13,8 @@ import org.springframework.test.annotation.DirtiesContext;
 
 // other tests of this module expect that no application runs
 @DirtiesContext
-@SpringBootTest
 @Tag("slow")
+@SpringBootTest
 class ShopApplicationTests {
 
 	@Autowired

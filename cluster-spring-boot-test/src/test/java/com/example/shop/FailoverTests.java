@@ -13,9 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The example of several members in {@code docs/reference/testing.md}.
  */
+@Tag("slow")
 @SpringBootTest
 @AutoConfigureTestCluster(members = 3)
-@Tag("slow")
 class FailoverTests {
 
 	@Autowired
