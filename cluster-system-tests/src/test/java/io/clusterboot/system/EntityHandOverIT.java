@@ -35,6 +35,12 @@ class EntityHandOverIT {
 	/** For the 99th percentile, between warm processes on a quiet machine. */
 	private static final Duration AIM = Duration.ofMillis(50);
 
+	/**
+	 * A hand-over multiplies the usual 99th percentile by up to this factor, because it
+	 * takes processor time. That makes the limit 80 ms on a quiet machine.
+	 */
+	private static final int SLOWDOWN = 5;
+
 	@TempDir
 	private Path directory;
 
@@ -42,11 +48,13 @@ class EntityHandOverIT {
 	@Tag("turn-entities")
 	void rollingUpdateFailsNoCall() throws Exception {
 		run("accounts-update", (fleet, bank) -> {
-			List<Duration> percentiles = new ArrayList<>();
+			List<Duration> delays = new ArrayList<>();
 			for (ClusterProcess node : fleet.nodes()) {
 				List<ClusterProcess> others = fleet.without(node);
 				String role = isLeader(node) ? "leader" : "follower";
-				percentiles.add(measure(bank, "shutdown of a " + role, others, () -> bank.terminate(node, others)));
+				Duration usual = measureLastSecond(bank, fleet.nodes());
+				Duration shutdown = measure(bank, "shutdown of a " + role, others, () -> bank.terminate(node, others));
+				delays.add(shutdown.minus(usual.multipliedBy(SLOWDOWN)));
 				measure(bank, "rebalance to a cold process", fleet.nodes(), () -> {
 					node.withEnvironment(Map.of("CLUSTERBOOT_APPVERSION", "2.0.0")).start();
 					bank.depositFrom(fleet.nodes());
@@ -56,7 +64,7 @@ class EntityHandOverIT {
 			bank.audit(fleet.nodes());
 			bank.assertNoneFailedSince(Instant.EPOCH);
 			print("whole rolling update", bank.journal().deposits().stream().skip(WARM_UP_DEPOSITS));
-			Fleet.assertBestWithin("shutdown, 99th percentile", percentiles, AIM.multipliedBy(2));
+			Fleet.assertBestWithin("shutdown, 99th percentile beyond what the machine explains", delays, AIM);
 		});
 	}
 
@@ -109,6 +117,21 @@ class EntityHandOverIT {
 		return node.report().filter((report) -> report.leader().equals(node.address())).isPresent();
 	}
 
+	/** Returns the 99th percentile of the calls that were due in the last second. */
+	private static Duration measureLastSecond(Bank bank, List<ClusterProcess> callers) {
+		Instant now = Instant.now();
+		bank.awaitEnd(callers, now);
+		return print("before the shutdown",
+				dueBetween(bank, now.minusSeconds(1), now).filter((deposit) -> !deposit.isOpen()));
+	}
+
+	private static Stream<Deposit> dueBetween(Bank bank, Instant from, Instant until) {
+		return bank.journal()
+			.deposits()
+			.stream()
+			.filter((deposit) -> deposit.due().isAfter(from) && deposit.due().isBefore(until));
+	}
+
 	/**
 	 * Returns the 99th percentile of the calls that are due between the first and the
 	 * last passivation of a hand-over.
@@ -124,10 +147,7 @@ class EntityHandOverIT {
 		bank.awaitEnd(callers, Instant.now());
 		Duration percentile = print(
 				"%s, %d ms from %s".formatted(what, Duration.between(first, last).toMillis(), first),
-				bank.journal()
-					.deposits()
-					.stream()
-					.filter((deposit) -> deposit.due().isAfter(first) && deposit.due().isBefore(last)));
+				dueBetween(bank, first, last));
 		// No call waits until a hand-over times out, which takes 5 s.
 		Fleet.assertWithin(what + ", 99th percentile", percentile, AIM.plus(Fleet.ALLOWANCE));
 		return percentile;
