@@ -147,8 +147,9 @@ public final class ClusterProcess implements AutoCloseable {
 	public ClusterProcess start() {
 		List<String> command = new ArrayList<>(this.host.commandPrefix());
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		// Saves processor time, because ten nodes may share two cores.
-		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+		// Saves processor time, because ten nodes may share two cores. Classes that are
+		// not in an archive cause no full collection.
+		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
 		command.addAll(this.jvmOptions);
 		command.addAll(List.of("-jar", this.jar.toString()));
 		command.addAll(List.of("--server.address=" + this.host, "--server.port=" + this.httpPort,
