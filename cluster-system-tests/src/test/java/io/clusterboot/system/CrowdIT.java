@@ -54,7 +54,7 @@ class CrowdIT {
 	}
 
 	@Test
-	@Tag("turn-messaging")
+	@Tag("turn-failures")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
 		try (Fleet fleet = fleet("rolling", 10)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);

@@ -44,7 +44,7 @@ class PartitionIT {
 	@ParameterizedTest
 	@MethodSource("splits")
 	@Tag("long")
-	@Tag("turn-ownership")
+	@Tag("turn-membership")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
 			fleet.startAndAgree();
