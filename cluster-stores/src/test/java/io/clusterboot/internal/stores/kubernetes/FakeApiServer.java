@@ -52,6 +52,12 @@ public final class FakeApiServer implements AutoCloseable {
 		return Objects.requireNonNull(this.leases.get(name), name).deepCopy();
 	}
 
+	/** Stores a Lease as it is. */
+	public synchronized void restore(ObjectNode lease) {
+		lease.withObject("metadata").put("resourceVersion", String.valueOf(++this.version));
+		this.leases.put(lease.at("/metadata/name").asString(), lease);
+	}
+
 	public synchronized void deleteLeases() {
 		this.leases.clear();
 	}
