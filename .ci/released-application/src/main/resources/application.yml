@@ -3,6 +3,7 @@ spring:
 clusterboot:
   roles: [ pricing ]
   app-version: 1.0.0
+  cache.names: [ prices ]
   metadata.zone: north
   security.allow-commands: true
 management:

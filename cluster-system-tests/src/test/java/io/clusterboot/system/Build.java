@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,12 @@ enum Build {
 
 	Build(String directory) {
 		this.root = Path.of(System.getProperty("cluster.jars", ".."), directory).toAbsolutePath().normalize();
+	}
+
+	/** Returns the build that has the jar with this URL. */
+	static Build of(String url) {
+		Path jar = Path.of(URI.create(url));
+		return Stream.of(values()).filter((build) -> build.jars().contains(jar)).findAny().orElseThrow();
 	}
 
 	Build other() {
@@ -77,10 +84,6 @@ enum Build {
 			.concat(Stream.of(RELEASED.file(APPLICATION + "/target/released-application.jar")),
 					libraries(APPLICATION).map(Library::jar))
 			.toList();
-	}
-
-	Path clusterctl() {
-		return file("clusterctl/target/clusterctl.jar");
 	}
 
 	private Stream<Library> libraries(String module) {

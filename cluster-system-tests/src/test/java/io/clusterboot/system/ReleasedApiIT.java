@@ -1,7 +1,15 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -85,6 +93,45 @@ class ReleasedApiIT {
 		assertThat(lost).as("released types of %s", artifact).isNotEmpty();
 		lost.removeAll(typesOf(Build.PRESENT, artifact));
 		assertThat(lost).as("types that %s no longer brings", artifact).isEmpty();
+	}
+
+	/**
+	 * The listing has each artifact of the first release, with the public types in its
+	 * jar and their members.
+	 */
+	@Test
+	void namesOfTheFirstReleaseRemain() throws Exception {
+		List<URL> jars = new ArrayList<>();
+		for (String jar : classPath(Build.PRESENT)) {
+			jars.add(Path.of(jar).toUri().toURL());
+		}
+		Set<String> names = new HashSet<>();
+		try (URLClassLoader loader = new URLClassLoader(jars.toArray(URL[]::new),
+				ClassLoader.getPlatformClassLoader())) {
+			for (String artifact : Build.PRESENT.artifacts()) {
+				names.add(artifact);
+				for (String name : typesOf(Build.PRESENT, artifact)) {
+					names.add(artifact + " " + name);
+					Class<?> type = Class.forName(name, false, loader);
+					Stream
+						.<Member[]>of(type.getFields(), type.getMethods(), type.getDeclaredConstructors(),
+								type.getDeclaredMethods())
+						.flatMap(Arrays::stream)
+						.filter((member) -> (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
+						.forEach((member) -> names.add(name + " " + signature(member)));
+				}
+			}
+		}
+		FirstRelease.assertNoneIsLost("api", names);
+	}
+
+	private static String signature(Member member) {
+		if (member instanceof Executable executable) {
+			return Stream.of(executable.getParameterTypes())
+				.map(Class::getSimpleName)
+				.collect(Collectors.joining(", ", ((member instanceof Method) ? member.getName() : "new") + "(", ")"));
+		}
+		return member.getName();
 	}
 
 	static List<String> releasedArtifacts() {

@@ -16,15 +16,28 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares what the chart renders with what that of the release renders.
+ * Compares what the chart renders with what those of the releases render.
  */
 class ReleasedChartIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "topology=deployment", "topology=statefulset,replicas=5", "topology=lighthouses",
 			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A" })
-	void valuesOfTheReleaseGiveTheSameResources(String values, @TempDir Path copy) throws IOException {
-		Path defaults = Build.RELEASED.file("deploy/kubernetes/chart/values.yaml");
+	void valuesOfBothReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
+		assertSameResources("deploy", values, copies.resolve("last"));
+		assertSameResources("439da3da/deploy", values, copies.resolve("first"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "topology=lighthouses,secret.name=keys,secret.key=next,secret.acceptedKeys={secret}",
+			"grpcPort=9090,networkPolicy.istioAmbient=true,networkPolicy.extraIngress[0].ports[0].port=8443",
+			"networkPolicy.enabled=false,rollingUpdate.maxSurge=2,rollingUpdate.maxUnavailable=0" })
+	void valuesOfTheLastReleaseGiveTheSameResources(String values, @TempDir Path copy) throws IOException {
+		assertSameResources("deploy", values, copy);
+	}
+
+	private static void assertSameResources(String deploy, String values, Path copy) throws IOException {
+		Path defaults = Build.RELEASED.file(deploy + "/kubernetes/chart/values.yaml");
 		List<JsonNode> released = new Chart(defaults.getParent()).render("--set=" + values);
 		assertThat(Chart.PRESENT.render("--set=" + values)).isNotEmpty().isEqualTo(released);
 

@@ -1,11 +1,9 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,22 +33,65 @@ class ReleasedClusterctlIT {
 	/** The short and the long name in a row of the table of options. */
 	private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:(-\\w)|  )[, ] (--[a-z-]+)");
 
-	@Test
-	void commandsKeepTheirOptions() {
-		Set<String> lost = options(Build.RELEASED);
-		assertThat(lost).contains("status -n", "wait --members");
-		lost.removeAll(options(Build.PRESENT));
-		assertThat(lost).as("released commands and options that are removed").isEmpty();
+	private static final Clusterctl RELEASED = new Clusterctl(Build.RELEASED);
+
+	private static final Clusterctl PRESENT = new Clusterctl(Build.PRESENT);
+
+	/** The fields of the released clusterctl with released nodes. */
+	private static Set<String> releasedFields;
+
+	private static Set<String> fieldsOfPresentClusterctl;
+
+	private static Set<String> fieldsWithPresentNodes;
+
+	@BeforeAll
+	static void useEachClusterctlWithTheNodesOfTheOtherBuild(@TempDir Path directory) {
+		Concurrently.run(List.of(() -> {
+			try (Fleet fleet = create(directory, Build.RELEASED)) {
+				start(fleet);
+				fieldsOfPresentClusterctl = ask(PRESENT, fleet);
+				releasedFields = ask(RELEASED, fleet);
+				command(PRESENT, fleet);
+			}
+		}, () -> {
+			try (Fleet fleet = create(directory, Build.PRESENT)) {
+				start(fleet);
+				fieldsWithPresentNodes = ask(RELEASED, fleet);
+				command(RELEASED, fleet);
+			}
+		}));
 	}
 
-	private static Set<String> options(Build build) {
-		String help = run(build, "--help").output();
+	@Test
+	void presentClusterctlKeepsItsFields() {
+		assertThat(releasedFields).isNotEmpty().isSubsetOf(fieldsOfPresentClusterctl);
+		FirstRelease.assertNoneIsLost("clusterctl-fields", fieldsOfPresentClusterctl);
+	}
+
+	@Test
+	void releasedClusterctlKeepsItsFieldsWithPresentNodes() {
+		assertThat(releasedFields).isNotEmpty().isSubsetOf(fieldsWithPresentNodes);
+		FirstRelease.assertNoneIsLost("clusterctl-fields", fieldsWithPresentNodes);
+	}
+
+	@Test
+	void commandsKeepTheirOptions() {
+		Set<String> lost = options(RELEASED);
+		assertThat(lost).contains("status -n", "wait --members", "jobs --problems");
+		Set<String> present = options(PRESENT);
+		lost.removeAll(present);
+		assertThat(lost).as("released commands and options that are removed").isEmpty();
+		FirstRelease.assertNoneIsLost("clusterctl-options", present);
+	}
+
+	private static Set<String> options(Clusterctl clusterctl) {
+		String help = clusterctl.run("--help").output();
 		List<String> commands = COMMAND.matcher(help.substring(help.indexOf("Commands:")))
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
-		return commands.parallelStream()
-			.flatMap((command) -> OPTION.matcher(run(build, command + " --help").output())
+		return commands.stream()
+			.flatMap((command) -> OPTION.matcher(clusterctl.run(command + " --help").output())
 				.results()
 				.flatMap(ReleasedClusterctlIT::names)
 				.map((name) -> command + " " + name))
@@ -60,36 +102,33 @@ class ReleasedClusterctlIT {
 		return Stream.concat(Stream.ofNullable(option.group(1)), Stream.of(option.group(2)));
 	}
 
-	@Test
-	void eachClusterctlWorksWithTheNodesOfTheOtherBuild(@TempDir Path directory) throws IOException {
-		Shop shop = new Shop(directory);
-		Set<String> released;
-		try (Fleet fleet = start(shop, Build.RELEASED)) {
-			released = ask(Build.RELEASED, fleet);
-			assertThat(released).isNotEmpty();
-			assertThat(released).as("fields of the present clusterctl").isSubsetOf(ask(Build.PRESENT, fleet));
-			askOldNodeAboutJobs(fleet.node(0));
-			command(Build.PRESENT, fleet);
-		}
-		try (Fleet fleet = start(shop, Build.PRESENT)) {
-			assertThat(released).as("fields with present nodes").isSubsetOf(ask(Build.RELEASED, fleet));
-			command(Build.RELEASED, fleet);
-		}
-	}
-
-	private static Fleet start(Shop shop, Build build) throws IOException {
-		List<ClusterProcess> nodes = List.of(shop.node("ctl-" + build + "-0", build),
+	/** The seed node keeps the lock, so that each list of locks has an entry. */
+	private static Fleet create(Path directory, Build build) throws IOException {
+		Shop shop = new Shop(Files.createDirectory(directory.resolve(build.name())));
+		List<ClusterProcess> nodes = List.of(shop.node("ctl-" + build + "-0", build).with("--shop.hold=1h"),
 				shop.node("ctl-" + build + "-1", build));
 		nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 1)));
 		return new Fleet(nodes);
 	}
 
-	/** Checks the exit code of each question, and returns the fields of the answers. */
-	private static Set<String> ask(Build clusterctl, Fleet fleet) {
+	/** Starts the nodes, and waits until each list has entries with all their fields. */
+	private static void start(Fleet fleet) {
 		fleet.startAndAgree();
+		ClusterProcess seed = fleet.node(0);
 		fleet.await(fleet.nodes(), TIMEOUT, "the owners and the load of all members",
 				(report) -> report.json().path("singletons").has(0)
+						&& report.json().at("/locks/0/owner").asString("").equals(seed.address())
 						&& report.json().path("members").valueStream().allMatch((member) -> member.hasNonNull("load")));
+		for (String job : List.of("inventory", "export")) {
+			Fleet.until(() -> seed.get("/actuator/cluster/jobs/" + job)
+				.filter((json) -> json.has("nextRun") && json.path("lastRun").has("durationMillis"))
+				.isPresent(), TIMEOUT, () -> "a run of " + job);
+		}
+		Fleet.until(() -> Shop.send(seed, "POST", "/accounts/1/1", "").statusCode() == 200, TIMEOUT, () -> "a deposit");
+	}
+
+	/** Checks the exit code of each question, and returns the fields of the answers. */
+	private static Set<String> ask(Clusterctl clusterctl, Fleet fleet) {
 		String web = " --node " + fleet.node(0).url();
 		String port = " --node " + fleet.node(0).address();
 		String absent = "127.0.0.1:" + Ports.free();
@@ -97,68 +136,42 @@ class ReleasedClusterctlIT {
 			.of(new Question("status" + web + "," + fleet.node(1).address(), 0), new Question("members" + port, 0),
 					new Question("singletons" + web, 0), new Question("history --since 1h --type up" + port, 0),
 					new Question("why " + fleet.node(1).address() + port, 0), new Question("wait --members 2" + web, 0),
-					new Question("why " + absent + web, 1), new Question("wait --members 3 --timeout 0s" + web, 1),
-					new Question("down " + absent + port, 1), new Question("why invalid" + web, 2),
-					new Question("members --node " + absent, 3))
-			.parallel()
+					new Question("locks" + port, 0), new Question("entities" + port, 0), new Question("jobs" + web, 0),
+					new Question("jobs export" + port, 0), new Question("jobs --problems" + web, 1),
+					new Question("jobs unknown" + port, 1), new Question("why " + absent + web, 1),
+					new Question("wait --members 3 --timeout 0s" + web, 1), new Question("down " + absent + port, 1),
+					new Question("why invalid" + web, 2), new Question("members --node " + absent, 3))
 			.flatMap((question) -> question.fields(clusterctl).stream())
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
-	private static void askOldNodeAboutJobs(ClusterProcess node) {
-		assertThat(run(Build.PRESENT, "jobs --node " + node.url()).errors()).contains("is too old");
-		assertThat(run(Build.PRESENT, "pause report --node " + node.address()).errors()).contains("is too old");
-		succeed(Build.PRESENT, "locks --node " + node.address());
-	}
-
-	private static void command(Build clusterctl, Fleet fleet) {
+	private static void command(Clusterctl clusterctl, Fleet fleet) {
 		ClusterProcess seed = fleet.node(0);
 		ClusterProcess other = fleet.node(1);
 		List<ClusterProcess> asked = List.of(seed);
+		clusterctl.succeed("pause export --node " + seed.address());
+		clusterctl.succeed("resume export --node " + seed.url());
+		clusterctl.succeed("run export --node " + seed.address());
 		String incarnation = seed.report().orElseThrow().incarnation(other.address());
-		succeed(clusterctl, "down " + other.address() + " --node " + seed.url());
+		clusterctl.succeed("down " + other.address() + " --node " + seed.url());
 		fleet.await(asked, TIMEOUT, "the removed node has joined again",
 				(report) -> report.isComplete(2) && !report.incarnation(other.address()).equals(incarnation));
-		succeed(clusterctl, "drain " + other.address() + " --timeout 2m --node " + seed.address());
+		clusterctl.succeed("drain " + other.address() + " --timeout 2m --node " + seed.address());
 		fleet.await(asked, TIMEOUT, "the drained node has left", (report) -> report.isComplete(1));
-		succeed(clusterctl, "leave " + seed.address() + " --node " + seed.url());
+		clusterctl.succeed("leave " + seed.address() + " --node " + seed.url());
 		Fleet.until(() -> seed.readiness().orElse(0) == 503, TIMEOUT, () -> seed + " has left");
-	}
-
-	private static void succeed(Build clusterctl, String arguments) {
-		Result result = run(clusterctl, arguments);
-		assertThat(result.exitCode()).as("%s clusterctl %s gives %s", clusterctl, arguments, result).isZero();
-	}
-
-	private static Result run(Build clusterctl, String arguments) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-						"-XX:+UseSerialGC", "-jar", clusterctl.clusterctl().toString()));
-		command.addAll(List.of(arguments.split(" ")));
-		try {
-			Process process = new ProcessBuilder(command).start();
-			String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-			return new Result(process.onExit().join().exitValue(), output, errors);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private record Result(int exitCode, String output, String errors) {
 	}
 
 	/** A call that changes nothing, and its exit code in a healthy cluster of two. */
 	private record Question(String arguments, int exitCode) {
 
 		/** Asks again if necessary, because a busy machine can disturb the cluster. */
-		Set<String> fields(Build clusterctl) {
-			AtomicReference<Result> last = new AtomicReference<>();
+		Set<String> fields(Clusterctl clusterctl) {
+			AtomicReference<Clusterctl.Result> last = new AtomicReference<>();
 			Fleet.until(() -> {
-				last.set(run(clusterctl, this.arguments + " --json"));
+				last.set(clusterctl.run(this.arguments + " --json"));
 				return last.get().exitCode() == this.exitCode;
-			}, TIMEOUT, () -> "%s of %s clusterctl, which gives %s".formatted(this, clusterctl, last));
+			}, TIMEOUT, () -> "%s of %s, which gives %s".formatted(this, clusterctl, last));
 			return JsonFields.of(this.arguments.substring(0, this.arguments.indexOf(' ')),
 					JsonMapper.shared().readTree(last.get().output()));
 		}

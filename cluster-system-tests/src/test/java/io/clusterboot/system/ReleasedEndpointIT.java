@@ -2,14 +2,15 @@ package io.clusterboot.system;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,38 +34,43 @@ class ReleasedEndpointIT {
 
 	private static final String CLUSTER = "/actuator/cluster";
 
-	private static final Map<Build, Observation> observations = new EnumMap<>(Build.class);
+	private static final Map<Build, Observation> observations = new ConcurrentHashMap<>();
 
 	@BeforeAll
 	static void observeBothBuilds(@TempDir Path directory) throws IOException {
-		Shop shop = new Shop(directory);
 		// One meter exists only with TLS.
 		CertificateAuthority authority = new CertificateAuthority(directory);
 		authority.install("node", authority.issue("node"));
-		for (Build build : Build.values()) {
-			List<ClusterProcess> nodes = List.of(shop.node("endpoint-" + build + "-0", build),
-					shop.node("endpoint-" + build + "-1", build));
-			nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 1)).with(authority.arguments("node")));
-			try (Fleet fleet = new Fleet(nodes)) {
-				fleet.startAndAgree();
-				Observation observation = new Observation(fleet.node(0), fleet.node(1));
-				observation.readHealthyCluster();
-				observation.sendCommands();
-				observation.loseMember();
-				observation.leave();
-				observations.put(build, observation);
-			}
+		Concurrently.run(List.of(() -> observe(Build.RELEASED, directory, authority),
+				() -> observe(Build.PRESENT, directory, authority)));
+	}
+
+	private static void observe(Build build, Path directory, CertificateAuthority authority) throws IOException {
+		Shop shop = new Shop(Files.createDirectory(directory.resolve(build.name())));
+		List<ClusterProcess> nodes = List.of(shop.node("endpoint-" + build + "-0", build),
+				shop.node("endpoint-" + build + "-1", build));
+		nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 1)).with(authority.arguments("node")));
+		try (Fleet fleet = new Fleet(nodes)) {
+			fleet.startAndAgree();
+			Observation observation = new Observation(fleet.node(0), fleet.node(1));
+			observation.readHealthyCluster();
+			observation.readJobs();
+			observation.readEntitiesAndTopics();
+			observation.sendCommands();
+			observation.loseMember();
+			observation.leave();
+			observations.put(build, observation);
 		}
 	}
 
 	@Test
 	void endpointKeepsItsOperationsAndFields() {
-		assertNoneIsLost("operations and fields", (observation) -> observation.endpoint);
+		assertNoneIsLost("endpoint", (observation) -> observation.endpoint);
 	}
 
 	@Test
 	void healthKeepsItsDetails() {
-		assertNoneIsLost("health details", (observation) -> observation.health);
+		assertNoneIsLost("health", (observation) -> observation.health);
 	}
 
 	@Test
@@ -74,9 +80,10 @@ class ReleasedEndpointIT {
 
 	private static void assertNoneIsLost(String what, Function<Observation, Set<String>> facts) {
 		Set<String> lost = new TreeSet<>(facts.apply(observations.get(Build.RELEASED)));
-		assertThat(lost).as("released %s", what).isNotEmpty();
+		assertThat(lost).as("released facts of the %s", what).isNotEmpty();
 		lost.removeAll(facts.apply(observations.get(Build.PRESENT)));
-		assertThat(lost).as("released %s that are removed or changed", what).isEmpty();
+		assertThat(lost).as("released facts of the %s that are removed or changed", what).isEmpty();
+		FirstRelease.assertNoneIsLost(what, facts.apply(observations.get(Build.PRESENT)));
 	}
 
 	/** What the seed node of a cluster of two shows. */
@@ -108,7 +115,7 @@ class ReleasedEndpointIT {
 				await("/quotes/S" + i, JsonNode::isObject);
 			}
 			JsonNode cluster = await(CLUSTER,
-					(json) -> json.path("locks").has(0) && json.path("singletons").size() == 2
+					(json) -> json.path("locks").has(0) && json.path("singletons").size() == 3
 							&& json.path("suspected").isEmpty() && new ClusterReport(json).isComplete(2)
 							&& json.path("members").valueStream().allMatch((member) -> member.hasNonNull("load")));
 			this.endpoint.addAll(JsonFields.of("cluster", cluster));
@@ -117,6 +124,42 @@ class ReleasedEndpointIT {
 			read("traffic", CLUSTER + "/traffic");
 			read("history", CLUSTER + "/history");
 			readHealth("UP");
+		}
+
+		void readJobs() {
+			// One of the daily jobs succeeds, and the other one fails.
+			for (String job : List.of("inventory", "export")) {
+				this.endpoint
+					.addAll(JsonFields.of("job " + job, await(CLUSTER + "/jobs/" + job, (json) -> json.has("nextRun")
+							&& json.has("owner") && json.path("lastRun").has("durationMillis"))));
+			}
+			read("jobs", CLUSTER + "/jobs");
+			for (String operation : List.of("pause", "resume", "run")) {
+				post(operation, CLUSTER, "{\"operation\":\"%s\",\"singleton\":\"export\"}".formatted(operation));
+				post(operation + " of no job", CLUSTER,
+						"{\"operation\":\"%s\",\"singleton\":\"unknown\"}".formatted(operation));
+			}
+			this.endpoint
+				.add("no job answers " + Shop.send(this.seed, "GET", CLUSTER + "/jobs/unknown", "").statusCode());
+		}
+
+		void readEntitiesAndTopics() {
+			for (ClusterProcess node : List.of(this.seed, this.other)) {
+				Shop.call(node, "PUT", "/sales/1");
+				Shop.call(node, "PUT", "/prices/ACME/RETAIL");
+			}
+			// Some of these accounts belong to each of the two members.
+			for (int i = 0; i < 20; i++) {
+				String deposit = "/accounts/" + i + "/1";
+				Fleet.until(() -> Shop.send(this.seed, "POST", deposit, "").statusCode() == 200, TIMEOUT,
+						() -> deposit);
+			}
+			this.endpoint.addAll(JsonFields.of("entities",
+					await(CLUSTER + "/entities", (json) -> json.findValues("shards").size() == 2)));
+			JsonNode topics = await(CLUSTER + "/topics",
+					(json) -> json.findValues("received").stream().allMatch((received) -> received.asInt() > 0));
+			this.endpoint.addAll(JsonFields.of("topics", topics));
+			topics.findValuesAsString("name").forEach((name) -> this.endpoint.add("topics has the name " + name));
 		}
 
 		void sendCommands() {
@@ -132,6 +175,9 @@ class ReleasedEndpointIT {
 
 		void loseMember() {
 			this.other.signal("STOP");
+			// This request waits for the frozen host for longer than others.
+			this.endpoint.addAll(
+					JsonFields.of("entities with a frozen host", Shop.call(this.seed, "GET", CLUSTER + "/entities")));
 			readPart("unreachable", (unreachable) -> unreachable.has(0));
 			readPart("lastDecision", JsonNode::isObject);
 			await(CLUSTER, (json) -> new ClusterReport(json).isComplete(1));

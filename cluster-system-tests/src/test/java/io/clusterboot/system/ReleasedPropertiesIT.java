@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -14,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the configuration metadata of all jars with that of the release.
+ * Compares the configuration metadata of all jars with that of the releases.
  */
 class ReleasedPropertiesIT {
 
@@ -24,6 +25,12 @@ class ReleasedPropertiesIT {
 		assertThat(lost).extracting(Property::name).contains("clusterboot.seed-nodes");
 		lost.removeAll(properties(Build.PRESENT));
 		assertThat(lost).as("released properties that are removed or changed").isEmpty();
+	}
+
+	@Test
+	void propertiesOfTheFirstReleaseKeepTheirNamesTypesAndDefaults() throws IOException {
+		FirstRelease.assertNoneIsLost("properties",
+				properties(Build.PRESENT).stream().map(Property::text).collect(Collectors.toSet()));
 	}
 
 	private static List<Property> properties(Build build) throws IOException {
@@ -55,6 +62,10 @@ class ReleasedPropertiesIT {
 		static Property of(JsonNode json) {
 			return new Property(json.path("name").asString(), json.path("type").asString(""),
 					json.path("defaultValue"));
+		}
+
+		String text() {
+			return (this.name + " " + this.type + " " + this.defaultValue).strip();
 		}
 
 	}

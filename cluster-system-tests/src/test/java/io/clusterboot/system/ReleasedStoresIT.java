@@ -1,15 +1,19 @@
 package io.clusterboot.system;
 
-import java.io.IOException;
-import java.net.http.HttpResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.internal.stores.kubernetes.FakeApiServer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -19,8 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks format version 1 of the witnesses: both builds store the same, and each of them
- * continues with what the other one has stored.
+ * Checks format version 1 of the tables and the Kubernetes Lease: both builds store the
+ * same, and each of them continues with what the other one has stored. The present build
+ * also continues with what the {@link FirstRelease} has stored.
  */
 class ReleasedStoresIT {
 
@@ -28,77 +33,190 @@ class ReleasedStoresIT {
 
 	private static final int LONG_SECONDS = 600;
 
-	/** The columns with their types, and the keys. */
-	private static final String TABLE = """
+	/** The columns of a table with their types, and the keys. */
+	private static final String DEFINITION = """
 			SELECT concat_ws(' ', attname, format_type(atttypid, atttypmod), CASE WHEN attnotnull THEN 'NOT NULL' END)
-			FROM pg_attribute WHERE attrelid = 'clusterboot_lease'::regclass AND attnum > 0
+			FROM pg_attribute WHERE attrelid = '%1$s'::regclass AND attnum > 0
 			UNION ALL
-			SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'clusterboot_lease'::regclass""";
+			SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = '%1$s'::regclass
+			ORDER BY 1""";
 
-	private static final String ROWS = "SELECT concat_ws(' ', lease_owner, lease_token) FROM clusterboot_lease";
+	private static final String LEASE_ROWS = "SELECT concat_ws(' ', lease_owner, lease_token) FROM clusterboot_lease";
+
+	/** The token and the times differ between two runs, so they stand as differences. */
+	private static final String ENTRY_ROWS = """
+			SELECT concat_ws(' ', format_version, for_token - lease_token,
+				for_until_micros - CAST(EXTRACT(EPOCH FROM valid_until) * 1000000 AS BIGINT), entry_version, deputies,
+				for_until_micros - short_until_micros, token_bound, keys_free)
+			FROM clusterboot_lease_entry JOIN clusterboot_lease USING (lease_name)""";
+
+	/** Each node renews its row every 10 s, for 30 s. */
+	private static final String NODE_ROWS = """
+			SELECT concat_ws(' ', cluster_name, regexp_replace(node_id, '[0-9a-f]', '0', 'g'), format_version,
+				node_address, valid_until_micros / 1000000 - EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) BETWEEN 0 AND 31)
+			FROM clusterboot_node""";
 
 	@TempDir
-	private Path directory;
+	private static Path directory;
 
-	@Test
-	void bothBuildsShareTheTable() throws Exception {
-		Shop shop = new Shop(this.directory);
-		try (PostgresServer server = PostgresServer.start().orElseThrow();
-				Fleet fleet = new Fleet(List.of(shop.node("table-released", Build.RELEASED, server.url()),
-						shop.node("table-present", Build.PRESENT, server.url())))) {
-			Database database = new Database(server.url());
-			Map<Build, Store> stores = start(fleet);
-			Map<Build, List<String>> tables = new EnumMap<>(Build.class);
-			Map<Build, List<String>> rows = new EnumMap<>(Build.class);
-			for (Build creator : Build.values()) {
-				database.execute("DROP TABLE IF EXISTS clusterboot_lease");
-				// A store that remembers a token continues above it, so each turn has its
-				// own lease.
-				takeTurns("shop-" + creator, stores.get(creator), stores.get(creator.other()));
-				tables.put(creator, database.query(TABLE));
-				rows.put(creator, database.query(ROWS + " WHERE lease_name = 'shop-" + creator + "'"));
-			}
-			assertThat(tables.get(Build.PRESENT)).as("the table")
-				.containsExactlyInAnyOrderElementsOf(tables.get(Build.RELEASED));
-			assertThat(rows.get(Build.PRESENT)).as("its rows").hasSize(1).isEqualTo(rows.get(Build.RELEASED));
+	@AutoClose
+	private static PostgresServer server;
+
+	private static Database database;
+
+	@AutoClose
+	private static FakeApiServer api;
+
+	@AutoClose
+	private static Fleet fleet;
+
+	private static final Map<Build, Store> tables = new EnumMap<>(Build.class);
+
+	/** These nodes also register as contact points, each in a schema of its own. */
+	private static final Map<Build, Store> leases = new EnumMap<>(Build.class);
+
+	/** Starts four clusters of one node, which need no witness themselves. */
+	@BeforeAll
+	static void start() throws Exception {
+		server = PostgresServer.start().orElseThrow();
+		database = new Database(server.url());
+		api = new FakeApiServer(directory);
+		Shop shop = new Shop(directory);
+		for (Build build : Build.values()) {
+			database.execute("CREATE SCHEMA " + build);
+			tables.put(build, new Store(shop.node("table-" + build, build, server.url())));
+			leases.put(build, new Store(shop.node("lease-" + build, build, schemaOf(build).url())
+				.with("--clusterboot.contact-points.jdbc=true", "--clusterboot.quorum.mode=seeds",
+						"--clusterboot.kubernetes.lease=true", "--clusterboot.kubernetes.api-server=" + api.url(),
+						"--clusterboot.kubernetes.service-account-directory=" + directory)));
 		}
-	}
-
-	@Test
-	void bothBuildsShareTheKubernetesLease() throws IOException {
-		Shop shop = new Shop(this.directory);
-		try (FakeApiServer api = new FakeApiServer(this.directory);
-				Fleet fleet = new Fleet(List.of(shop.node("lease-released", Build.RELEASED),
-						shop.node("lease-present", Build.PRESENT)))) {
-			fleet.nodes()
-				.forEach((node) -> node.with("--clusterboot.kubernetes.lease=true",
-						"--clusterboot.kubernetes.api-server=" + api.url(),
-						"--clusterboot.kubernetes.service-account-directory=" + this.directory));
-			Map<Build, Store> stores = start(fleet);
-			for (Build creator : Build.values()) {
-				// The second name is not valid in Kubernetes, and is stored as its hash.
-				takeTurns((creator == Build.RELEASED) ? "shop" : "Shop_2", stores.get(creator),
-						stores.get(creator.other()));
-			}
-			Map<Build, ObjectNode> leases = new EnumMap<>(Build.class);
-			for (Build creator : Build.values()) {
-				api.deleteLeases();
-				stores.get(creator).acquire("new", "first", LONG_SECONDS);
-				ObjectNode lease = api.lease("clusterboot-new");
-				lease.withObject("metadata").remove("resourceVersion");
-				ObjectNode spec = lease.withObject("spec");
-				spec.put("renewTime", spec.path("renewTime").asString("").replaceAll("\\d", "0"));
-				leases.put(creator, lease);
-			}
-			assertThat((Object) leases.get(Build.PRESENT)).as("the Lease").isEqualTo(leases.get(Build.RELEASED));
-		}
-	}
-
-	/** Starts two clusters of one node, which need no witness themselves. */
-	private static Map<Build, Store> start(Fleet fleet) {
+		fleet = new Fleet(Stream.concat(tables.values().stream(), leases.values().stream()).map(Store::node).toList());
 		fleet.nodes().forEach((node) -> node.withSeeds(List.of(node)).start());
 		fleet.nodes().forEach((node) -> fleet.awaitCluster(List.of(node), TIMEOUT.multipliedBy(5)));
-		return Map.of(Build.RELEASED, new Store(fleet.node(0)), Build.PRESENT, new Store(fleet.node(1)));
+	}
+
+	private static Database schemaOf(Build build) {
+		return new Database(server.url() + "?currentSchema=" + build);
+	}
+
+	@Test
+	void bothBuildsShareTheTableOfLeases() {
+		assertBothStoreTheSame((creator) -> {
+			dropTables();
+			// A store that remembers a token continues above it, so each turn has its
+			// own lease.
+			takeTurns("shop-" + creator, tables.get(creator), tables.get(creator.other()));
+			return List.of(definition(database, "clusterboot_lease"), database.query(LEASE_ROWS));
+		});
+	}
+
+	@Test
+	void bothBuildsShareTheTableOfEntries() {
+		assertBothStoreTheSame((creator) -> {
+			dropTables();
+			takeTurnsWithEntries("entry-" + creator, tables.get(creator), tables.get(creator.other()));
+			List<String> rows = database.query(ENTRY_ROWS);
+			assertThat(rows).hasSize(1);
+			return List.of(definition(database, "clusterboot_lease_entry"), rows);
+		});
+	}
+
+	/** {@link UpdateWithoutSeedNodes} lets the builds find each other in this table. */
+	@Test
+	void bothBuildsWriteTheSameTableOfNodes() {
+		assertBothStoreTheSame((creator) -> {
+			Database schema = schemaOf(creator);
+			String row = "processes 00000000-0000-0000-0000-000000000000 1 " + leases.get(creator).node().address()
+					+ " t";
+			Fleet.until(() -> schema.query(NODE_ROWS).equals(List.of(row)), TIMEOUT,
+					() -> "the row " + row + " in " + schema.query(NODE_ROWS));
+			return definition(schema, "clusterboot_node");
+		});
+	}
+
+	@Test
+	void bothBuildsShareTheKubernetesLease() {
+		assertBothStoreTheSame((creator) -> {
+			// The second name is not valid in Kubernetes, and is stored as its hash.
+			takeTurns((creator == Build.RELEASED) ? "shop" : "Shop_2", leases.get(creator),
+					leases.get(creator.other()));
+			api.deleteLeases();
+			leases.get(creator).acquire("new", "first", LONG_SECONDS);
+			return withoutTime(api.lease("clusterboot-new"));
+		});
+	}
+
+	@Test
+	void bothBuildsShareTheAnnotationsOfTheLease() {
+		assertBothStoreTheSame((creator) -> {
+			api.deleteLeases();
+			takeTurnsWithEntries("entry", leases.get(creator), leases.get(creator.other()));
+			ObjectNode lease = api.lease("clusterboot-entry");
+			String annotations = lease.requiredAt("/metadata/annotations")
+				.toString()
+				.replace(lease.requiredAt("/spec/renewTime").asString(), "time")
+				.replace(lease.requiredAt("/spec/leaseTransitions").asString(), "token");
+			return JsonMapper.shared().readTree(annotations);
+		});
+	}
+
+	@Test
+	void opensTheTableOfTheFirstRelease() {
+		Store store = tables.get(Build.PRESENT);
+		dropTables();
+		store.acquire("created", "first", LONG_SECONDS);
+		List<String> created = definition(database, "clusterboot_lease");
+		dropTables();
+		database.execute(FirstRelease.text("clusterboot_lease.sql"));
+		// As if the rows had just been written.
+		database.execute("UPDATE clusterboot_lease SET valid_until = valid_until + "
+				+ "(SELECT CURRENT_TIMESTAMP - valid_until FROM clusterboot_lease WHERE lease_name = 'expired')");
+		assertThat(created).as("the table").isEqualTo(definition(database, "clusterboot_lease"));
+		assertContinuesAfterTheFirstRelease(store);
+	}
+
+	@Test
+	void opensTheKubernetesLeasesOfTheFirstRelease() {
+		Store store = leases.get(Build.PRESENT);
+		api.deleteLeases();
+		store.acquire("created", "first", LONG_SECONDS);
+		ObjectNode created = withoutTime(api.lease("clusterboot-created"));
+		api.deleteLeases();
+		JsonMapper.shared()
+			.readTree(FirstRelease.text("leases.json"))
+			.forEach((lease) -> api.restore((ObjectNode) lease));
+		assertThat((Object) created).as("the Lease").isEqualTo(withoutTime(api.lease("clusterboot-created")));
+		assertContinuesAfterTheFirstRelease(store);
+	}
+
+	/** The owner "first" has acquired each of these leases with the token 2. */
+	private static void assertContinuesAfterTheFirstRelease(Store store) {
+		assertThat(store.acquire("Held_1", "second", LONG_SECONDS).isNull()).as("a valid lease is refused").isTrue();
+		assertThat(store.acquire("Held_1", "first", LONG_SECONDS).asLong()).as("token after a renewal").isEqualTo(2);
+		assertThat(store.acquire("released", "second", LONG_SECONDS).asLong()).as("token after a release").isEqualTo(3);
+		Fleet.until(() -> store.acquire("expired", "second", LONG_SECONDS).asLong(0) == 3, TIMEOUT,
+				() -> store + " acquires the expired lease with the next token");
+	}
+
+	/** Compares what is stored after each build has been the first to write. */
+	private static void assertBothStoreTheSame(Function<Build, Object> stored) {
+		Object released = stored.apply(Build.RELEASED);
+		assertThat(stored.apply(Build.PRESENT)).isEqualTo(released);
+	}
+
+	private static void dropTables() {
+		database.execute("DROP TABLE IF EXISTS clusterboot_lease, clusterboot_lease_entry");
+	}
+
+	private static List<String> definition(Database schema, String table) {
+		return schema.query(DEFINITION.formatted(table));
+	}
+
+	private static ObjectNode withoutTime(ObjectNode lease) {
+		lease.withObject("metadata").remove("resourceVersion");
+		ObjectNode spec = lease.withObject("spec");
+		spec.put("renewTime", spec.path("renewTime").asString("").replaceAll("\\d", "0"));
+		return lease;
 	}
 
 	/** Passes a lease on by a release, and back by its expiry. */
@@ -106,13 +224,39 @@ class ReleasedStoresIT {
 		long token = first.acquire(name, "first", LONG_SECONDS).asLong();
 		assertThat(second.acquire(name, "second", LONG_SECONDS).isNull()).as("a valid lease is refused").isTrue();
 		assertThat(second.acquire(name, "first", LONG_SECONDS).asLong()).as("token after a renewal").isEqualTo(token);
-		first.release(name, token);
+		first.send("DELETE", name + "?token=" + token);
 		assertThat(second.acquire(name, "second", 1).asLong()).as("token after a release").isEqualTo(token + 1);
 		Fleet.until(() -> first.acquire(name, "first", LONG_SECONDS).asLong(0) == token + 2, TIMEOUT,
 				() -> first + " acquires the expired lease with the next token");
 	}
 
-	/** The {@code LeaseStore} of a node. */
+	/** Each store reads all parts of the entry that the other one has written. */
+	private static void takeTurnsWithEntries(String name, Store first, Store second) {
+		String entry = name + "/entry";
+		long token = first.send("PUT", entry + "?owner=first&version=1").required("token").asLong();
+		JsonNode held = second.send("GET", entry);
+		assertThat(describe(held)).isEqualTo("first:7946#1 %d 1 [north:7946#1, south:7946#1] 1000 false", token);
+		assertThat(Duration.parse(held.required("shortLeft").asString())).isBetween(Duration.ofMinutes(8),
+				Duration.ofMinutes(10));
+		assertThat(Duration.parse(held.required("longLeft").asString())).isBetween(Duration.ofMinutes(58),
+				Duration.ofHours(1));
+		second.send("DELETE", entry + "?owner=first&token=" + token);
+		JsonNode free = first.send("GET", entry);
+		assertThat(describe(free)).isEqualTo(" %d 1 [] 1000 true", token);
+		String revision = URLEncoder.encode(free.required("revision").asString(), StandardCharsets.UTF_8);
+		assertThat(first.send("PUT", entry + "?owner=second&version=2&revision=" + revision).required("token").asLong())
+			.as("token after a release")
+			.isEqualTo(token + 1);
+	}
+
+	private static String describe(JsonNode reading) {
+		return "%s %s %s %s %s %s".formatted(reading.required("holder").asString(), reading.required("token"),
+				reading.required("version"),
+				reading.required("deputies").valueStream().map(JsonNode::asString).toList(),
+				reading.required("tokenBound"), reading.required("keysFree"));
+	}
+
+	/** The {@code DeputyLeaseStore} of a node. */
 	private record Store(ClusterProcess node) {
 
 		/** Returns the token, or a JSON null if another owner has the lease. */
@@ -120,15 +264,8 @@ class ReleasedStoresIT {
 			return send("PUT", name + "?owner=" + owner + "&seconds=" + seconds).required("token");
 		}
 
-		void release(String name, long token) {
-			send("DELETE", name + "?token=" + token);
-		}
-
-		private JsonNode send(String method, String lease) {
-			HttpResponse<String> response = Shop.send(this.node, method, "/leases/" + lease, "");
-			assertThat(response.statusCode()).as("%s %s at %s: %s", method, lease, this.node, response.body())
-				.isEqualTo(200);
-			return JsonMapper.shared().readTree(response.body());
+		JsonNode send(String method, String lease) {
+			return Shop.call(this.node, method, "/leases/" + lease);
 		}
 
 	}

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Updates three nodes from the release to the present build, one after the other, and
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
- * Updated nodes also use a topic. {@link UpdateWithoutSeedNodes} runs at the same time.
+ * {@link Customers} use their entities, cache and events, and an operator their jobs.
+ * {@link UpdateWithoutSeedNodes} runs at the same time.
  */
 class ReleasedUpdateIT {
 
@@ -53,20 +54,23 @@ class ReleasedUpdateIT {
 
 	private static final Duration DELAY = Duration.ofSeconds(8);
 
-	private static final Pattern WARNING_ABOUT_MESSAGES = Pattern
-		.compile("(WARN|ERROR) .*(io\\.clusterboot\\.messaging +:|(?i:topic))");
+	/** The jobs that run only once a day, and on command. */
+	private static final List<String> DAILY_JOBS = List.of("inventory", "export");
 
-	private final Map<ClusterProcess, Build> builds = new HashMap<>();
+	private static final List<String> FIELDS_OF_A_RUN = List.of("due", "member", "manual", "started", "durationMillis",
+			"outcome", "detail", "token");
 
 	private final Set<Build> witnessUsers = EnumSet.noneOf(Build.class);
 
 	private Shop shop;
 
-	private Announcements announcements;
-
 	private Database database;
 
 	private List<ClusterProcess> seeds;
+
+	private List<String> history;
+
+	private int remindersBeforePause;
 
 	@Test
 	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException {
@@ -77,31 +81,40 @@ class ReleasedUpdateIT {
 
 	private void updateWithSeedNodes(Path directory) throws Exception {
 		this.shop = new Shop(directory);
-		this.announcements = new Announcements("update", TopicAnnouncer.TOPIC);
 		Instant ended;
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
 				Fleet fleet = new Fleet(nodes(server.url()));
-				RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND)) {
+				RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND);
+				Customers customers = new Customers(this.shop)) {
 			this.database = new Database(server.url());
 			fleet.startAndAgree();
-			fleet.nodes().forEach((node) -> addWhenReady(load, node));
+			fleet.nodes().forEach(customers::add);
+			fleet.nodes().forEach(load::add);
 			load.start();
 			load.warmUp(2 * REQUESTS_PER_SECOND);
+			customers.start();
 			awaitWork(Build.RELEASED);
+			this.history = awaitHistory(fleet.node(0), (runs) -> runs.size() == DAILY_JOBS.size());
+			pauseReminder(fleet.node(0));
 			assertThat(this.shop.done(Kind.AUDIT)).isEmpty();
 			fleet.nodes().forEach((node) -> node.with("--shop.audit=true"));
 			for (Build build : List.of(Build.PRESENT, Build.RELEASED)) {
 				for (ClusterProcess node : fleet.nodes()) {
-					replace(fleet, load, node, build);
+					replace(fleet, load, customers, node, build);
 					awaitMetadata(fleet);
-					awaitAnnouncements(fleet);
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
-					checkPause(fleet);
-					checkTopic(fleet);
+					checkHistory(fleet, node);
+					customers.awaitRounds();
 				}
+				resumeReminder(fleet.node(0));
 				awaitWork(build);
+				pauseReminder(fleet.node(0));
+				if (build == Build.PRESENT) {
+					checkSingletonNames(fleet.node(0));
+				}
 			}
 			ended = Instant.now();
+			customers.finish("update and rollback");
 			assertThat(load.finish()).isNotEmpty().filteredOn(RequestLoad.Outcome::isFailed).as("failed").isEmpty();
 		}
 		assertThat(this.witnessUsers).as("builds that have held the lease").containsExactly(Build.values());
@@ -122,36 +135,27 @@ class ReleasedUpdateIT {
 		List<ClusterProcess> nodes = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl));
-			this.builds.put(nodes.get(i), Build.RELEASED);
 		}
 		// While the first and the last node restart, both other nodes have the same
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));
 		nodes.forEach((node) -> node.withSeeds(this.seeds)
-			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY)
-			.with(this.announcements.arguments())
-			.with("--management.endpoints.web.exposure.include=health,cluster,metrics"));
+			.with("--clusterboot.quorum.mode=witness", "--shop.period=" + PERIOD.toSeconds(), "--shop.delay=" + DELAY));
 		return nodes;
 	}
 
-	private void replace(Fleet fleet, RequestLoad load, ClusterProcess node, Build build) throws IOException {
+	private void replace(Fleet fleet, RequestLoad load, Customers customers, ClusterProcess node, Build build)
+			throws IOException {
 		load.remove(node, BALANCER_DELAY);
-		this.announcements.onStopping(node);
-		node.signal("TERM");
-		assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).contains(143);
+		customers.stop(node);
 		if (this.seeds.contains(node)) {
 			awaitWitness(fleet.without(node));
 		}
 		this.shop.deploy(node, build);
-		this.builds.put(node, build);
 		node.start();
-		addWhenReady(load, node);
-		fleet.await(fleet.nodes(), TIMEOUT, "one cluster of 3", (report) -> report.isComplete(3));
-	}
-
-	private static void addWhenReady(RequestLoad load, ClusterProcess node) {
-		Fleet.until(node::isReady, TIMEOUT, () -> node + " is ready");
+		customers.add(node);
 		load.add(node);
+		fleet.await(fleet.nodes(), TIMEOUT, "one cluster of 3", (report) -> report.isComplete(3));
 	}
 
 	private void awaitWitness(List<ClusterProcess> candidates) {
@@ -160,29 +164,11 @@ class ReleasedUpdateIT {
 				.query("SELECT lease_owner FROM clusterboot_lease WHERE valid_until > CURRENT_TIMESTAMP");
 			List<Build> users = candidates.stream()
 				.filter((node) -> owners.stream().anyMatch((owner) -> owner.startsWith(node.address())))
-				.map(this.builds::get)
+				.map(this.shop::buildOf)
 				.toList();
 			this.witnessUsers.addAll(users);
 			return !users.isEmpty();
 		}, TIMEOUT, () -> "one of " + candidates + " holds the lease of the witness");
-	}
-
-	/**
-	 * The entry with the capabilities of a present node must reach the released nodes.
-	 * Only they show it among the metadata.
-	 */
-	private void awaitAnnouncements(Fleet fleet) {
-		for (ClusterProcess observer : fleet.nodes()) {
-			if (this.builds.get(observer) == Build.RELEASED) {
-				for (ClusterProcess member : fleet.nodes()) {
-					boolean announces = this.builds.get(member) == Build.PRESENT;
-					Fleet.until(
-							() -> announces == metadata(observer, member).stream()
-								.anyMatch((entry) -> entry.getKey().equals("clusterboot.supports")),
-							TIMEOUT, () -> "%s sees whether %s announces capabilities".formatted(observer, member));
-				}
-			}
-		}
 	}
 
 	/** Waits until all nodes see each entry that a node shows for itself. */
@@ -208,7 +194,7 @@ class ReleasedUpdateIT {
 		List<String> notices = new ArrayList<>();
 		for (ClusterProcess sender : fleet.nodes()) {
 			String notice = step + "-from-" + notices.size();
-			assertThat(Shop.send(sender, "PUT", "/notices/" + notice, "").statusCode()).as(notice).isEqualTo(200);
+			Shop.call(sender, "PUT", "/notices/" + notice);
 			notices.add(notice);
 		}
 		for (ClusterProcess node : fleet.nodes()) {
@@ -218,43 +204,60 @@ class ReleasedUpdateIT {
 		}
 	}
 
-	/** Updated nodes miss no message of a topic, and released nodes notice nothing. */
-	private void checkTopic(Fleet fleet) {
-		this.announcements.awaitDelivery(nodesOf(fleet, Build.PRESENT));
-		this.announcements.assertNoGap();
-		for (ClusterProcess node : nodesOf(fleet, Build.RELEASED)) {
-			assertThat(node.log()).as("log of %s", node).noneMatch(WARNING_ABOUT_MESSAGES.asPredicate());
-			assertThat(node.get("/actuator/metrics/clusterboot.messages.undelivered")
-				.orElseThrow()
-				.requiredAt("/measurements/0/value")
-				.asDouble()).as("undelivered messages of %s", node).isZero();
-		}
+	/** All nodes know all runs so far. A command at the new node then adds one. */
+	private void checkHistory(Fleet fleet, ClusterProcess started) {
+		fleet.nodes().forEach((node) -> awaitHistory(node, (runs) -> runs.containsAll(this.history)));
+		command(started, "run", "export");
+		this.history = awaitHistory(started,
+				(runs) -> runs.size() > this.history.size() && runs.containsAll(this.history));
 	}
 
-	private List<ClusterProcess> nodesOf(Fleet fleet, Build build) {
-		return fleet.nodes().stream().filter((node) -> this.builds.get(node) == build).toList();
+	/** Waits until the runs of the daily jobs have ended and meet a condition. */
+	private List<String> awaitHistory(ClusterProcess node, Predicate<List<String>> condition) {
+		AtomicReference<List<String>> last = new AtomicReference<>();
+		Fleet.until(() -> {
+			last.set(DAILY_JOBS.stream()
+				.flatMap((job) -> node.get("/actuator/cluster/jobs/" + job).stream())
+				.flatMap((job) -> job.path("runs").valueStream())
+				.filter((run) -> run.has("durationMillis"))
+				.map((run) -> FIELDS_OF_A_RUN.stream().map(run::path).toList().toString())
+				.toList());
+			return condition.test(last.get());
+		}, TIMEOUT, () -> "%s shows the expected runs after %s: %s".formatted(node, this.history, last));
+		return last.get();
 	}
 
-	/** A released member would run a paused job, so a pause needs all to be updated. */
-	private void checkPause(Fleet fleet) {
-		List<ClusterProcess> present = nodesOf(fleet, Build.PRESENT);
-		if (present.equals(fleet.nodes())) {
-			for (String operation : List.of("pause", "resume")) {
-				Fleet.until(() -> command(present.get(0), operation).statusCode() == 204, TIMEOUT,
-						() -> operation + " is accepted: " + command(present.get(0), operation).body());
-			}
-			return;
-		}
-		for (ClusterProcess node : present) {
-			HttpResponse<String> answer = command(node, "pause");
-			assertThat(answer.statusCode()).as(answer.body()).isEqualTo(409);
-			assertThat(answer.body()).contains("release");
-		}
+	private void pauseReminder(ClusterProcess node) {
+		command(node, "pause", "reminder");
+		this.remindersBeforePause = this.shop.done(Kind.REMINDER).size();
 	}
 
-	private static HttpResponse<String> command(ClusterProcess node, String operation) {
-		return Shop.send(node, "POST", "/actuator/cluster",
-				"{\"operation\":\"%s\",\"singleton\":\"inventory\"}".formatted(operation));
+	/** The pause has outlasted all nodes that have seen its command. */
+	private void resumeReminder(ClusterProcess node) {
+		// One run may have started before the pause.
+		assertThat(this.shop.done(Kind.REMINDER)).as("runs of the paused job")
+			.hasSizeLessThanOrEqualTo(this.remindersBeforePause + 1);
+		command(node, "resume", "reminder");
+		Fleet.until(() -> this.shop.done(Kind.REMINDER).size() > this.remindersBeforePause + 1, TIMEOUT,
+				() -> "runs of the resumed job");
+	}
+
+	/** Repeats a command, which is refused while its job has no owner. */
+	private static void command(ClusterProcess node, String operation, String job) {
+		AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
+		Fleet.until(() -> {
+			last.set(Shop.send(node, "POST", "/actuator/cluster",
+					"{\"operation\":\"%s\",\"singleton\":\"%s\"}".formatted(operation, job)));
+			return last.get().statusCode() == 204;
+		}, TIMEOUT, () -> "%s accepts %s %s: %s".formatted(node, operation, job, last.get().body()));
+	}
+
+	/** A checkpoint of the first release belongs to the singleton of the same name. */
+	private static void checkSingletonNames(ClusterProcess node) {
+		Set<String> names = FirstRelease.listing("singletons");
+		Fleet.until(() -> node.report()
+			.filter((report) -> report.json().path("singletons").findValuesAsString("name").containsAll(names))
+			.isPresent(), TIMEOUT, () -> node + " lists the singletons " + names);
 	}
 
 	/** Waits until the nodes of a build have run each cron job and held the lock. */

@@ -14,19 +14,22 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Nodes of {@code .ci/released-application}, each with the libraries of one
  * {@link Build}, and the journal of their work.
  */
 final class Shop {
-
-	private static final Path TEST_CLASSES = Path.of("target", "test-classes").toAbsolutePath();
 
 	private static final HttpClient client = HttpClient.newHttpClient();
 
@@ -36,9 +39,21 @@ final class Shop {
 
 	private final Map<ClusterProcess, Path> launchers = new HashMap<>();
 
+	private final Map<ClusterProcess, Build> builds = new ConcurrentHashMap<>();
+
 	Shop(Path directory) throws IOException {
 		this.directory = directory;
 		this.journal = Files.createFile(directory.resolve("journal"));
+		Files.createFile(file("sales"));
+	}
+
+	/** Returns a file that all nodes share. */
+	Path file(String name) {
+		return this.directory.resolve(name);
+	}
+
+	Build buildOf(ClusterProcess node) {
+		return this.builds.get(node);
 	}
 
 	/** Creates a node without a database. The name is used for its log. */
@@ -58,23 +73,29 @@ final class Shop {
 		ClusterProcess node = new ClusterProcess("shop-" + name, launcher, List.of("-Xmx128m"));
 		this.launchers.put(node, launcher);
 		deploy(node, build);
-		return node.with("--shop.journal=" + this.journal);
+		return node.with("--shop.directory=" + this.directory);
 	}
 
 	/** Sets the build for the next starts of a node that does not run. */
 	void deploy(ClusterProcess node, Build build) throws IOException {
-		// The application is compiled against the release, which has no topics.
-		node.withEnvironment(
-				Map.of("SPRING_MAIN_SOURCES", (build == Build.PRESENT) ? TopicAnnouncer.class.getName() : ""));
+		this.builds.put(node, build);
 		Manifest manifest = new Manifest();
 		Attributes attributes = manifest.getMainAttributes();
 		attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
 		attributes.put(Attributes.Name.MAIN_CLASS, "com.example.shop.ShopApplication");
 		attributes.put(Attributes.Name.CLASS_PATH,
-				Stream.concat(build.applicationClassPath().stream(), Stream.of(TEST_CLASSES))
+				build.applicationClassPath()
+					.stream()
 					.map((jar) -> jar.toUri().toString())
 					.collect(Collectors.joining(" ")));
 		new JarOutputStream(Files.newOutputStream(this.launchers.get(node)), manifest).close();
+	}
+
+	/** Sends a request without a body, which must succeed, and returns the answer. */
+	static JsonNode call(ClusterProcess node, String method, String path) {
+		HttpResponse<String> response = send(node, method, path, "");
+		assertThat(response.statusCode()).as("%s %s at %s: %s", method, path, node, response.body()).isEqualTo(200);
+		return JsonMapper.shared().readTree(response.body());
 	}
 
 	/** Sends a request with a JSON body, which may be empty. */
@@ -97,7 +118,7 @@ final class Shop {
 				.map((line) -> line.split(" "))
 				.filter((fields) -> Kind.valueOf(fields[0]) == kind)
 				.map((fields) -> new Work(Instant.parse(fields[1]), Instant.parse(fields[2]), Long.parseLong(fields[3]),
-						Path.of(URI.create(fields[4]))))
+						fields[4]))
 				.sorted(Comparator.comparing(Work::start))
 				.toList();
 		}
@@ -121,6 +142,9 @@ final class Shop {
 		/** A job with the fixed delay {@code shop.delay}, on the same nodes. */
 		DELAYED,
 
+		/** A job that is due each second, on the same nodes. */
+		REMINDER,
+
 		/** A job that runs at its first start, and then once a day. */
 		INVENTORY,
 
@@ -138,12 +162,13 @@ final class Shop {
 	 * @param start when it started
 	 * @param end when it ended
 	 * @param token the fencing token of the lock; 0 for a job
-	 * @param api the jar from which the node has loaded the API of Cluster Boot
+	 * @param api the URL of the jar from which the node has loaded the API of Cluster
+	 * Boot
 	 */
-	record Work(Instant start, Instant end, long token, Path api) {
+	record Work(Instant start, Instant end, long token, String api) {
 
 		Build build() {
-			return Stream.of(Build.values()).filter((build) -> build.jars().contains(this.api)).findAny().orElseThrow();
+			return Build.of(this.api);
 		}
 
 	}

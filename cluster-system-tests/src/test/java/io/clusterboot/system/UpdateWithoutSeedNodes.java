@@ -1,6 +1,7 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,9 +15,9 @@ import io.clusterboot.system.Shop.Work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The part of {@link ReleasedUpdateIT} in which PostgreSQL is the witness of three
- * replicas without seed nodes, on hosts of their own. Each step replaces the leader if it
- * has the other build, so that each build succeeds the other one.
+ * The part of {@link ReleasedUpdateIT} in which three replicas on hosts of their own have
+ * only a secret and {@code clusterboot.contact-points.jdbc}. Each step replaces the
+ * leader if it has the other build, so that each build succeeds the other one.
  */
 final class UpdateWithoutSeedNodes {
 
@@ -24,6 +25,11 @@ final class UpdateWithoutSeedNodes {
 
 	/** The default of {@code shop.period}. */
 	private static final Duration PERIOD = Duration.ofSeconds(3);
+
+	/** A leader that does not understand a hand-over lets free locks wait for 8 s. */
+	private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+
+	private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
 	private final Shop shop;
 
@@ -34,14 +40,22 @@ final class UpdateWithoutSeedNodes {
 	void run() throws IOException, InterruptedException {
 		try (Network network = Network.create(3);
 				PostgresServer server = PostgresServer.start(network.machine().address()).orElseThrow();
-				Fleet fleet = new Fleet(nodes(network, server.url()))) {
+				Fleet fleet = new Fleet(nodes(network, server.url()));
+				Customers customers = new Customers(this.shop)) {
 			fleet.startAndAgree();
+			fleet.nodes().forEach(customers::add);
+			customers.start();
 			awaitWork();
-			replaceAll(fleet, Build.PRESENT);
-			assertThat(new Database(server.url()).query("SELECT lease_name FROM clusterboot_lease_entry"))
-				.as("rows with deputies")
-				.hasSize(1);
-			replaceAll(fleet, Build.RELEASED);
+			Path secret = Files.writeString(this.shop.file("secret"), SECRET);
+			for (Build build : List.of(Build.PRESENT, Build.RELEASED)) {
+				replaceAll(fleet, customers, build);
+				assertThat(new Database(server.url()).query("SELECT lease_name FROM clusterboot_lease_entry"))
+					.as("rows with deputies")
+					.hasSize(1);
+				new Clusterctl(build.other()).succeed("members --node %s --cluster-name processes --secret-file %s"
+					.formatted(fleet.node(0).address(), secret));
+			}
+			customers.finish("update and rollback without seed nodes");
 		}
 		List<Work> holds = this.shop.done(Kind.LOCK);
 		assertThat(holds).extracting(Work::build).containsSubsequence(Build.RELEASED, Build.PRESENT, Build.RELEASED);
@@ -54,8 +68,8 @@ final class UpdateWithoutSeedNodes {
 		for (int i = 1; i < holds.size(); i++) {
 			longest = Math.max(longest, Duration.between(holds.get(i - 1).end(), holds.get(i).start()).toMillis());
 		}
-		Fleet.printMeasurement("update and rollback without seed nodes, longest wait for the lock",
-				Duration.ofMillis(longest), Duration.ofSeconds(8));
+		Fleet.assertWithin("update and rollback without seed nodes, longest wait for the lock",
+				Duration.ofMillis(longest), LONGEST_WAIT);
 	}
 
 	private List<ClusterProcess> nodes(Network network, String databaseUrl) throws IOException {
@@ -63,12 +77,12 @@ final class UpdateWithoutSeedNodes {
 		for (int i = 0; i < network.size(); i++) {
 			nodes.add(this.shop.node("seedless-" + i, Build.RELEASED, databaseUrl).on(network.host(i)));
 		}
-		String addresses = String.join(",", nodes.stream().map(ClusterProcess::address).toList());
-		nodes.forEach((node) -> node.with("--clusterboot.quorum.mode=witness", "--shop.contact-points=" + addresses));
+		nodes.forEach((node) -> node.with("--clusterboot.contact-points.jdbc=true",
+				"--clusterboot.security.secret=" + SECRET));
 		return nodes;
 	}
 
-	private void replaceAll(Fleet fleet, Build build) throws IOException {
+	private void replaceAll(Fleet fleet, Customers customers, Build build) throws IOException {
 		List<ClusterProcess> remaining = new ArrayList<>(fleet.nodes());
 		while (!remaining.isEmpty()) {
 			String leader = remaining.get(0).report().map(ClusterReport::leader).orElse("");
@@ -77,11 +91,12 @@ final class UpdateWithoutSeedNodes {
 				.findFirst()
 				.orElse(remaining.get(0));
 			remaining.remove(node);
-			node.signal("TERM");
-			assertThat(node.awaitExit(TIMEOUT)).as("exit code of %s", node).contains(143);
+			customers.stop(node);
 			this.shop.deploy(node, build);
 			node.start();
+			customers.add(node);
 			fleet.await(fleet.nodes(), TIMEOUT, "one cluster of 3", (report) -> report.isComplete(3));
+			customers.awaitRounds();
 			awaitWork();
 		}
 	}

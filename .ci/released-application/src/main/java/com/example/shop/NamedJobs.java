@@ -56,6 +56,12 @@ class NamedJobs {
 			this.work.done("DELAYED");
 		}
 
+		@Scheduled(cron = "* * * * * *")
+		@OnOneMember("reminder")
+		void remind() throws IOException {
+			this.work.done("REMINDER");
+		}
+
 	}
 
 	@OnOneMember

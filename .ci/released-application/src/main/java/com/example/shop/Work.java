@@ -24,13 +24,18 @@ import org.springframework.stereotype.Component;
 @Component
 class Work {
 
+	static final String API = Cluster.class.getProtectionDomain().getCodeSource().getLocation().toString();
+
 	private final ClusterLocks locks;
 
 	private final Path journal;
 
-	Work(ClusterLocks locks, @Value("${shop.journal}") String journal) {
+	private final Duration hold;
+
+	Work(ClusterLocks locks, @Value("${shop.directory}") String directory, @Value("${shop.hold:200ms}") Duration hold) {
 		this.locks = locks;
-		this.journal = Path.of(journal);
+		this.journal = Path.of(directory, "journal");
+		this.hold = hold;
 	}
 
 	@Scheduled(cron = "0/${shop.period:3} * * * * *")
@@ -46,12 +51,19 @@ class Work {
 		done("INVENTORY");
 	}
 
+	/** Gives the history of the jobs a failure. */
+	@Scheduled(fixedDelayString = "24h")
+	@OnOneMember(value = "export", role = "pricing")
+	void export() throws IOException {
+		throw new IOException("No space left on device");
+	}
+
 	@Scheduled(fixedDelay = 10)
 	void useLock() throws IOException, InterruptedException {
 		try (ClusterLock lock = this.locks.tryAcquire("till", Duration.ofSeconds(1))) {
 			if (lock != null) {
 				Instant start = Instant.now();
-				Thread.sleep(200);
+				Thread.sleep(this.hold.toMillis());
 				append("LOCK", start, lock.token());
 			}
 		}
@@ -62,8 +74,7 @@ class Work {
 	}
 
 	private void append(String kind, Instant start, long token) throws IOException {
-		String line = "%s %s %s %d %s%n".formatted(kind, start, Instant.now(), token,
-				Cluster.class.getProtectionDomain().getCodeSource().getLocation());
+		String line = "%s %s %s %d %s%n".formatted(kind, start, Instant.now(), token, API);
 		Files.writeString(this.journal, line, StandardOpenOption.APPEND);
 	}
 
