@@ -38,9 +38,6 @@ public final class Fleet implements AutoCloseable {
 	/** Many processes on few cores start slowly. */
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
-	/** A start of other processes can delay a node by several seconds. */
-	private static final Duration BUSY_MACHINE_ALLOWANCE = Duration.ofSeconds(10);
-
 	private final List<ClusterProcess> nodes;
 
 	private final ExecutorService watchers = Executors.newCachedThreadPool();
@@ -161,16 +158,6 @@ public final class Fleet implements AutoCloseable {
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	/**
-	 * Prints a measured time, and fails if it is longer than a busy machine explains.
-	 * @param expected the longest time on a quiet machine
-	 */
-	public static void printMeasurement(String what, Duration taken, Duration expected) {
-		Duration limit = expected.multipliedBy(2).plus(BUSY_MACHINE_ALLOWANCE);
-		System.out.printf("measured: %s: %d ms (limit: %d ms)%n", what, taken.toMillis(), limit.toMillis());
-		assertThat(taken).as(what).isLessThanOrEqualTo(limit);
 	}
 
 	/**
