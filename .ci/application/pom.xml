@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- An application as users write it. ../boot-versions fills in the versions and runs it. -->
+	<!-- An application as users write it. ../boot-versions fills in the words in capitals, keeps the directory of one variant in src, and runs it. -->
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
@@ -10,15 +10,8 @@
 		<relativePath/>
 	</parent>
 	<groupId>com.example</groupId>
-	<artifactId>shop</artifactId>
+	<artifactId>CASE</artifactId>
 	<version>1.0</version>
-
-	<properties>
-		<!-- Selects a profile, and a directory in src with further sources. -->
-		<variant>plain</variant>
-		<!-- The web framework of the variant jackson2. -->
-		<web>webmvc</web>
-	</properties>
 
 	<dependencies>
 		<dependency>
@@ -29,16 +22,22 @@
 	</dependencies>
 
 	<build>
+		<finalName>shop</finalName>
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<compileSourceRoots>
-						<root>${project.basedir}/src/main/java</root>
-						<root>${project.basedir}/src/${variant}/java</root>
-					</compileSourceRoots>
-				</configuration>
+				<executions>
+					<execution>
+						<id>default-compile</id>
+						<configuration>
+							<compileSourceRoots>
+								<root>${project.basedir}/src/main/java</root>
+								<root>${project.basedir}/src/VARIANT/java</root>
+							</compileSourceRoots>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
@@ -49,18 +48,54 @@
 
 	<profiles>
 		<profile>
+			<!-- The features that need more than the starter, and the test of the internals of Spring. -->
+			<id>libraries</id>
+			<activation>
+				<file>
+					<exists>${basedir}/src/libraries</exists>
+				</file>
+			</activation>
+			<dependencies>
+				<dependency>
+					<groupId>javax.cache</groupId>
+					<artifactId>cache-api</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework</groupId>
+					<artifactId>spring-context-support</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-integration</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-websocket</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.assertj</groupId>
+					<artifactId>assertj-core</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.junit.jupiter</groupId>
+					<artifactId>junit-jupiter</artifactId>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
+		<profile>
 			<!-- A web application that uses Jackson 2 in place of Jackson 3. -->
 			<id>jackson2</id>
 			<activation>
-				<property>
-					<name>variant</name>
-					<value>jackson2</value>
-				</property>
+				<file>
+					<exists>${basedir}/src/jackson2</exists>
+				</file>
 			</activation>
 			<dependencies>
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
-					<artifactId>spring-boot-starter-${web}</artifactId>
+					<artifactId>spring-boot-starter-WEB_FRAMEWORK</artifactId>
 					<exclusions>
 						<exclusion>
 							<groupId>org.springframework.boot</groupId>
@@ -82,10 +117,9 @@
 			<!-- Spring Boot 4.0 has no starters for gRPC. Its applications use those of Spring gRPC 1.0. -->
 			<id>grpc</id>
 			<activation>
-				<property>
-					<name>variant</name>
-					<value>grpc</value>
-				</property>
+				<file>
+					<exists>${basedir}/src/grpc</exists>
+				</file>
 			</activation>
 			<dependencyManagement>
 				<dependencies>

@@ -1,5 +1,6 @@
 /**
- * An application with only the starter. It prints what {@code .ci/boot-versions} checks.
+ * An application that uses each feature once. It prints what {@code .ci/boot-versions}
+ * checks.
  */
 @NullMarked
 package com.example.shop;
