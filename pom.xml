@@ -503,8 +503,8 @@
 			<!-- The versions that belong together; see docs/reference/versions.md. -->
 			<id>boot-4.2</id>
 			<properties>
-				<spring-boot.version>4.2.0</spring-boot.version>
-				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
+				<spring-boot.version>4.2.1</spring-boot.version>
+				<spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
 			</properties>
 		</profile>
 	</profiles>
