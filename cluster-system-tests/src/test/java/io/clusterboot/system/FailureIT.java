@@ -99,8 +99,8 @@ class FailureIT {
 		leaving.signal("TERM");
 		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
 				(report) -> report.member(leaving.address()).isEmpty());
-		Fleet.assertWithin("terminated, removed by all others", removed, LEAVE.plus(Fleet.ALLOWANCE));
 		assertExits(leaving);
+		Fleet.assertWithin("terminated, removed by all others", removed, LEAVE.plus(Fleet.ALLOWANCE));
 		fleet.awaitCluster(others, TIMEOUT);
 		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
 		assertNoOtherMemberWasReported(others, leaving);
@@ -117,9 +117,9 @@ class FailureIT {
 		leaving.signal("TERM");
 		Duration removed = fleet.await(others, TIMEOUT, leaving + " is removed",
 				(report) -> report.member(leaving.address()).isEmpty());
+		assertExits(leaving);
 		Fleet.assertWithin("terminated while another one is frozen, removed by the three others", removed,
 				LEAVE.plus(Fleet.ALLOWANCE));
-		assertExits(leaving);
 		assertLoggedEvents(others, leaving, List.of("LEAVING", "EXITING", "REMOVED"));
 		frozen.signal("CONT");
 		fleet.awaitCluster(fleet.without(leaving), TIMEOUT);
