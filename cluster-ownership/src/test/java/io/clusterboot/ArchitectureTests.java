@@ -26,8 +26,8 @@ class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
 	private static final Map<String, List<String>> USES = Map.of("ownership", List.of(), "internal.ownership",
-			List.of("internal.election", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"), "entities",
-			List.of(), "internal.entities.protocol", List.of("messaging"), "internal.entities",
+			List.of("internal.election", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
+			"entities", List.of(), "internal.entities.protocol", List.of("messaging"), "internal.entities",
 			List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.messaging",
 					"internal.ownership", "internal.runtime", "messaging"),
 			"internal.assembly",
