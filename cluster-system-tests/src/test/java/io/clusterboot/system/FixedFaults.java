@@ -125,8 +125,8 @@ final class FixedFaults {
 	}
 
 	/**
-	 * Begins a fault, and returns when the other replicas have taken over the lock and
-	 * the entities of its victim. Their own work must continue.
+	 * Begins a fault, and returns when the other replicas have taken over the work of its
+	 * victim. Their own work must continue.
 	 */
 	private Fault replace(String state, ClusterProcess victim, Function<ClusterProcess, Fault> fault) {
 		this.bank.awaitShare(victim);
@@ -143,6 +143,9 @@ final class FixedFaults {
 		assertInTime(what + ", until its entities answer", untilService, promised.plusSeconds(2));
 		assertInTime(what + ", until its lock passes on",
 				Duration.between(start, this.deployment.awaitWork(key, start)), promised);
+		Instant run = this.deployment.awaitWork(Workload.REPORT, Instant.now());
+		assertInTime(what + ", longest pause of a job",
+				this.deployment.history().longestGap(Workload.REPORT, start, run), promised);
 		assertThat(this.deployment.history().interruptedSince(start)).map(Work::process)
 			.as("processes with interrupted work when %s", what)
 			.doesNotContainAnyElementsOf(others.stream().map(ClusterProcess::pid).toList());

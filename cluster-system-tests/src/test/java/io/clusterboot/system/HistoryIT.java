@@ -21,14 +21,17 @@ class HistoryIT {
 
 	@Test
 	@Tag("slow")
+	@Tag("history")
 	void eachPromiseHoldsUnderEachFault() {
 		inEachTopology("history", (deployment, promises) -> {
 			FixedFaults faults = new FixedFaults(deployment, promises);
 			faults.cut(deployment.leader());
-			faults.freeze(deployment.follower());
+			ClusterProcess jobOwner = deployment.owner(Workload.REMINDERS);
+			boolean leads = jobOwner.equals(deployment.leader());
+			faults.freeze(jobOwner);
 			faults.kill(deployment.leader(), (node) -> deployment.killBehindProxy(node, false));
 			faults.reject(deployment.follower());
-			faults.freeze(deployment.leader());
+			faults.freeze(leads ? deployment.follower() : deployment.leader());
 			faults.kill(deployment.follower(), deployment::kill);
 			faults.stopDatabase();
 			faults.disturb(deployment.follower());
