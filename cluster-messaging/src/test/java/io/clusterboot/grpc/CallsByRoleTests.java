@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests gRPC calls to members by role, with real nodes and real gRPC servers.
  */
+@Tag("slow")
 class CallsByRoleTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -141,7 +142,6 @@ class CallsByRoleTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anUnreachableMemberGetsNoCallsAlthoughItsServerStillRuns() {
 		this.caller.join();
 		member("one", "pricing");

@@ -9,6 +9,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Group;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.Mockito;
@@ -23,6 +24,7 @@ import static org.mockito.BDDMockito.given;
  * Tests for {@link AgreementMonitor}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class AgreementMonitorTests {
 
 	private final Cluster cluster = Mockito.mock();

@@ -3,6 +3,7 @@ package io.clusterboot.sample;
 import io.clusterboot.sample.quotes.Pricing;
 import io.clusterboot.sample.quotes.Quote;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -24,6 +25,7 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.reso
 /**
  * Tests that a native image of the sample can call its services and listeners.
  */
+@Tag("slow")
 class SampleRuntimeHintsTests {
 
 	private static final RuntimeHints hints = new RuntimeHints();

@@ -51,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * properties and starts no node.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class LegacyPrefixApplicationListenerTests {
 
 	private static final String SEEDS = "--cluster.seed-nodes=a:1,b:2";
@@ -87,7 +88,6 @@ class LegacyPrefixApplicationListenerTests {
 			"SPRING_APPLICATION_JSON={\"cluster\":{\"seed-nodes\":[\"a:1\",\"b:2\"]}}",
 			"--cluster.seed-nodes[0].host=a --cluster.seed-nodes[0].port=1 --cluster.seed-nodes[1]=b:2",
 			"--cluster.seed-nodes=a:1,b:2 CLUSTER_SEEDNODES_0=c:3 CLUSTER_SEEDNODES_1=d:4 CLUSTER_SEEDNODES_2=e:5" })
-	@Tag("slow")
 	void seedNodesApplyInEachForm(String settings, CapturedOutput output) {
 		assertThat(properties(settings.split(" ")).seedNodes()).isEqualTo(ADDRESSES);
 		assertThat(output.getAll()).containsOnlyOnce(DEPRECATED).doesNotContain(IGNORED, "no counterpart");

@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the meters and events of messages.
  */
+@Tag("slow")
 class MessagingMetricsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -90,7 +91,6 @@ class MessagingMetricsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void publishesTheLoadOfOtherMembers() {
 		TwoNodes.run(node(this.sender), node(this.receiver), (one, two) -> {
 			NodeId other = two.getBean(Cluster.class).self();
