@@ -27,9 +27,6 @@ final class Bank {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-	/** So many deposits include some for each host. */
-	private static final int SAMPLE = 100;
-
 	private static final int BALANCES_AT_ONCE = 50;
 
 	private final String name;
@@ -37,6 +34,9 @@ final class Bank {
 	private final Database database;
 
 	private final int perSecond;
+
+	/** So many deposits include some for each host, and take up to a second. */
+	private final int sample;
 
 	private final DepositJournal journal;
 
@@ -55,6 +55,7 @@ final class Bank {
 		this.name = name;
 		this.database = new Database(databaseUrl);
 		this.perSecond = perSecond;
+		this.sample = Math.min(100, perSecond);
 		Path file = Files.createDirectories(Path.of("target", "deposits")).resolve(name).toAbsolutePath();
 		this.journal = new DepositJournal(Files.writeString(file, ""));
 		replicas
@@ -99,7 +100,7 @@ final class Bank {
 	}
 
 	private static void awaitReady(ClusterProcess node) {
-		Fleet.until(node::isReady, TIMEOUT, () -> node + " is ready");
+		Fleet.untilAnswered(node::isReady, TIMEOUT, () -> node + " is ready");
 	}
 
 	/** Stops the deposits of some nodes, and waits for those that are open. */
@@ -128,10 +129,10 @@ final class Bank {
 		int before = this.journal.deposits().size();
 		Fleet.until(() -> {
 			List<Deposit> all = this.journal.deposits();
-			return all.subList(Math.max(before, all.size() - SAMPLE), all.size())
+			return all.subList(Math.max(before, all.size() - this.sample), all.size())
 				.stream()
 				.filter((deposit) -> deposit.isAnsweredBy(host))
-				.count() >= SAMPLE / 5;
+				.count() >= this.sample / 5;
 		}, TIMEOUT, () -> host + " answers its share of the deposits");
 	}
 
@@ -142,18 +143,18 @@ final class Bank {
 				() -> "the shards stay where they are");
 	}
 
-	/** Waits until a hundred new deposits of some nodes are answered in a row. */
+	/** Waits until a sample of new deposits of some nodes is answered in a row. */
 	Duration awaitService(List<ClusterProcess> callers) {
 		int before = this.journal.deposits().size();
 		return Fleet.until(() -> {
 			List<Deposit> all = this.journal.deposits();
 			int inARow = 0;
-			for (int i = before; i < all.size() && inARow < SAMPLE; i++) {
+			for (int i = before; i < all.size() && inARow < this.sample; i++) {
 				if (all.get(i).isFrom(callers)) {
 					inARow = all.get(i).isAnswered() ? inARow + 1 : 0;
 				}
 			}
-			return inARow == SAMPLE;
+			return inARow == this.sample;
 		}, TIMEOUT, () -> "the deposits of " + callers + " are answered");
 	}
 

@@ -44,6 +44,9 @@ final class Defaults {
 	/** A call that is sent to a dead address waits for this time. */
 	static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
+	/** A call of an entity that no host answers waits for this time. */
+	static final Duration ENTITY_TIMEOUT = Duration.ofSeconds(15);
+
 	private Defaults() {
 	}
 

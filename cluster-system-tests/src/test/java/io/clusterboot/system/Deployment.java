@@ -121,7 +121,7 @@ final class Deployment implements AutoCloseable {
 	void recover() {
 		try {
 			nodes().stream().filter((node) -> !node.isAlive()).toList().forEach(ClusterProcess::start);
-			Fleet.until(this::isOneCluster, TIMEOUT, () -> "one cluster with a leader: "
+			Fleet.untilAnswered(this::isOneCluster, TIMEOUT, () -> "one cluster with a leader: "
 					+ nodes().stream().map((node) -> node.report().map(ClusterReport::json)).toList());
 			Instant now = Instant.now();
 			List<String> keys = List.of(Workload.TILL, Workload.REPORT);

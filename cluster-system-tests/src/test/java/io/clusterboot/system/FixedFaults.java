@@ -75,7 +75,7 @@ final class FixedFaults {
 						.stream()
 						.anyMatch((deposit) -> deposit.outcome() == Outcome.NOT_HANDLED
 								&& deposit.end().isAfter(replaced)),
-					Deployment.TIMEOUT, () -> "a call fails as not handled");
+					Defaults.ENTITY_TIMEOUT.multipliedBy(3), () -> "a call fails as not handled");
 			cut.end();
 		});
 	}

@@ -140,6 +140,13 @@ public final class Fleet implements AutoCloseable {
 		return until(condition, System.nanoTime(), POLL_INTERVAL_MILLIS, timeout, what);
 	}
 
+	/**
+	 * The same for a condition that asks the nodes, which it therefore checks less often.
+	 */
+	static Duration untilAnswered(BooleanSupplier condition, Duration timeout, Supplier<String> what) {
+		return until(condition, System.nanoTime(), REQUEST_INTERVAL_MILLIS, timeout, what);
+	}
+
 	private static Duration until(BooleanSupplier condition, long start, long intervalMillis, Duration timeout,
 			Supplier<String> what) {
 		while (!condition.getAsBoolean()) {

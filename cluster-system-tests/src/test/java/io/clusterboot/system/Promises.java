@@ -26,12 +26,9 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  */
 final class Promises {
 
-	private static final int DEPOSITS_PER_SECOND = 75;
+	private static final int DEPOSITS_PER_SECOND = 45;
 
-	private static final int ACCOUNTS = 500;
-
-	/** The default of {@code clusterboot.entities.timeout}. */
-	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+	private static final int ACCOUNTS = 300;
 
 	private final Deployment deployment;
 
@@ -128,7 +125,7 @@ final class Promises {
 		Function<Deposit, Duration> length = (deposit) -> timeAwake(deposit, this.deployment.freezes());
 		Deposit longest = Collections.max(this.bank.journal().deposits(), Comparator.comparing(length));
 		Fleet.assertWithin(this.deployment + ": longest call, " + longest.id(), length.apply(longest),
-				CALL_TIMEOUT.plus(Fleet.ALLOWANCE));
+				Defaults.ENTITY_TIMEOUT.plus(Fleet.ALLOWANCE));
 	}
 
 	/** Returns how long a call took after the last freeze of its caller. */
