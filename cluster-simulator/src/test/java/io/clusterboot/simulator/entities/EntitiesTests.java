@@ -129,7 +129,8 @@ class EntitiesTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
+	@Tag("turn-entities")
 	void fiftyHostsConverge() {
 		forSeeds(1, 50, () -> {
 			this.cluster.node(7).crash();
