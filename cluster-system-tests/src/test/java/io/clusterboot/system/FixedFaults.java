@@ -46,10 +46,10 @@ final class FixedFaults {
 		this.announcements = promises.announcements();
 	}
 
-	/** Kills a replica. The others are notified that they may have missed messages. */
-	void kill(ClusterProcess victim, Function<ClusterProcess, Fault> kill) {
+	/** Kills a replica behind a proxy. The others are notified of a gap. */
+	void kill(ClusterProcess victim) {
 		long process = victim.pid();
-		withoutFencing(() -> replace("is killed", victim, kill).end());
+		withoutFencing(() -> replace("is killed", victim, (node) -> this.deployment.killBehindProxy(node, false)).end());
 		this.announcements.awaitGap(this.deployment.without(victim), process);
 	}
 

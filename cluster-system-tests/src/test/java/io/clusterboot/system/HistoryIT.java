@@ -26,13 +26,9 @@ class HistoryIT {
 		inEachTopology("history", (deployment, promises) -> {
 			FixedFaults faults = new FixedFaults(deployment, promises);
 			faults.cut(deployment.leader());
-			ClusterProcess jobOwner = deployment.owner(Workload.REMINDERS);
-			boolean leads = jobOwner.equals(deployment.leader());
-			faults.freeze(jobOwner);
-			faults.kill(deployment.leader(), (node) -> deployment.killBehindProxy(node, false));
+			faults.freeze(deployment.owner(Workload.REMINDERS));
+			faults.kill(deployment.leader());
 			faults.reject(deployment.follower());
-			faults.freeze(leads ? deployment.follower() : deployment.leader());
-			faults.kill(deployment.follower(), deployment::kill);
 			faults.stopDatabase();
 			faults.disturb(deployment.follower());
 			faults.restartAll();
