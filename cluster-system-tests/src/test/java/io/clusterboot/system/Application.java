@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -46,13 +48,23 @@ enum Application {
 		Path directory = EXTRACTED.resolve(this.module);
 		Path jar = directory.resolve(this.module + ".jar");
 		Path archive = directory.resolve("classes.jsa");
-		Path stamp = directory.resolve("built-" + jar().toFile().lastModified());
+		Path stamp = directory.resolve("built-" + checksum());
 		extraction.run(() -> {
 			if (!Files.exists(stamp)) {
 				prepare(jar, archive, stamp);
 			}
 		});
 		return new ClusterProcess(name, jar, List.of(this.heap, "-XX:SharedArchiveFile=" + archive));
+	}
+
+	/** Each build gives the jar the same time of modification. */
+	private int checksum() {
+		try (ZipFile zip = new ZipFile(jar().toFile())) {
+			return zip.stream().map(ZipEntry::getCrc).toList().hashCode();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private void prepare(Path jar, Path archive, Path stamp) {
