@@ -82,7 +82,7 @@ final class JobRuns {
 			.toList();
 	}
 
-	static List<Instant> starts(ClusterProcess node) {
+	private static List<Instant> starts(ClusterProcess node) {
 		return reports(node).map((report) -> Instant.parse(report.group(1))).toList();
 	}
 

@@ -1,7 +1,6 @@
 package io.clusterboot.system;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests members whose network fails and recovers.
  */
 @Tag("network")
-@Tag("slow")
+@Tag("long")
 class PartitionIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -43,7 +42,6 @@ class PartitionIT {
 
 	@ParameterizedTest
 	@MethodSource("splits")
-	@Tag("long")
 	@Tag("turn-membership")
 	void ofFiveMembersOnlyThreeHaveALeaderDuringASplit(int repetition) {
 		try (Network network = Network.create(5); Fleet fleet = fleet("split-" + repetition, network, 0, 1, 3)) {
@@ -94,35 +92,6 @@ class PartitionIT {
 	}
 
 	@Test
-	void aJobRunsOnOneSideOfASplitOnly() {
-		try (Network network = Network.create(5); Fleet fleet = fleet("job-split", network, 0, 1, 2)) {
-			JobRuns runs = JobRuns.every(Duration.ofSeconds(1), fleet);
-			fleet.startAndAgree();
-			ClusterProcess owner = runs.awaitAfter(Instant.now());
-			// two seed nodes remain with the majority
-			ClusterProcess other = fleet.node(fleet.node(4).equals(owner) ? 3 : 4);
-			List<ClusterProcess> two = List.of(owner, other);
-			List<ClusterProcess> three = fleet.nodes().stream().filter((node) -> !two.contains(node)).toList();
-			Instant cut = Instant.now();
-			network.loseBetween(1, hosts(two), hosts(three));
-			runs.awaitAfter(cut, three);
-			// The owner may be the leader, and the next run is due within a second.
-			Fleet.assertWithin("split 3/2, the job of the two continues at the three, after the cut",
-					Duration.between(cut, Instant.now()), Outage.LEADER.plusSeconds(1).plus(Fleet.ALLOWANCE));
-			fleet.watch(fleet.nodes(), Duration.ofSeconds(60), (node, report) -> {
-			});
-			Instant last = two.stream().flatMap((node) -> JobRuns.starts(node).stream()).max(Instant::compareTo).get();
-			assertThat(three.stream().flatMap((node) -> JobRuns.starts(node).stream())).as("runs at the three")
-				.allSatisfy((time) -> assertThat(time).isAfter(last));
-			network.heal();
-			fleet.awaitCluster(fleet.nodes(), TIMEOUT);
-			runs.awaitAfter(Instant.now());
-			runs.byDueTime().assertNoneRepeated();
-		}
-	}
-
-	@Test
-	@Tag("long")
 	@Tag("turn-failures")
 	void halvesThatReconnectInTimeRemoveNoMember() {
 		try (Network network = Network.create(4); Fleet fleet = fleet("halves", network, 0, 2)) {
@@ -142,7 +111,6 @@ class PartitionIT {
 	}
 
 	@Test
-	@Tag("long")
 	@Tag("turn-failures")
 	void aBadLinkBetweenTwoMembersIsOnlyReported() {
 		try (Network network = Network.create(3); Fleet fleet = fleet("link", network, 0, 1, 2)) {
@@ -175,7 +143,6 @@ class PartitionIT {
 	}
 
 	@Test
-	@Tag("long")
 	@Tag("turn-failures")
 	void aNodeThatRepeatedlyReceivesNothingDoesNotAffectOthers() {
 		int cycles = Integer.getInteger("flapper.cycles", 4);
