@@ -13,7 +13,7 @@
 
 	<properties>
 		<japicmp.version>0.27.0</japicmp.version>
-		<processes.forkCount>3</processes.forkCount>
+		<processes.forkCount>0.5C</processes.forkCount>
 	</properties>
 
 	<dependencies>
@@ -119,7 +119,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
-					<!-- These tests mostly wait. -Dprocesses.forkCount=1 runs them one at a time, for measurements. -->
+					<!-- A class keeps two cores busy while its processes start, which would break the limits of time in another one. -->
 					<forkCount>${processes.forkCount}</forkCount>
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 					<excludes>

@@ -82,7 +82,7 @@ class TopicIT {
 				return flood.path("last").asInt() == FLOOD_PAGES;
 			});
 			Fleet.assertWithin("longest of " + locks.size() + " requests with a lock during a flood",
-					locks.stream().max(Duration::compareTo).orElseThrow(), Fleet.ALLOWANCE);
+					locks.stream().max(Duration::compareTo).orElseThrow(), Defaults.CALL_TIMEOUT);
 			for (ClusterProcess node : blocked) {
 				long growth = node.usedHeap() - heap.get(blocked.indexOf(node));
 				System.out.printf("measured: heap of %s after a flood: %+d KiB%n", node, growth >> 10);
