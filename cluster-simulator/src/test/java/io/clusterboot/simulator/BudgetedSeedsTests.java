@@ -31,7 +31,7 @@ class BudgetedSeedsTests {
 
 	private static final long FIRST = Long.getLong("simulator.first-seed", 1);
 
-	/** If set, only the third of the seeds runs whose turn it is. */
+	/** If set, only the eighth of the seeds runs whose turn it is. */
 	private static final Integer TURN = Integer.getInteger("simulator.turn");
 
 	private static final long MINUTE = 60_000;
@@ -70,7 +70,7 @@ class BudgetedSeedsTests {
 	private static List<Run> runs(String name, int count, int nodes, long millis) {
 		Scenario scenario = Scenarios.find(name).orElseThrow();
 		return LongStream.range(FIRST, FIRST + (long) count * SCALE)
-			.filter((seed) -> TURN == null || seed % 3 == TURN % 3)
+			.filter((seed) -> TURN == null || seed % 8 == TURN % 8)
 			.mapToObj((seed) -> new Run(scenario, seed, nodes, millis))
 			.toList();
 	}

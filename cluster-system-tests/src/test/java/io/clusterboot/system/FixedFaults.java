@@ -49,7 +49,8 @@ final class FixedFaults {
 	/** Kills a replica behind a proxy. The others are notified of a gap. */
 	void kill(ClusterProcess victim) {
 		long process = victim.pid();
-		withoutFencing(() -> replace("is killed", victim, (node) -> this.deployment.killBehindProxy(node, false)).end());
+		withoutFencing(
+				() -> replace("is killed", victim, (node) -> this.deployment.killBehindProxy(node, false)).end());
 		this.announcements.awaitGap(this.deployment.without(victim), process);
 	}
 

@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Kills the owner of the job of the sample on loopback, where a refused connection proves
  * a crash. {@link HistoryIT} applies the other faults, between machines.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-ownership")
 class JobIT {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -18,7 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests seed nodes that are listed by name, on hosts of their own and without
  * {@code clusterboot.host}.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("turn-transport")
 @Tag("network")
 class SeedNamesIT {
 
@@ -59,8 +60,6 @@ class SeedNamesIT {
 	}
 
 	@Test
-	@Tag("long")
-	@Tag("turn-transport")
 	void aNameThatGetsASecondHostEndsTheNodeAndFailsItsNextStart() {
 		try (Network network = Network.create(2)) {
 			HostsFile names = new HostsFile("scaled-name");
