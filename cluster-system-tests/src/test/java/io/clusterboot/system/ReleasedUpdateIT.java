@@ -20,6 +20,7 @@ import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.Shop.Kind;
 import io.clusterboot.system.Shop.Work;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
  * {@link Customers} use their entities, cache and events, and an operator their jobs.
- * {@link UpdateWithoutSeedNodes} runs at the same time.
+ * {@link UpdateWithoutSeedNodes} runs too, unless {@code released.seedless} is false.
  */
 class ReleasedUpdateIT {
 
@@ -74,9 +75,12 @@ class ReleasedUpdateIT {
 
 	@Test
 	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException {
-		UpdateWithoutSeedNodes seedless = new UpdateWithoutSeedNodes(
-				Files.createDirectory(directory.resolve("seedless")));
-		Concurrently.run(List.of(() -> updateWithSeedNodes(directory), seedless::run));
+		List<Executable> updates = new ArrayList<>();
+		updates.add(() -> updateWithSeedNodes(directory));
+		if (Boolean.parseBoolean(System.getProperty("released.seedless", "true"))) {
+			updates.add(new UpdateWithoutSeedNodes(Files.createDirectory(directory.resolve("seedless")))::run);
+		}
+		Concurrently.run(updates);
 	}
 
 	private void updateWithSeedNodes(Path directory) throws Exception {
