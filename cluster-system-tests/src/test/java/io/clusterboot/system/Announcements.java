@@ -186,7 +186,8 @@ final class Announcements {
 			return;
 		}
 		progress(subscriber, publisher).hasGap = true;
-		if (!this.stopping.contains(subscriber.process())) {
+		// A node whose start is slow names itself, because its subscription is late.
+		if (!this.stopping.contains(subscriber.process()) && publisher != subscriber.process()) {
 			this.gaps.add(new Route(subscriber, publisher));
 		}
 	}
