@@ -301,14 +301,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<id>slow</id>
-			<properties>
-				<!-- The slow tests wait for much of their time. -->
-				<forkCount>3</forkCount>
-			</properties>
-		</profile>
-	</profiles>
 </project>
