@@ -1,9 +1,6 @@
 package io.clusterboot.system;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,7 +42,7 @@ abstract class Announcer implements SmartLifecycle {
 
 	private final Cluster cluster;
 
-	private final FileOutputStream file;
+	private final LineAppender file;
 
 	private volatile @Nullable ScheduledFuture<?> task;
 
@@ -56,7 +53,7 @@ abstract class Announcer implements SmartLifecycle {
 	Announcer(String topic, Cluster cluster, Environment environment) throws IOException {
 		this.topic = topic;
 		this.cluster = cluster;
-		this.file = new FileOutputStream(environment.getRequiredProperty(FILE), true);
+		this.file = new LineAppender(environment.getRequiredProperty(FILE));
 	}
 
 	abstract void publish(long number);
@@ -110,14 +107,8 @@ abstract class Announcer implements SmartLifecycle {
 		record("next " + this.next);
 	}
 
-	/** Each line is one system call, so the file has the order in which all happened. */
 	private void record(String line) {
-		try {
-			this.file.write((PROCESS + " " + this.topic + " " + line + "\n").getBytes(StandardCharsets.US_ASCII));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		this.file.append(this.topic + " " + line);
 	}
 
 	private static String text(NodeId id) {

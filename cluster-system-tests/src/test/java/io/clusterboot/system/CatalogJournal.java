@@ -1,9 +1,6 @@
 package io.clusterboot.system;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,13 +177,13 @@ final class CatalogJournal {
 
 	}
 
-	/** Appends each line with one system call, so that it survives {@code kill -9}. */
+	/** Writes the records of one process. */
 	static final class Recorder {
 
-		private final FileOutputStream file;
+		private final LineAppender file;
 
 		Recorder(String file) throws IOException {
-			this.file = new FileOutputStream(file, true);
+			this.file = new LineAppender(file);
 		}
 
 		void onEvicted(NodeAddress self, int article, long version) {
@@ -210,13 +207,7 @@ final class CatalogJournal {
 		}
 
 		private void append(Instant time, String event) {
-			try {
-				this.file.write((ProcessHandle.current().pid() + " " + time + " " + event + "\n")
-					.getBytes(StandardCharsets.US_ASCII));
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			this.file.append(time + " " + event);
 		}
 
 	}

@@ -1,9 +1,6 @@
 package io.clusterboot.system;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +81,7 @@ final class DepositJournal {
 		}
 	}
 
-	/** Appends each line with one system call, so that it survives {@code kill -9}. */
+	/** Writes the records of one process. */
 	static final class Recorder {
 
 		private static final long PROCESS = ProcessHandle.current().pid();
@@ -92,10 +89,10 @@ final class DepositJournal {
 		/** Starts at the time, because a later process may have the same id. */
 		private final AtomicLong number = new AtomicLong(System.currentTimeMillis());
 
-		private final FileOutputStream file;
+		private final LineAppender file;
 
 		Recorder(String file) throws IOException {
-			this.file = new FileOutputStream(file, true);
+			this.file = new LineAppender(file);
 		}
 
 		/** Returns the id of the new deposit. */
@@ -122,13 +119,7 @@ final class DepositJournal {
 		}
 
 		private void append(String event) {
-			try {
-				this.file
-					.write((PROCESS + " " + Instant.now() + " " + event + "\n").getBytes(StandardCharsets.US_ASCII));
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			this.file.append(Instant.now() + " " + event);
 		}
 
 	}
