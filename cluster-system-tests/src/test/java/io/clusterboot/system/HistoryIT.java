@@ -21,7 +21,6 @@ class HistoryIT {
 
 	@Test
 	@Tag("slow")
-	@Tag("history")
 	void eachPromiseHoldsUnderEachFault() {
 		inEachTopology("history", (deployment, promises) -> {
 			FixedFaults faults = new FixedFaults(deployment, promises);
