@@ -301,4 +301,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- A slow class uses half a core on average. -->
+				<forkCount>3</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>

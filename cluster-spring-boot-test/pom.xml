@@ -60,4 +60,14 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<profiles>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- The slow tests wait for much of their time. -->
+				<forkCount>2</forkCount>
+			</properties>
+		</profile>
+	</profiles>
 </project>

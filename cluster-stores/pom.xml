@@ -105,5 +105,12 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>slow</id>
+			<properties>
+				<!-- The slow tests wait for much of their time. -->
+				<forkCount>2</forkCount>
+			</properties>
+		</profile>
 	</profiles>
 </project>
