@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a reachable member can be called, or that the caller reports why not.
  */
 @Tag("long")
-@Tag("turn-transport")
+@Tag("turn-messaging")
 @Tag("network")
 class CallableIT {
 

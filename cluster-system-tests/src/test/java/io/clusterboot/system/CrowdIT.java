@@ -54,7 +54,7 @@ class CrowdIT {
 	}
 
 	@Test
-	@Tag("turn-failures")
+	@Tag("turn-membership")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
 		try (Fleet fleet = fleet("rolling", 10)) {
 			fleet.startAndAgree(CONCURRENT_STARTS);

@@ -32,7 +32,7 @@ class TakeoverIT {
 	}
 
 	@Test
-	@Tag("turn-stores")
+	@Tag("turn-failures")
 	void keysOfARejectedOrLostReplicaPassOn() {
 		Concurrently
 			.run(List.of(TakeoverIT::rejectOwner, ownerAndLeader(Topology.WITNESS, "lost", Deployment::loseMachine)));
