@@ -54,6 +54,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	/** How much later than expected the answer to a heartbeat may arrive. */
 	private static final long CONFIRMATION_DELAY_MS = 500;
 
+	final Problems problems = new Problems();
+
 	private volatile ClusterSettings settings;
 
 	private final Transport transport;

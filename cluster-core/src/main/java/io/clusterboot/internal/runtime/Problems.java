@@ -1,0 +1,31 @@
+package io.clusterboot.internal.runtime;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+import io.clusterboot.Cluster;
+
+/**
+ * The problems of one node. Each service adds a source, and the health indicator and the
+ * endpoint show what the sources return.
+ */
+public final class Problems {
+
+	private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
+
+	/** Returns the problems of a node. An application's own {@link Cluster} has none. */
+	public static Problems of(Cluster cluster) {
+		return (cluster instanceof ClusterRuntime runtime) ? runtime.problems : new Problems();
+	}
+
+	/** Adds a source. Any thread calls it, and it must not block. */
+	public void add(Supplier<List<Problem>> source) {
+		this.sources.add(source);
+	}
+
+	public List<Problem> current() {
+		return this.sources.stream().flatMap((source) -> source.get().stream()).toList();
+	}
+
+}
