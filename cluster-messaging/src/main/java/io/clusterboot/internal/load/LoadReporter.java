@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -77,6 +78,19 @@ public final class LoadReporter implements AutoCloseable {
 	/** Starts to sample the load. */
 	public void start() {
 		this.timer.scheduleAtFixedRate(this::sample, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+	}
+
+	/** Runs another short report once a second, which then needs no thread of its own. */
+	public void alsoRun(Runnable report) {
+		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> {
+			try {
+				report.run();
+			}
+			catch (RuntimeException | Error ex) {
+				// it would end all further reports, also that of an OutOfMemoryError
+				this.log.log(Level.WARN, "report", "This node could not report to the other members: " + ex, ex);
+			}
+		}, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
 	}
 
 	/**

@@ -7,10 +7,12 @@ import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberLoad;
+import io.clusterboot.internal.findings.ProblemSharing;
 import io.clusterboot.internal.history.HistorySharing;
 import io.clusterboot.internal.load.LoadReporter;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class MessagingServices implements AutoCloseable {
 
 	private final LoadReporter load;
+
+	private final ProblemSharing problems;
 
 	private final @Nullable HistorySharing history;
 
@@ -34,6 +38,8 @@ public final class MessagingServices implements AutoCloseable {
 		this.history = (cluster instanceof ClusterRuntime runtime) ? new HistorySharing(runtime, messenger) : null;
 		this.load = new LoadReporter(cluster, messenger::queueDelayMicros);
 		this.load.start();
+		this.problems = new ProblemSharing(cluster, Problems.of(cluster), messenger);
+		this.load.alsoRun(this.problems::tick);
 		Duration timeout = shutdown.timeout();
 		shutdown.add(ShutdownStage.MESSAGES, () -> finishMessages(messenger, timeout),
 				(failure) -> Loggers.MESSAGING.warn(
@@ -55,9 +61,14 @@ public final class MessagingServices implements AutoCloseable {
 		return this.load.last();
 	}
 
+	public ProblemSharing problems() {
+		return this.problems;
+	}
+
 	@Override
 	public void close() {
 		this.load.close();
+		this.problems.close();
 		if (this.history != null) {
 			this.history.close();
 		}

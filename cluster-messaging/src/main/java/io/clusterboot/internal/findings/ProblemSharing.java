@@ -1,0 +1,110 @@
+package io.clusterboot.internal.findings;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+
+import org.slf4j.event.Level;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.Member;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+
+/**
+ * Sends the problems of this node to all members for as long as it has some, and keeps
+ * theirs. So a healthy cluster sends nothing, and the endpoint waits for no member.
+ */
+public final class ProblemSharing implements AutoCloseable {
+
+	private static final String HANDLER = "clusterboot.problems";
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int MAX_SENT = 10;
+
+	/** A report expires, because the empty one that withdraws it can be lost. */
+	private static final int EXPIRY_TICKS = 10;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+
+	private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
+
+	private final Cluster cluster;
+
+	private final Problems problems;
+
+	private final Messenger messenger;
+
+	private final Runnable handler;
+
+	private boolean hadProblems;
+
+	public ProblemSharing(Cluster cluster, Problems problems, Messenger messenger) {
+		this.cluster = cluster;
+		this.problems = problems;
+		this.messenger = messenger;
+		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, (message) -> {
+			this.reports.put(message.sender(), new Report(Finding.parse((String) message.payload()), 0));
+			return "";
+		}, String.class).runningOnEventLoop());
+	}
+
+	/** Returns the problems of this node, the fatal ones first. */
+	public static List<Finding> describe(Problems problems) {
+		return problems.current()
+			.stream()
+			.sorted(Comparator.comparing((problem) -> !problem.type().fatal()))
+			.map((problem) -> new Finding(problem.type(), problem.message()))
+			.toList();
+	}
+
+	public List<Finding> reportedBy(NodeId member) {
+		Report report = this.reports.get(member);
+		return (report != null) ? report.problems() : List.of();
+	}
+
+	/** One thread calls it once a second. */
+	public void tick() {
+		this.reports.replaceAll((member, report) -> new Report(report.problems(), report.ticks() + 1));
+		this.reports.values().removeIf((report) -> report.ticks() >= EXPIRY_TICKS);
+		String text = Finding.format(describe(this.problems).stream().limit(MAX_SENT).toList());
+		if (!text.isEmpty() || this.hadProblems) {
+			for (Member member : this.cluster.state().members()) {
+				if (member.reachable() && !member.id().equals(this.cluster.self())) {
+					send(member.id(), text);
+				}
+			}
+		}
+		this.hadProblems = !text.isEmpty();
+	}
+
+	/** It asks, because a tell is a dead letter at a member of an earlier version. */
+	private void send(NodeId to, String text) {
+		Future<?> unused = this.messenger.ask(to, HANDLER, text, Map.of(), String.class, TIMEOUT)
+			.exceptionally((failure) -> {
+				boolean lasting = failure instanceof UndeliveredException undelivered
+						&& undelivered.reason() == UndeliveredException.Reason.PAYLOAD_TOO_LARGE;
+				this.log.log(lasting ? Level.WARN : Level.DEBUG, "unsent " + lasting,
+						"Another member does not show the problems of this node: " + failure.getMessage());
+				return "";
+			});
+	}
+
+	@Override
+	public void close() {
+		this.handler.run();
+	}
+
+	private record Report(List<Finding> problems, int ticks) {
+	}
+
+}
