@@ -15,6 +15,8 @@ const byId = (id) => document.getElementById(id);
 
 export class JobList {
 
+	/** Whether the node has answered the last request. */
+	known = false;
 	#jobs = [];
 	#opened = null;
 	#onCommand;
@@ -37,6 +39,7 @@ export class JobList {
 
 	/** @param jobs all jobs; undefined if the node did not answer */
 	draw(jobs) {
+		this.known = Boolean(jobs);
 		this.#jobs = jobs?.toSorted((a, b) => rank(a) - rank(b)) ?? this.#jobs;
 		const [state, text] = jobs ? this.#summary() : ["open", "jobs unknown"];
 		byId("job-summary").dataset.state = state;

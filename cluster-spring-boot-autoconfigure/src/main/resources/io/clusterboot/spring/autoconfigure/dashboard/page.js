@@ -4,6 +4,7 @@ import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
 import { Ring } from "./ring.js";
 import { drawTraffic, withRates } from "./traffic.js";
+import { drawVerdict } from "./verdict.js";
 
 const CLUSTER_INTERVAL_MILLIS = 1_000;
 const TRAFFIC_INTERVAL_MILLIS = 1_000;
@@ -31,6 +32,7 @@ let jobsTimer;
 async function refreshCluster() {
 	const answer = await read().catch(() => null);
 	drawConnection(answer ? "live" : "lost");
+	drawVerdict(answer, jobList);
 	if (answer) {
 		cluster = withMemberDetails(answer);
 		draw();
@@ -49,6 +51,9 @@ async function refreshHistory() {
 async function refreshJobs() {
 	const answer = await read("jobs").catch(() => null);
 	jobList.draw(answer?.jobs);
+	if (byId("connection").dataset.state === "live") {
+		drawVerdict(cluster, jobList);
+	}
 	clearTimeout(jobsTimer);
 	jobsTimer = setTimeout(refreshJobs, JOBS_INTERVAL_MILLIS + jobList.size * INTERVAL_PER_JOB_MILLIS);
 }
@@ -125,7 +130,7 @@ function drawHeader(members) {
 	const agreement = members.length === 0 ? "not in a cluster" : cluster.agreed ? "agreed" : "not agreed";
 	const absent = absentVoters(cluster);
 	const seeds = (absent.length === 0) ? "" : `${absent.length} seed ${(absent.length === 1) ? "node" : "nodes"} missing`;
-	const attention = [seeds, cluster.keysWait ? "jobs and locks wait" : (jobList.troubled > 0) && "jobs need attention"].filter(Boolean);
+	const attention = [cluster.problems?.length > 0 && "degraded", seeds, cluster.keysWait ? "jobs and locks wait" : (jobList.troubled > 0) && "jobs need attention"].filter(Boolean);
 	document.title = `${cluster.name}: ${up} of ${members.length} up${attention.map((text) => `, ${text}`).join("")}`;
 	setText("name", cluster.name);
 	setText("identity", `${cluster.self.address} · cluster ${cluster.clusterId ?? "not yet formed"}`);
@@ -142,7 +147,7 @@ function drawHeader(members) {
 	setText("centre-caption", members.length === up ? (up === 1 ? "member up" : "members up") : `of ${members.length} members up`);
 	setText("centre-agreement", cluster.agreed ? (seeds || "✓ agreed") : agreement);
 	document.querySelector(".stage").dataset.agreed = String(cluster.agreed);
-	document.querySelector(".stage").toggleAttribute("data-incomplete", absent.length > 0 || cluster.keysWait);
+	document.querySelector(".stage").toggleAttribute("data-incomplete", absent.length > 0 || cluster.keysWait || cluster.problems?.length > 0);
 	byId("keys").hidden = !cluster.keysWait;
 	setText("keys", cluster.keysWaitReason ?? "");
 	byId("absent").hidden = absent.length === 0;

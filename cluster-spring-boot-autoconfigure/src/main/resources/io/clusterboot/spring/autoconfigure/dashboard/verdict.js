@@ -1,0 +1,33 @@
+/**
+ * Shows in the first line whether anything is wrong, and lists the problems of the members.
+ */
+import { absentVoters, code, drawItems, element } from "./panels.js";
+
+const byId = (id) => document.getElementById(id);
+const count = (number, one, many) => (number > 0) && `${number} ${(number === 1) ? one : many}`;
+
+/** @param cluster null if the node does not answer */
+export function drawVerdict(cluster, jobs) {
+	const [state, text] = cluster ? judge(cluster, jobs) : ["open", "Unknown: this node does not answer"];
+	const problems = cluster?.problems ?? [];
+	byId("verdict").dataset.state = state;
+	drawItems(byId("verdict"), [text], () => element("span", "", text));
+	byId("problems").hidden = problems.length === 0;
+	drawItems(byId("problems"), problems, ({ member, message }) => element("li", "", code(member), ` ${message}`));
+}
+
+function judge(cluster, jobs) {
+	const faults = [...new Set(cluster.problems?.map(({ type }) => type.replaceAll("-", " "))),
+		cluster.clusterId ? !cluster.leader && "no leader" : "this node is in no cluster",
+		cluster.keysWait && "jobs and locks wait",
+		count(cluster.unreachable.length, "unreachable member", "unreachable members"),
+		count(cluster.uncallable?.length, "uncallable member", "uncallable members"),
+		count(cluster.foreignClusters.length, "other cluster of this name", "other clusters of this name"),
+		count(jobs.troubled, "job needs attention", "jobs need attention")].filter(Boolean);
+	const doubts = [count(absentVoters(cluster).length, "seed node is missing", "seed nodes are missing"),
+		!jobs.known && "the state of the jobs is unknown"].filter(Boolean);
+	if (faults.length > 0) {
+		return ["failed", `Something is wrong: ${[...faults, ...doubts].join(", ")}`];
+	}
+	return (doubts.length > 0) ? ["open", `The cluster works, but ${doubts.join(", and ")}`] : ["agreed", "Nothing is wrong"];
+}
