@@ -28,6 +28,25 @@ groups:
           summary: "The nodes of {{ $labels.name }} are in {{ $value }} clusters or groups"
           runbook: docs/reference/troubleshooting.md#clustersplit
 
+      # Slow work can be healthy, so it has an alert of its own.
+      - alert: ClusterNodeDegraded
+        expr: >
+          (clusterboot_problems{type!="slow-work"} > 0)
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.name }} has the problem {{ $labels.type }}. clusterctl status explains it"
+          runbook: docs/reference/troubleshooting.md#clusternodedegraded
+
+      - alert: ClusterWorkSlow
+        expr: count by (namespace, name, instance) (clusterboot_node and on (namespace, instance) clusterboot_problems{type="slow-work"} > 0)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A run, a hold or an entity call on {{ $labels.instance }} of {{ $labels.name }} takes unusually long"
+          runbook: docs/reference/troubleshooting.md#clusterworkslow
+
       - alert: ClusterNodeOutside
         expr: count by (namespace, name, instance) (clusterboot_node{status!~"UP|WEAKLY_UP"})
         for: 3m

@@ -80,6 +80,26 @@ tests:
         eval_time: 8m
         exp_samples: []
 
+  - name: a problem has an alert after a minute, and slow work a later one
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{name="shop", instance="a", status="UP", cluster_id="1", leader="a"}
+        values: 1x9
+      - series: clusterboot_problems{instance="a", type="split"}
+        values: 0 1 1 1 0x5
+      - series: clusterboot_problems{instance="a", type="slow-work"}
+        values: 2x7 0 0
+    promql_expr_test:
+      - expr: count by (alertname, name, type) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [ { labels: '{alertname="ClusterNodeDegraded", name="shop", type="split"}', value: 1 } ]
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [ { labels: '{alertname="ClusterWorkSlow", name="shop"}', value: 1 } ]
+      - expr: ALERTS
+        eval_time: 9m
+        exp_samples: []
+
   - name: a node that cannot connect to a member for a minute has an alert
     interval: 1m
     input_series:

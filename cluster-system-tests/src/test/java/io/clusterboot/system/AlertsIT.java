@@ -137,6 +137,8 @@ class AlertsIT {
 		onProvoked("ClusterEntityCallsRejected");
 		onProvoked("ClusterKeysWait");
 		onProvoked("ClusterMembersUncallable");
+		onProvoked("ClusterNodeDegraded");
+		onProvoked("ClusterWorkSlow");
 		assertThat(Pattern.compile("alert: (\\w+)")
 			.matcher(Files.readString(MONITORING.resolve("alerts.yaml")))
 			.results()

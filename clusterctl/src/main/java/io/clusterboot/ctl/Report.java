@@ -106,6 +106,10 @@ final class Report {
 			else if (text(cluster, "leader").equals("-")) {
 				problems.add("The group of " + self + " has no leader" + reasons);
 			}
+			if (cluster.has("problems")) {
+				list(cluster, "problems")
+					.forEach((problem) -> problems.add(text(problem, "member") + ": " + text(problem, "message")));
+			}
 			keysWaitReason(cluster)
 				.ifPresent((reason) -> problems.add("In the group of " + text(cluster, "leader") + ": " + reason));
 			list(cluster, "unreachable").forEach((report) -> problems.add(text(report, "member") + " is unreachable: "

@@ -153,6 +153,14 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void statusFailsWhileAnyMemberHasAProblem() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", """
+				"problems": [ { "type": "split", "member": "b:1", "message": "c:1 is\\nsilent" } ], "agreed"\s"""));
+		assertThat(run("status")).isEqualTo(1);
+		assertThat(this.out.toString().lines().skip(3)).containsExactly("b:1: c:1 is\\nsilent");
+	}
+
+	@Test
 	void statusFailsWhileKeysWait() {
 		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysWaitReason\": \"Jobs wait\", \"agreed\""));
 		assertThat(run("status")).isEqualTo(1);

@@ -64,6 +64,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param keysWait whether singletons and locks wait although there is a leader
  * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
  * @param uncallable the reachable members to which this node cannot connect for messages
+ * @param problems the problems of this node, and then those of the other members
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -72,9 +73,26 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
 		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
-		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable) implements OperationResponseBody {
+		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable,
+		List<ProblemDescriptor> problems) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
+
+	/**
+	 * Creates a description of a cluster without problems.
+	 */
+	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
+			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
+			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
+			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
+			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
+			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
+			@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
+			@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable) {
+		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
+				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
+				expiredVoters, keysWait, keysWaitReason, uncallable, List.of());
+	}
 
 	/**
 	 * Creates a description of a cluster without expired votes.
@@ -92,7 +110,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 	}
 
 	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, List<UncallableMember> uncallable,
-			BinaryOperator<String> sanitizer) {
+			List<ProblemDescriptor> problems, BinaryOperator<String> sanitizer) {
 		Map<String, String> roleLeaders = new TreeMap<>();
 		state.roleLeaders().forEach((role, leader) -> roleLeaders.put(role, leader.address().toString()));
 		return new ClusterDescriptor(state.name(), (state.clusterId() != null) ? state.clusterId().toString() : null,
@@ -108,7 +126,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				DecisionDescriptor.of(state.lastDecision()),
 				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
 				state.keysWait() ? KeyWait.describe(state) : null,
-				uncallable.stream().map(UncallableDescriptor::of).toList());
+				uncallable.stream().map(UncallableDescriptor::of).toList(), problems);
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {
@@ -249,6 +267,16 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 					report.cause());
 		}
 
+	}
+
+	/**
+	 * A description of something that is wrong at a member.
+	 *
+	 * @param type its kind, such as {@code split}. Later versions may add kinds
+	 * @param member the address of the member that reports it
+	 * @param message what is wrong, and what to do
+	 */
+	public record ProblemDescriptor(String type, String member, String message) {
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,13 +13,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidAddressException;
 import io.clusterboot.Member;
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
+import io.clusterboot.internal.assembly.MessagingServices;
+import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.findings.ProblemSharing;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobCommand;
@@ -29,6 +36,7 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.MemberDescriptor;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterDescriptor.ProblemDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -75,6 +83,8 @@ public class ClusterEndpoint {
 
 	private @Nullable DefaultClusterTopics topics;
 
+	private @Nullable ProblemSharing sharing;
+
 	/**
 	 * Create a new endpoint.
 	 * @param cluster the cluster
@@ -108,13 +118,33 @@ public class ClusterEndpoint {
 		this.topics = topics;
 	}
 
+	@Autowired(required = false)
+	void setMessagingServices(MessagingServices services) {
+		this.sharing = services.problems();
+	}
+
 	/**
 	 * Describe the cluster.
 	 * @return the cluster as seen by this node
 	 */
 	@ReadOperation
 	public ClusterDescriptor cluster() {
-		return ClusterDescriptor.of(this.cluster.state(), owners(), UncallableMember.of(this.cluster), this::sanitize);
+		return ClusterDescriptor.of(this.cluster.state(), owners(), UncallableMember.of(this.cluster), problems(),
+				this::sanitize);
+	}
+
+	private List<ProblemDescriptor> problems() {
+		ClusterState state = this.cluster.state();
+		Map<NodeId, List<Finding>> reports = new LinkedHashMap<>();
+		reports.put(state.self(), ProblemSharing.describe(Problems.of(this.cluster)));
+		ProblemSharing sharing = this.sharing;
+		if (sharing != null) {
+			state.members().forEach((member) -> reports.computeIfAbsent(member.id(), sharing::reportedBy));
+		}
+		List<ProblemDescriptor> all = new ArrayList<>();
+		reports.forEach((member, problems) -> problems.forEach((problem) -> all
+			.add(new ProblemDescriptor(problem.state(), member.address().toString(), problem.detail()))));
+		return all;
 	}
 
 	private @Nullable List<OwnedKey> owners() {

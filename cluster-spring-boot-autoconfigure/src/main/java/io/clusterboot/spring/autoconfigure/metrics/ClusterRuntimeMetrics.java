@@ -11,7 +11,10 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
@@ -60,6 +63,14 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 		Gauge.builder("clusterboot.uncallable", this.cluster, (cluster) -> UncallableMember.of(cluster).size())
 			.description("Reachable members to which this node cannot connect for messages")
 			.register(registry);
+		for (Problem.Type type : Problem.Type.values()) {
+			Gauge
+				.builder("clusterboot.problems", Problems.of(this.cluster),
+						(all) -> all.current().stream().filter((problem) -> problem.type() == type).count())
+				.description("Problems of this node")
+				.tag("type", Finding.nameOf(type))
+				.register(registry);
+		}
 		if (this.transport != null && this.transport.certificateExpiry() != null) {
 			TimeGauge
 				.builder("clusterboot.certificate.expiry", this.transport, TimeUnit.SECONDS,

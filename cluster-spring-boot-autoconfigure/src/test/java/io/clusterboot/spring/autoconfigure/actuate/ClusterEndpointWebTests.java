@@ -79,7 +79,7 @@ class ClusterEndpointWebTests {
 							  "unreachable": [ { "member": "127.0.0.1:7947", "observedBy": ["127.0.0.1:7946"], "evidence": "CRASHED" } ],
 							  "suspected": [ { "member": "127.0.0.1:7947", "observedBy": ["127.0.0.1:7946"], "evidence": "LINK" } ],
 							  "foreignClusters": [ { "clusterId": "00000000000041530000000000000002", "contact": "127.0.0.1:7950", "size": 3 } ],
-							  "primary": true, "voters": [], "expiredVoters": [], "keysWait": false, "uncallable": [], "settings": { "wanted": {} } }"""));
+							  "primary": true, "voters": [], "expiredVoters": [], "keysWait": false, "uncallable": [], "problems": [], "settings": { "wanted": {} } }"""));
 	}
 
 	@Test
@@ -163,7 +163,7 @@ class ClusterEndpointWebTests {
 							{ "name": "test", "view": 0, "agreed": false, "blockedBy": ["no seed answered"],
 							  "self": { "address": "127.0.0.1:7946", "incarnation": "8946", "roles": [] },
 							  "roleLeaders": {}, "members": [], "unreachable": [], "suspected": [],
-							  "foreignClusters": [], "primary": false, "voters": [], "expiredVoters": [], "keysWait": false, "uncallable": [],
+							  "foreignClusters": [], "primary": false, "voters": [], "expiredVoters": [], "keysWait": false, "uncallable": [], "problems": [],
 							  "settings": { "wanted": {} } }"""));
 	}
 
