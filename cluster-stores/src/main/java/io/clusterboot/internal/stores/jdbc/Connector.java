@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.SmartDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -33,8 +34,23 @@ interface Connector {
 		if (dataSource instanceof AbstractDriverBasedDataSource && !(dataSource instanceof SmartDataSource)) {
 			return new Unpooled(dataSource);
 		}
+		if (dataSource.isWrapperFor(AbstractRoutingDataSource.class)) {
+			requireTarget(dataSource);
+		}
 		return ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Connector.class.getClassLoader())
 				? HikariConnector.derive(dataSource) : null;
+	}
+
+	private static void requireTarget(DataSource routing) throws SQLException {
+		try {
+			// It passes this question to its target, without a connection.
+			routing.isWrapperFor(Connector.class);
+		}
+		catch (RuntimeException ex) {
+			throw new UnsupportedDatabaseException(
+					"The routing DataSource has no target for the threads of the cluster (" + ex
+							+ "). Give it a default target, or declare a DataSource with @WitnessDataSource");
+		}
 	}
 
 	/** For a data source that opens a connection for each call. */

@@ -63,10 +63,13 @@ record HikariConnector(HikariDataSource pool) implements Connector {
 		}
 	}
 
+	/** Asks the same methods as the pool does, which subclasses override for tokens. */
 	private Credentials credentials() {
-		return (CREDENTIALS_PROVIDER_PRESENT && this.pool.getCredentialsProvider() != null)
-				? this.pool.getCredentialsProvider().getCredentials()
-				: Credentials.of(this.pool.getUsername(), this.pool.getPassword());
+		if (CREDENTIALS_PROVIDER_PRESENT && this.pool.getCredentialsProvider() != null) {
+			return this.pool.getCredentialsProvider().getCredentials();
+		}
+		return Boolean.getBoolean("com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride")
+				? Credentials.of(this.pool.getUsername(), this.pool.getPassword()) : this.pool.getCredentials();
 	}
 
 	/** Each of these settings can decide which table a name refers to. */
