@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
+import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
@@ -66,7 +67,8 @@ class ConfigurationMetadataTests {
 	private static void collectAll(List<String> names, Map<String, String> defaults) {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
 				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
-				ClusterCacheProperties.class, ClusterWebSocketProperties.class, ClusterEntityProperties.class)) {
+				ClusterJdbcProperties.class, ClusterCacheProperties.class, ClusterWebSocketProperties.class,
+				ClusterEntityProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -97,6 +97,7 @@ class PropertiesPageTests {
 			case "clusterboot" ->
 				"[Membership](membership.md) and [Operations](operations.md#shutdown-and-rolling-updates)";
 			case "clusterboot.contact-points" -> "[Contact points](contact-points.md)";
+			case "clusterboot.jdbc" -> "[The witness](witness.md#tables)";
 			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
 			case "clusterboot.cache", "clusterboot.websocket" -> "[Events, caches and live updates](events.md)";
 			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";

@@ -16,6 +16,7 @@ import io.clusterboot.spring.autoconfigure.VoteExpiry;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
+import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
@@ -150,7 +151,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
 			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
-			ClusterCacheProperties cache, ClusterWebSocketProperties websocket, ClusterEntityProperties entities) {
+			ClusterJdbcProperties jdbc, ClusterCacheProperties cache, ClusterWebSocketProperties websocket,
+			ClusterEntityProperties entities) {
 
 		private record Switch(boolean enabled) {
 

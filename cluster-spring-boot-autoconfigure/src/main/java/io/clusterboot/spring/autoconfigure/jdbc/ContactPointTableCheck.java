@@ -5,13 +5,12 @@ import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.settings.ClusterSettings;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * Fails the start if the database answers, but cannot hold the contact points, or the
  * lease of a witness that is the only voter. The node would otherwise wait indefinitely.
  */
-final class ContactPointTableCheck implements SmartInitializingSingleton {
+final class ContactPointTableCheck implements StartCheck {
 
 	private final JdbcContactPoints contactPoints;
 
@@ -27,7 +26,7 @@ final class ContactPointTableCheck implements SmartInitializingSingleton {
 	}
 
 	@Override
-	public void afterSingletonsInstantiated() {
+	public void start() {
 		this.settings.ifAvailable((settings) -> {
 			if (settings.contactPoints().contains(this.contactPoints)) {
 				JdbcLeaseStore witness = WitnessCheck.isOnlyVoter(settings) ? this.leases.getIfAvailable() : null;

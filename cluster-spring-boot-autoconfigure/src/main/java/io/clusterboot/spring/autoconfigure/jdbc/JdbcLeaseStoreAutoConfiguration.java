@@ -6,6 +6,7 @@ import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.LeaseTable;
+import io.clusterboot.internal.stores.jdbc.Schema;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -25,6 +27,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link JdbcLeaseStore}, which
@@ -38,6 +41,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({ LeaseStore.class, JdbcTemplate.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @Conditional(OnWitnessDatabaseCondition.class)
+@EnableConfigurationProperties(ClusterJdbcProperties.class)
 @ImportRuntimeHints(JdbcLeaseStoreAutoConfiguration.PoolRuntimeHints.class)
 public final class JdbcLeaseStoreAutoConfiguration {
 
@@ -46,9 +50,12 @@ public final class JdbcLeaseStoreAutoConfiguration {
 	@Lazy
 	@DependsOnDatabaseInitialization
 	Connections clusterDatabaseConnections(ObjectProvider<DataSource> dataSource,
-			@WitnessDataSource ObjectProvider<DataSource> witnessDataSource) {
+			@WitnessDataSource ObjectProvider<DataSource> witnessDataSource, ClusterJdbcProperties properties) {
+		Schema schema = new Schema(StringUtils.hasText(properties.schema()) ? properties.schema().strip() : null,
+				properties.initializeSchema() == ClusterJdbcProperties.Initialization.ALWAYS);
 		DataSource own = witnessDataSource.getIfAvailable();
-		return (own != null) ? new Connections(own, false) : new Connections(dataSource.getObject(), true);
+		return (own != null) ? new Connections(own, false, schema)
+				: new Connections(dataSource.getObject(), true, schema);
 	}
 
 	@Bean

@@ -16,7 +16,6 @@ import io.clusterboot.internal.stores.jdbc.UnsupportedDatabaseException;
 import io.clusterboot.settings.ClusterSettings;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -27,7 +26,7 @@ import org.springframework.context.ApplicationListener;
  * <p>
  * Without seed nodes, a database that can never be a witness fails the start.
  */
-final class WitnessCheck implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
+final class WitnessCheck implements StartCheck, ApplicationListener<ApplicationReadyEvent> {
 
 	/** How long a database that does not answer delays the start. */
 	private static final long CONNECT_TIMEOUT_SECONDS = 5;
@@ -42,7 +41,7 @@ final class WitnessCheck implements SmartInitializingSingleton, ApplicationListe
 	}
 
 	@Override
-	public void afterSingletonsInstantiated() {
+	public void start() {
 		this.settings.ifAvailable((settings) -> {
 			// ContactPointTableCheck covers the witness, and names the property that is
 			// set.

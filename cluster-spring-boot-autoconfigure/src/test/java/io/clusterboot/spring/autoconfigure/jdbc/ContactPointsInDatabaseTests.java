@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import javax.sql.DataSource;
@@ -47,11 +48,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -191,6 +194,49 @@ class ContactPointsInDatabaseTests {
 				"The database is embedded in this process");
 	}
 
+	@Test
+	void failsIfARoutingDataSourceHasNoDefaultTarget() {
+		IsolationLevelDataSourceRouter routing = new IsolationLevelDataSourceRouter();
+		routing.setTargetDataSources(Map.of("ISOLATION_SERIALIZABLE", this.database));
+		assertFails(this.withoutNode.withBean(DataSource.class, () -> routing), "@WitnessDataSource");
+	}
+
+	@Test
+	void createsNoTableBeforeTheLifecycleStarts() {
+		this.runner.withBean(DataSource.class, () -> this.database)
+			.withBean("lifecycleProcessor", DefaultLifecycleProcessor.class, () -> new DefaultLifecycleProcessor() {
+
+				@Override
+				public void onRefresh() {
+					assertThat(tables()).isEmpty();
+					super.onRefresh();
+				}
+
+			})
+			.run((context) -> {
+				assertThat(context).hasNotFailed();
+				assertThat(tables()).hasSize(3);
+			});
+	}
+
+	@Test
+	void leavesTheTablesOfASchemaToAMigration() {
+		this.jdbc.execute("CREATE SCHEMA shop");
+		ApplicationContextRunner always = this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=SHOP");
+		ApplicationContextRunner never = always.withPropertyValues("clusterboot.jdbc.initialize-schema=never");
+		assertFails(never, "clusterboot.jdbc.initialize-schema is never");
+		always.run((context) -> assertThat(this.jdbc.queryForList("SELECT * FROM shop.clusterboot_node")).isEmpty());
+		never.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(tables()).isEmpty();
+	}
+
+	@Test
+	void refusesASchemaThatIsNotAName() {
+		this.withDatabase.withPropertyValues("clusterboot.jdbc.schema=\"shop\"")
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("clusterboot.jdbc.schema: must be the name of one schema"));
+	}
+
 	private static void assertFails(ApplicationContextRunner runner, String reason) {
 		runner.run((context) -> assertThat(context).getFailure()
 			.hasStackTraceContaining("InvalidSettingException: clusterboot.contact-points.jdbc: ")
@@ -203,8 +249,9 @@ class ContactPointsInDatabaseTests {
 		this.jdbc.execute("CREATE USER application PASSWORD 'application'");
 		SpringApplicationBuilder application = application().properties("spring.datasource.username=application",
 				"spring.datasource.password=application");
-		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> application
-			.run("--clusterboot.contact-points.enabled=true", "--clusterboot.quorum.mode=witness"));
+		assertThatRuntimeException().isThrownBy(
+				() -> application.run("--clusterboot.contact-points.enabled=true", "--clusterboot.quorum.mode=witness"))
+			.withCauseInstanceOf(InvalidSettingException.class);
 		assertThat(output).contains("APPLICATION FAILED TO START", "Property: clusterboot.contact-points.jdbc",
 				"Create it with: CREATE TABLE IF NOT EXISTS clusterboot_node (",
 				"Create it with: CREATE TABLE IF NOT EXISTS clusterboot_lease (",

@@ -37,8 +37,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for {@link JdbcLeaseStoreAutoConfiguration} and {@link WitnessCheck}.
@@ -157,8 +157,8 @@ class JdbcLeaseStoreAutoConfigurationTests {
 
 	@Test
 	void failsIfAnEmbeddedDatabaseWouldBeTheOnlyVoter(CapturedOutput output) {
-		assertThatExceptionOfType(InvalidSettingException.class)
-			.isThrownBy(() -> start("--clusterboot.quorum.mode=witness"));
+		assertThatRuntimeException().isThrownBy(() -> start("--clusterboot.quorum.mode=witness"))
+			.withCauseInstanceOf(InvalidSettingException.class);
 		assertThat(output).contains("APPLICATION FAILED TO START", "Property: clusterboot.quorum.mode",
 				"The database is embedded in this process", "PostgreSQL, MariaDB or MySQL server");
 	}

@@ -32,13 +32,20 @@ public final class Connections implements AutoCloseable {
 	/** MySQL applies some new privileges only to new connections. */
 	private static final Duration MAX_AGE_AFTER_REFUSAL = Duration.ofMinutes(1);
 
+	/** Failed logins fill the log of the server, and can lock the account. */
+	private static final Duration LOGIN_PAUSE = Duration.ofSeconds(10);
+
 	private final DataSource dataSource;
+
+	private final Schema schema;
 
 	private final AtomicBoolean warningDue;
 
 	private final AtomicReference<@Nullable Own> idle = new AtomicReference<>();
 
 	private volatile @Nullable Comparison comparison;
+
+	private volatile @Nullable RefusedLogin refusedLogin;
 
 	private volatile boolean closed;
 
@@ -48,6 +55,11 @@ public final class Connections implements AutoCloseable {
 	 * @param shared whether the application uses the data source as well
 	 */
 	public Connections(DataSource dataSource, boolean shared) {
+		this(dataSource, shared, new Schema(null, true));
+	}
+
+	public Connections(DataSource dataSource, boolean shared, Schema schema) {
+		this.schema = schema;
 		this.dataSource = dataSource;
 		this.warningDue = new AtomicBoolean(shared);
 	}
@@ -111,9 +123,9 @@ public final class Connections implements AutoCloseable {
 			}
 			discard(kept.session().connection());
 		}
-		Connection connection = connector.open();
+		Connection connection = open(connector);
 		try {
-			Session session = new Session(connection, Dialect.of(connection.getMetaData()));
+			Session session = new Session(connection, Dialect.of(connection.getMetaData()), this.schema);
 			connection.setAutoCommit(true);
 			swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);
 			return new Own(connector, session, System.nanoTime());
@@ -124,11 +136,25 @@ public final class Connections implements AutoCloseable {
 		}
 	}
 
+	private Connection open(Connector connector) throws SQLException {
+		RefusedLogin last = this.refusedLogin;
+		if (last != null && System.nanoTime() - last.at() < LOGIN_PAUSE.toNanos()) {
+			throw last.exception();
+		}
+		try {
+			return connector.open();
+		}
+		catch (SQLException ex) {
+			this.refusedLogin = SqlFailure.LOGIN.matches(ex) ? new RefusedLogin(ex, System.nanoTime()) : null;
+			throw ex;
+		}
+	}
+
 	/** Borrows a connection only the first time. */
 	private boolean hasSameTarget(Connector connector) throws SQLException {
 		Comparison last = this.comparison;
 		if (last == null || !last.connector().equals(connector)) {
-			try (Connection own = connector.open(); Connection borrowed = this.dataSource.getConnection()) {
+			try (Connection own = open(connector); Connection borrowed = this.dataSource.getConnection()) {
 				last = new Comparison(connector, target(own).equals(target(borrowed)));
 			}
 			this.comparison = last;
@@ -164,7 +190,7 @@ public final class Connections implements AutoCloseable {
 
 	private <T> T callBorrowed(Work<T> work, @Nullable String reason) throws SQLException {
 		try (Connection connection = this.dataSource.getConnection()) {
-			Session session = new Session(connection, Dialect.of(connection.getMetaData()));
+			Session session = new Session(connection, Dialect.of(connection.getMetaData()), this.schema);
 			if (this.warningDue.getAndSet(false)) {
 				Loggers.MEMBERSHIP.warn(
 						"The witness has no connection of its own: {}. If the application exhausts the "
@@ -232,6 +258,9 @@ public final class Connections implements AutoCloseable {
 	}
 
 	private record Own(Connector connector, Session session, long openedAt) {
+	}
+
+	private record RefusedLogin(SQLException exception, long at) {
 	}
 
 	private record Comparison(Connector connector, boolean sameTarget) {

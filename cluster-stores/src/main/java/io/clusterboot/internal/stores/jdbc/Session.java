@@ -16,8 +16,9 @@ import org.springframework.jdbc.core.namedparam.NamedParameterUtils;
  *
  * @param connection a connection in auto-commit mode
  * @param dialect the dialect of its database
+ * @param schema the schema of the tables, which statements leave out
  */
-record Session(Connection connection, Dialect dialect) {
+record Session(Connection connection, Dialect dialect, Schema schema) {
 
 	/**
 	 * Shorter than the timeout of the connection. A statement that waits for a lock must
@@ -43,7 +44,8 @@ record Session(Connection connection, Dialect dialect) {
 	}
 
 	private PreparedStatement prepare(String sql) throws SQLException {
-		return this.connection.prepareStatement(NamedParameterUtils.parseSqlStatementIntoString(sql));
+		return this.connection
+			.prepareStatement(this.schema.qualify(NamedParameterUtils.parseSqlStatementIntoString(sql), this.dialect));
 	}
 
 	private static void bind(PreparedStatement statement, String sql, Map<String, ?> parameters) throws SQLException {

@@ -10,7 +10,10 @@ import java.util.List;
 enum SqlFailure {
 
 	/** A table is missing, or a privilege, a schema or a trigger forbids a statement. */
-	REFUSED("42", "3F", "P0", "90096"),
+	REFUSED("42", "3F", "P0", "90079", "90096"),
+
+	/** The server refuses the credentials, or one more connection. */
+	LOGIN("28", "08004", "53300"),
 
 	/** A concurrent statement has won, and this one has changed nothing. */
 	CONFLICT("40001", "40P01", "23505", "23000", "90131"),

@@ -33,7 +33,7 @@ enum Table {
 	}
 
 	/**
-	 * Checks that the table can be written, and creates it if necessary.
+	 * Checks that the table can be written, and creates it if necessary and allowed.
 	 * @throws TableRefusedException if the database refuses
 	 * @throws SQLException if it fails in another way, which may pass
 	 */
@@ -45,15 +45,17 @@ enum Table {
 			if (!SqlFailure.REFUSED.matches(ex)) {
 				throw ex;
 			}
+			if (!session.schema().initialize()) {
+				throw new TableRefusedException(this, session, ex);
+			}
 			create(session);
 		}
 	}
 
 	private void create(Session session) throws SQLException {
-		String sql = createStatement(session.dialect());
 		SQLException creation = null;
 		try {
-			session.update(sql, Map.of());
+			session.update(createStatement(session.dialect()), Map.of());
 		}
 		catch (SQLException ex) {
 			// If several nodes create the table at the same time, only one succeeds.
@@ -65,7 +67,7 @@ enum Table {
 		catch (SQLException ex) {
 			SQLException reason = (creation != null) ? creation : ex;
 			if (SqlFailure.REFUSED.matches(ex) && SqlFailure.REFUSED.matches(reason)) {
-				throw new TableRefusedException(this, sql, reason);
+				throw new TableRefusedException(this, session, reason);
 			}
 			throw SqlFailure.REFUSED.matches(ex) ? reason : ex;
 		}

@@ -13,9 +13,12 @@ public final class TableRefusedException extends ClusterException {
 
 	private final Table table;
 
-	TableRefusedException(Table table, String statement, SQLException cause) {
-		super("The table " + table.tableName() + " cannot be used or created (" + cause.getMessage()
-				+ "). It needs the privileges " + table.privileges() + ". Create it with: " + statement, cause);
+	TableRefusedException(Table table, Session session, SQLException cause) {
+		super("The table " + table.tableName()
+				+ (session.schema().initialize() ? " cannot be used or created ("
+						: " cannot be used, and clusterboot.jdbc.initialize-schema is never (")
+				+ cause.getMessage() + "). It needs the privileges " + table.privileges() + ". Create it with: "
+				+ session.schema().qualify(table.createStatement(session.dialect()), session.dialect()), cause);
 		this.table = table;
 	}
 

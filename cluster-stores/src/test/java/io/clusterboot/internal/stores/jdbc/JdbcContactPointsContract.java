@@ -330,6 +330,26 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	}
 
 	@Test
+	void keepsAllTablesInTheConfiguredSchema() {
+		String quoted = (this.connections.call(Session::dialect) == Dialect.MYSQL) ? "`Shop-$1`" : "\"Shop-$1\"";
+		try (Connections inSchema = new Connections(dataSource(), false, new Schema("Shop-$1", true))) {
+			JdbcContactPoints a = node(inSchema);
+			LeaseTable witness = new LeaseTable(inSchema);
+			assertThatExceptionOfType(TableRefusedException.class).isThrownBy(() -> a.verify(witness))
+				.withMessageContaining("CREATE TABLE IF NOT EXISTS " + quoted + ".clusterboot_node (");
+			jdbc().execute("CREATE SCHEMA " + quoted);
+			a.register("shop", AT_A);
+			long token = witness.take(NAME, null, entry(A, 1)).orElseThrow();
+			assertThat(witness.renew(NAME, token, entry(A, 2))).isTrue();
+			for (Table table : Table.values()) {
+				assertThat(jdbc().queryForList("SELECT * FROM " + quoted + "." + table.tableName())).hasSize(1);
+			}
+			assertThat(start(AT_B).findContactPoints()).containsExactly(AT_B);
+			assertThat(a.findContactPoints()).containsExactly(AT_A);
+		}
+	}
+
+	@Test
 	void theStatementsOfTheManualCreateTheSameTablesAndGrantEnough() throws IOException {
 		List<String> blocks = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Path.of("../docs/reference/contact-points.md")))

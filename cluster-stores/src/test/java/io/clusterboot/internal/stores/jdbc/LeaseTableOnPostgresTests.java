@@ -1,5 +1,6 @@
 package io.clusterboot.internal.stores.jdbc;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -133,6 +134,38 @@ class LeaseTableOnPostgresTests extends PostgresContract {
 		table.close();
 		table.connect();
 		await().until(() -> jdbc().queryForObject(sessions, Integer.class) == 0);
+	}
+
+	@Test
+	void usesTheCredentialsOfASubclassOfThePool(CapturedOutput output) {
+		try (HikariDataSource pool = new HikariDataSource() {
+
+			@Override
+			public Credentials getCredentials() {
+				return Credentials.of(administrator(), "token");
+			}
+
+		}) {
+			pool.setJdbcUrl(url());
+			pool.setUsername("unknown");
+			assertThat(store(pool).acquire(NAME, A, LONG)).isPresent();
+			assertThat(output).doesNotContain(WARNING);
+		}
+	}
+
+	@Test
+	void pausesAfterARefusedLogin() throws IOException, SQLException {
+		try (Relay relay = new Relay(url())) {
+			HikariDataSource pool = pool();
+			pool.setJdbcUrl(relay.url());
+			pool.getConnection().close();
+			pool.setUsername("unknown");
+			LeaseTable table = store(pool);
+			table.connect();
+			int logins = relay.connections();
+			assertThat(table.acquire(NAME, A, LONG)).isPresent();
+			assertThat(relay.connections()).isEqualTo(logins);
+		}
 	}
 
 	@Test

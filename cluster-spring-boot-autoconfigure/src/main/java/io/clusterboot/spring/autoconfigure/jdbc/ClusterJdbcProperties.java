@@ -1,0 +1,29 @@
+package io.clusterboot.spring.autoconfigure.jdbc;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * {@link ConfigurationProperties Properties} for the tables of the cluster.
+ *
+ * @param schema Case-sensitive name of the existing schema that holds the tables. Must be
+ * the same on all nodes. Defaults to the schema of the connection.
+ * @param initializeSchema Whether the node creates missing tables.
+ */
+@ConfigurationProperties("clusterboot.jdbc")
+public record ClusterJdbcProperties(@Nullable String schema, @DefaultValue("always") Initialization initializeSchema) {
+
+	/** Whether the node creates missing tables. */
+	public enum Initialization {
+
+		/** It creates them. */
+		ALWAYS,
+
+		/** It leaves them to a migration. */
+		NEVER
+
+	}
+
+}
