@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
@@ -11,6 +12,7 @@ import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.AotDetector;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,6 +28,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
@@ -61,7 +64,14 @@ public final class JdbcLeaseStoreAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(LeaseStore.class)
-	JdbcLeaseStore clusterLeaseStore(Connections connections) {
+	JdbcLeaseStore clusterLeaseStore(Connections connections, Environment environment) {
+		if (AotDetector.useGeneratedArtifacts()
+				&& Boolean.parseBoolean(environment.getProperty("clusterboot.kubernetes.lease"))) {
+			// Running nodes may use the database, and two witnesses allow two leaders.
+			throw new InvalidSettingException("clusterboot.kubernetes.lease",
+					"ahead-of-time processing has made the database the witness. Remove the property, "
+							+ "or also set it at build time and stop all nodes before you deploy that build");
+		}
 		return new JdbcLeaseStore(new LeaseTable(connections));
 	}
 
