@@ -24,6 +24,9 @@ public enum Capability {
 	 * The member can be a deputy of the leader, and takes over singletons and locks from
 	 * a leader that hands them over.
 	 */
-	SUCCESSION
+	SUCCESSION,
+
+	/** The routers of the member leave out members that are on standby. */
+	STANDBY
 
 }

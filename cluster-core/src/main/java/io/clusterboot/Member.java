@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Member {
 
+	/**
+	 * The key of the metadata whose value {@code true} puts a member on
+	 * {@linkplain #isStandby() standby}. Any other value activates it.
+	 */
+	public static final String STANDBY_KEY = "clusterboot.standby";
+
 	private final NodeId id;
 
 	private final MemberStatus status;
@@ -100,6 +106,11 @@ public final class Member {
 
 	public NodeAddress address() {
 		return this.id.address();
+	}
+
+	/** Returns whether the member takes no singletons, entities and routed messages. */
+	public boolean isStandby() {
+		return "true".equals(this.metadata.get(STANDBY_KEY));
 	}
 
 	public boolean hasRole(String role) {

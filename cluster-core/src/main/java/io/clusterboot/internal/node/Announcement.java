@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.clusterboot.Capability;
+import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.protocol.Output;
@@ -41,6 +42,12 @@ final class Announcement {
 
 	private static final long BYTES = Limits.metadataBytes(Map.of(KEY, text(EnumSet.allOf(Flag.class))));
 
+	/**
+	 * The keys under which a member on standby publishes its ports, so that the discovery
+	 * of builds without {@link Capability#STANDBY} misses it. They need no further room.
+	 */
+	private static final Map<String, String> HIDDEN = Map.of("http-port", "http~port", "grpc-port", "grpc~port");
+
 	private Announcement() {
 	}
 
@@ -64,8 +71,17 @@ final class Announcement {
 		else {
 			String addresses = text(ipAddresses);
 			metadata.put(KEY, text(flags) + ((excess + addresses.length() <= 0) ? addresses : ""));
+			if ("true".equals(metadata.get(Member.STANDBY_KEY))) {
+				HIDDEN.forEach((key, hidden) -> rename(metadata, key, hidden));
+			}
 		}
 		return metadata;
+	}
+
+	private static void rename(Map<String, String> metadata, String from, String to) {
+		if (metadata.containsKey(from)) {
+			metadata.put(to, metadata.remove(from));
+		}
 	}
 
 	/** Returns published metadata with other flags. */
@@ -114,6 +130,7 @@ final class Announcement {
 		}
 		SortedMap<String, String> entries = new TreeMap<>(metadata);
 		entries.remove(KEY);
+		HIDDEN.forEach((key, hidden) -> rename(entries, hidden, key));
 		return entries.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(entries);
 	}
 

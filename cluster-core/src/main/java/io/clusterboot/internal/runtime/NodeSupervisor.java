@@ -13,6 +13,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecidedEvent;
 import io.clusterboot.DowningDecision;
 import io.clusterboot.ForeignClusterDetectedEvent;
+import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -48,7 +49,7 @@ final class NodeSupervisor {
 	 */
 	private static final long STABLE_AFTER_MS = 60_000;
 
-	private final ClusterSettings settings;
+	private ClusterSettings settings;
 
 	private final Engine.Factory factory;
 
@@ -167,6 +168,7 @@ final class NodeSupervisor {
 			Map<NodeId, MemberStatus> lastStatuses = this.node.lastStatuses();
 			ClusterState state = this.node.snapshot(this.publisher.state().view() + 1);
 			this.publisher.publish(state, lastStatuses);
+			state.selfMember().ifPresent(this::keepStandby);
 			if (this.upSince == Long.MAX_VALUE && isUp(state)) {
 				this.upSince = now;
 			}
@@ -175,6 +177,16 @@ final class NodeSupervisor {
 		this.afterState.clear();
 		if (termination != null) {
 			onTerminated(termination, now);
+		}
+	}
+
+	/** The next incarnation joins on standby if this one was, and only then. */
+	private void keepStandby(Member self) {
+		String value = self.metadata().get(Member.STANDBY_KEY);
+		if (value != null && !value.equals(this.settings.metadata().get(Member.STANDBY_KEY))) {
+			Map<String, String> metadata = new HashMap<>(this.settings.metadata());
+			metadata.put(Member.STANDBY_KEY, value);
+			this.settings = this.settings.toBuilder().metadata(metadata).build();
 		}
 	}
 

@@ -18,6 +18,9 @@ public record Problem(Type type, String message) {
 		/** A node with the same cluster name uses another database. */
 		OTHER_DATABASE,
 
+		/** Work has no host, because its members are on standby. */
+		ONLY_STANDBY,
+
 		/** A run, a hold or an entity call takes unusually long. */
 		SLOW_WORK,
 

@@ -25,7 +25,7 @@ class AnnouncementTests {
 
 	private static final String KEY = "clusterboot.supports";
 
-	private static final String OWN = "announcements,jobs,succession";
+	private static final String OWN = "announcements,jobs,succession,standby";
 
 	private final List<Output> outputs = new ArrayList<>();
 
