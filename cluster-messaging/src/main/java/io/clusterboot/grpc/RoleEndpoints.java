@@ -27,7 +27,8 @@ record RoleEndpoints(String role, int candidates, List<Server> servers, String o
 			String reasons = state.blockedBy().isEmpty() ? "" : " (" + String.join("; ", state.blockedBy()) + ")";
 			return new RoleEndpoints(role, 0, List.of(), "this node is not a member of a cluster" + reasons);
 		}
-		Predicate<Member> wanted = (member) -> member.reachable() && (role.isEmpty() || member.hasRole(role));
+		Predicate<Member> wanted = (member) -> member.reachable() && !member.isStandby()
+				&& (role.isEmpty() || member.hasRole(role));
 		List<Server> servers = ServingMembers.of(state, wanted.and((member) -> port(member) > 0))
 			.stream()
 			.map((member) -> new Server(member.id(), member.address().withPort(port(member))))

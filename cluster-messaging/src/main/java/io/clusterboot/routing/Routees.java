@@ -64,7 +64,11 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 
 	private static List<Member> serving(ClusterState state, RouterSettings settings, Predicate<Member> allowed) {
 		String role = settings.role();
-		Predicate<Member> suitable = allowed.and((member) -> role == null || member.hasRole(role));
+		// no other member can take such a message in place of one on standby
+		boolean includesStandby = settings.pool() == null
+				&& (settings.strategy() == RoutingStrategy.BROADCAST || settings.locality() == Locality.LOCAL);
+		Predicate<Member> suitable = allowed.and((member) -> role == null || member.hasRole(role))
+			.and((member) -> includesStandby || !member.isStandby());
 		return settings.weaklyUp() ? ServingMembers.includingWeaklyUp(state, suitable)
 				: ServingMembers.of(state, suitable);
 	}

@@ -12,6 +12,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.MemberEvent;
+import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.messaging.HandlerRegistration;
 
@@ -109,7 +110,7 @@ public final class WorkerPool implements AutoCloseable {
 	}
 
 	private void changed(ClusterEvent event) {
-		if (event instanceof MemberEvent) {
+		if (event instanceof MemberEvent || event instanceof MetadataChangedEvent) {
 			this.settling.request();
 		}
 	}

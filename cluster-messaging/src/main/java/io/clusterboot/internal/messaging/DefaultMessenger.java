@@ -92,7 +92,7 @@ public final class DefaultMessenger implements Messenger {
 		this.limits = new MessageLimits(settings);
 		this.callbacks = new CallbackExecutor(executor);
 		this.deadLetters = new DeadLetters(cluster::self, this.callbacks);
-		this.handlers = new Handlers(codecs, this.limits, this.deadLetters, executor, observer);
+		this.handlers = new Handlers(cluster, codecs, this.limits, this.deadLetters, executor, observer);
 		this.loopback = new LoopbackDelivery(this.handlers, settings.queueBytes());
 		this.peers = new PeerRegistry(cluster, conversations, settings, this.handlers, this.deadLetters);
 	}
