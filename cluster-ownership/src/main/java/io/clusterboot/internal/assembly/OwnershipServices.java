@@ -36,6 +36,8 @@ public final class OwnershipServices implements AutoCloseable {
 
 	private final NodeDrain drain;
 
+	private final NodeStandby standby;
+
 	/**
 	 * Starts the services.
 	 * @param cluster the membership
@@ -59,6 +61,7 @@ public final class OwnershipServices implements AutoCloseable {
 		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(shutdown.timeout()));
 		// after a leave command, the application continues without its cluster
 		this.runtime.whenLeaving(shutdown::handOver);
+		this.standby = new NodeStandby(cluster, messenger, this.ownership);
 		this.drain = new NodeDrain(cluster, messenger, shutdown);
 	}
 
@@ -94,6 +97,7 @@ public final class OwnershipServices implements AutoCloseable {
 
 	@Override
 	public void close() {
+		this.standby.close();
 		this.drain.close();
 		this.runtime.close();
 	}

@@ -31,6 +31,9 @@ public final class DefaultOwnership implements Ownership {
 	/** The handler of requests to hand over all work and to leave. */
 	public static final String DRAIN_HANDLER = "clusterboot.drain";
 
+	/** The handler of requests to go on standby ("true") or to become active. */
+	public static final String STANDBY_HANDLER = "clusterboot.standby";
+
 	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Cluster cluster;
@@ -42,6 +45,8 @@ public final class DefaultOwnership implements Ownership {
 	private final Consumer<Object> events;
 
 	private final Map<String, SingletonClaim> claims = new ConcurrentHashMap<>();
+
+	private volatile boolean standby;
 
 	/**
 	 * Creates the ownership of a node.
@@ -63,15 +68,25 @@ public final class DefaultOwnership implements Ownership {
 	}
 
 	/** See {@link #claim(String, KeyOwner)}. */
-	public SingletonClaim claim(String key, KeyOwner owner, SingletonClaim.Purpose purpose) {
+	public synchronized SingletonClaim claim(String key, KeyOwner owner, SingletonClaim.Purpose purpose) {
 		KeyNames.check(key);
 		SingletonClaim claim = new SingletonClaim(key, owner, purpose, this.runtime, this.events,
 				(closed) -> this.claims.remove(key, closed));
 		if (this.claims.putIfAbsent(key, claim) != null) {
 			throw new IllegalArgumentException("This member has claimed '" + key + "' already");
 		}
-		claim.start();
+		claim.setStandby(this.standby);
 		return claim;
+	}
+
+	/** Hands all singletons over and takes no further ones, or claims them again. */
+	public synchronized void setStandby(boolean standby) {
+		this.standby = standby;
+		this.claims.values().forEach((claim) -> claim.setStandby(standby));
+	}
+
+	public boolean isStandby() {
+		return this.standby;
 	}
 
 	/** Whether this member has claimed a key. */

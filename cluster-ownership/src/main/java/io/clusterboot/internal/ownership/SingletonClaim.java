@@ -67,6 +67,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 	private boolean closing;
 
+	/** Used by the tasks only. */
+	private boolean standby;
+
 	SingletonClaim(String key, KeyOwner owner, Purpose purpose, OwnershipRuntime runtime, Consumer<Object> events,
 			Consumer<SingletonClaim> onClosed) {
 		this.key = key;
@@ -82,12 +85,21 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		});
 	}
 
-	void start() {
-		this.tasks.execute(this::claim);
+	/** Claims the key, or gives it up after its running work until the next call. */
+	void setStandby(boolean standby) {
+		this.tasks.execute(() -> {
+			this.standby = standby;
+			if (standby) {
+				end(this.listener, 0);
+				// without a claim, this member misses the checkpoints of later owners
+				this.inherited = Checkpoint.NONE;
+			}
+			claim();
+		});
 	}
 
 	private void claim() {
-		if (!isClosing()) {
+		if (!isClosing() && !this.standby && this.listener == null) {
 			Listener listener = new Listener();
 			this.listener = listener;
 			this.number = this.runtime.claim(ClaimKind.SINGLETON, this.key, this.inherited, listener);
@@ -380,7 +392,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 		@Override
 		public void onRecalled() {
-			Loggers.OWNERSHIP.debug("'{}' moves to another member", SingletonClaim.this.key);
+			Loggers.OWNERSHIP.info("'{}' moves to another member when its work on this one has ended",
+					SingletonClaim.this.key);
 			SingletonClaim.this.tasks.execute(() -> end(this, 0));
 		}
 

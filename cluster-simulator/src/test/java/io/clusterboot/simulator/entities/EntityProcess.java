@@ -80,7 +80,7 @@ final class EntityProcess implements Placement.Output {
 		this.simulation = simulation;
 		this.number = node.process();
 		this.locks = new SimulatedLocks(this);
-		this.hosts = new Hosts(new NodeId(node.address(), 1), false, Set.of(), Map.of(), List.of());
+		this.hosts = new Hosts(new NodeId(node.address(), 1), false, false, Set.of(), Map.of(), List.of());
 		this.placement = new Placement(this.type, this.mailboxes, this.hosts, this, now());
 		node.setBeforeLeaving((leave) -> this.leave = leave);
 		after(TICK_MS, this::tick);

@@ -18,11 +18,12 @@ import io.clusterboot.NodeId;
  *
  * @param self this node, which need not be a host
  * @param leaving whether this node is leaving its cluster
+ * @param standby whether this node is on standby
  * @param all all hosts
  * @param reachable the hosts that can be called
- * @param up the reachable hosts that are UP, and so can acquire shards
+ * @param up the reachable hosts that are UP and active, and so can acquire shards
  */
-public record Hosts(NodeId self, boolean leaving, Set<NodeId> all, Map<NodeAddress, NodeId> reachable,
+public record Hosts(NodeId self, boolean leaving, boolean standby, Set<NodeId> all, Map<NodeAddress, NodeId> reachable,
 		List<NodeId> up) {
 
 	/** The entry of the metadata in which a host lists its types, with commas. */
@@ -39,18 +40,19 @@ public record Hosts(NodeId self, boolean leaving, Set<NodeId> all, Map<NodeAddre
 				all.add(member.id());
 				if (member.reachable() && !isLeaving(member)) {
 					reachable.put(member.address(), member.id());
-					if (member.status() == MemberStatus.UP) {
+					if (member.status() == MemberStatus.UP && !member.isStandby()) {
 						up.add(member.id());
 					}
 				}
 			}
 		}
-		return new Hosts(state.self(), state.selfMember().filter(Hosts::isLeaving).isPresent(), all, reachable, up);
+		return new Hosts(state.self(), state.selfMember().filter(Hosts::isLeaving).isPresent(),
+				state.selfMember().filter(Member::isStandby).isPresent(), all, reachable, up);
 	}
 
 	/** Returns the hosts of a node without a cluster. */
 	public static Hosts alone(NodeId self) {
-		return new Hosts(self, false, Set.of(self), Map.of(self.address(), self), List.of(self));
+		return new Hosts(self, false, false, Set.of(self), Map.of(self.address(), self), List.of(self));
 	}
 
 	private static boolean isLeaving(Member member) {

@@ -140,8 +140,9 @@ public final class Placement {
 		this.type.shards.forEach((shard) -> updateRedirect(shard, now));
 	}
 
+	/** Whether this host gives up all shards: for good, or while it is on standby. */
 	public boolean isDraining() {
-		return this.draining;
+		return this.draining || this.peers.hosts().standby();
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
@@ -207,7 +208,7 @@ public final class Placement {
 					.findFirst()
 					.map(Shard::lock)
 					.orElse(null);
-		if (any == null || any.hasLease() || this.draining || (probe != null && probe.isLost())) {
+		if (any == null || any.hasLease() || isDraining() || (probe != null && probe.isLost())) {
 			this.leaseAt = now;
 		}
 		if ((now >= this.leaseAt + NO_LEASE_MS) != (probe != null)) {
@@ -222,7 +223,7 @@ public final class Placement {
 	}
 
 	private boolean refusesShards() {
-		return this.draining || this.leaseProbe != null;
+		return isDraining() || this.leaseProbe != null;
 	}
 
 	private void step(Shard shard, long now) {
@@ -279,7 +280,7 @@ public final class Placement {
 
 	private void stepServing(Shard shard, long now) {
 		NodeId successor = shard.successor;
-		if (this.draining && (this.candidates.isEmpty() || now >= this.drainBy)) {
+		if (isDraining() && (this.candidates.isEmpty() || now >= this.drainBy)) {
 			enter(shard, Shard.State.FINISHING, now, now);
 		}
 		else if (successor != null) {
@@ -298,7 +299,7 @@ public final class Placement {
 			this.type.shardsMoved++;
 			release(shard, now, now);
 		}
-		else if (!this.draining && now >= shard.until) {
+		else if (!isDraining() && now >= shard.until) {
 			shard.mailboxes.values()
 				.stream()
 				.filter((mailbox) -> mailbox.turn != null)
@@ -321,7 +322,7 @@ public final class Placement {
 
 	private void offerShards(long now) {
 		for (Shard shard : this.type.shards) {
-			boolean due = this.draining
+			boolean due = isDraining()
 					|| (now >= this.candidatesSince + STABLE_MS && now >= shard.until && now >= this.offerAt);
 			if (due && this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null) {
 				NodeId preferred = preferredHost(shard);
@@ -339,7 +340,7 @@ public final class Placement {
 		NodeId holder = this.peers.holder(shard.number);
 		if (!shard.isOwned() && (holder != null || refusesShards())) {
 			// the first host that has a lease after an outage must not get all shards
-			boolean settled = this.draining || now >= this.candidatesSince + RECOVERY_MS;
+			boolean settled = isDraining() || now >= this.candidatesSince + RECOVERY_MS;
 			NodeId next = (holder == null && settled) ? preferredHost(shard) : holder;
 			redirect = new Reply.Redirect((next != null) ? next.address() : null);
 		}
