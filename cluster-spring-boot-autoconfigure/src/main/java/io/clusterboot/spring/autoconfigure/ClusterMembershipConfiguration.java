@@ -24,12 +24,14 @@ import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
+import io.clusterboot.internal.spring.membership.StandbyProperty;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -51,6 +53,8 @@ class ClusterMembershipConfiguration {
 	ClusterRuntime cluster(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
 			ConfigurableApplicationContext context) {
 		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases));
+		context.addApplicationListener(new StandbyProperty(cluster,
+				() -> Binder.get(context.getEnvironment()).bind("clusterboot.standby", Boolean.class).orElse(false)));
 		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
 		return cluster;
 	}

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidAddressException;
@@ -183,10 +184,11 @@ public class ClusterEndpoint {
 	}
 
 	/**
-	 * Drain a member, make it leave, or declare it DOWN. Returns when this node has
-	 * accepted the command.
+	 * Drain a member, make it leave, declare it DOWN, or change its standby. Returns when
+	 * this node has accepted the command.
 	 * @param address the address of the member, as host:port
-	 * @param operation {@code drain}, {@code leave} or {@code down}
+	 * @param operation {@code drain}, {@code leave}, {@code down}, {@code activate} or
+	 * {@code standby}
 	 * @return the member after the command; null if it has already been removed
 	 * @throws NoSuchMemberException if there is no member at the address
 	 * @throws NotPrimaryException if the operation is {@code down} and this node is not
@@ -197,6 +199,8 @@ public class ClusterEndpoint {
 		NodeAddress nodeAddress = require(address);
 		Runnable action = switch (Command.ForMember.parse(operation)) {
 			case DRAIN -> () -> drain(nodeAddress);
+			case ACTIVATE -> () -> setStandby(nodeAddress, false);
+			case STANDBY -> () -> setStandby(nodeAddress, true);
 			case LEAVE -> () -> await(this.cluster.leave(nodeAddress));
 			case DOWN -> () -> await(this.cluster.down(nodeAddress));
 		};
@@ -315,6 +319,17 @@ public class ClusterEndpoint {
 		}
 		await(this.messenger.ask(member.id(), DefaultOwnership.DRAIN_HANDLER, "", Map.of(), String.class,
 				DRAIN_REQUEST_TIMEOUT));
+	}
+
+	private void setStandby(NodeAddress address, boolean standby) {
+		Member member = this.cluster.state().member(address).orElseThrow(() -> new NoSuchMemberException(address));
+		if (this.messenger == null || !(member.supports(Capability.STANDBY) || member.isStandby())) {
+			throw new InvalidEndpointRequestException("Cannot change the standby of " + address,
+					(this.messenger == null) ? "This node has no messaging"
+							: "Its version is always active. Use 'drain' to take its work away");
+		}
+		await(this.messenger.ask(member.id(), DefaultOwnership.STANDBY_HANDLER, String.valueOf(standby), Map.of(),
+				String.class, DRAIN_REQUEST_TIMEOUT));
 	}
 
 	private void move(@Nullable String singleton, @Nullable String to) {

@@ -55,9 +55,10 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Drain a member, make it leave, or declare it DOWN.
+	 * Drain a member, make it leave, declare it DOWN, or change its standby.
 	 * @param address the address of the member, as host:port
-	 * @param operation {@code drain}, {@code leave} or {@code down}
+	 * @param operation {@code drain}, {@code leave}, {@code down}, {@code activate} or
+	 * {@code standby}
 	 * @return an empty response, or the problem
 	 */
 	@WriteOperation

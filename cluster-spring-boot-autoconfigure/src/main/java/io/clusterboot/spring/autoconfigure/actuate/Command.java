@@ -30,7 +30,7 @@ sealed interface Command {
 	/** A command for the member whose address is the path of the request. */
 	enum ForMember implements Command {
 
-		DRAIN("drain"), LEAVE("leave"), DOWN("down");
+		DRAIN("drain"), LEAVE("leave"), DOWN("down"), ACTIVATE("activate"), STANDBY("standby");
 
 		private final String operation;
 

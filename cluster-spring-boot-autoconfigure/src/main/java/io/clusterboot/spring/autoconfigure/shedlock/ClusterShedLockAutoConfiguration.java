@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.shedlock;
 
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -23,8 +24,8 @@ public final class ClusterShedLockAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(LockProvider.class)
-	ClusterLockProvider clusterLockProvider(DefaultClusterLocks locks) {
-		return new ClusterLockProvider(locks);
+	ClusterLockProvider clusterLockProvider(DefaultClusterLocks locks, OwnershipServices services) {
+		return new ClusterLockProvider(locks, services.ownership()::isStandby);
 	}
 
 }

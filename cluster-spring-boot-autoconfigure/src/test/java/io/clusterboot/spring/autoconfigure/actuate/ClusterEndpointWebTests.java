@@ -257,7 +257,7 @@ class ClusterEndpointWebTests {
 				.bodyJson()
 				.isStrictlyEqualTo(
 						"""
-								{ "message": "Unknown operation 'explode': The operation must be 'drain', 'leave' or 'down'" }""");
+								{ "message": "Unknown operation 'explode': The operation must be 'drain', 'leave', 'down', 'activate' or 'standby'" }""");
 			assertThat(post(mvc, "127.0.0.1:7946", "{}")).hasStatus(HttpStatus.BAD_REQUEST);
 		}, "management.endpoint.cluster.access=unrestricted");
 	}

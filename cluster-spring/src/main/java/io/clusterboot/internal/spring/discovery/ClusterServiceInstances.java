@@ -71,7 +71,7 @@ public final class ClusterServiceInstances {
 	}
 
 	private static boolean isCallable(Member member) {
-		return member.reachable() && port(member) > 0;
+		return member.reachable() && !member.isStandby() && port(member) > 0;
 	}
 
 	private static ServiceInstance instance(String service, Member member) {

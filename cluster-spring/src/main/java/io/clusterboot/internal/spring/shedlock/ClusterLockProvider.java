@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
@@ -29,12 +30,18 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 
 	private final Backlog backlog = new Backlog(System::nanoTime);
 
-	public ClusterLockProvider(DefaultClusterLocks locks) {
+	private final BooleanSupplier standby;
+
+	public ClusterLockProvider(DefaultClusterLocks locks, BooleanSupplier standby) {
+		this.standby = standby;
 		this.locks = locks;
 	}
 
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
+		if (this.standby.getAsBoolean()) {
+			return Optional.empty();
+		}
 		try {
 			String job = configuration.getName();
 			boolean starting = this.locks.start().awaitsFirstLeader();
