@@ -148,7 +148,7 @@ public class ClusterEndpoint {
 		return all;
 	}
 
-	private @Nullable List<OwnedKey> owners() {
+	@Nullable List<OwnedKey> owners() {
 		if (this.ownership == null) {
 			return null;
 		}

@@ -14,6 +14,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ClusterEndpoint}.
  * Operations return status 204, or 400, 404 or 409 with a message that states the reason.
+ * A move that has to wait returns 200 with a message.
  */
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,

@@ -39,13 +39,21 @@ final class EndpointRouter {
 	/**
 	 * Executes a {@link Command}.
 	 * @param address the address of a member; null for a command without a path
-	 * @return status 204, or 400, 404 or 409 with the reason
+	 * @return status 204, 200 with what a move waits for, or 400, 404 or 409 with the
+	 * reason
 	 */
 	WebEndpointResponse<Problem> write(@Nullable String address, String operation, @Nullable String singleton,
 			@Nullable String to) {
 		try {
 			if (address != null) {
 				this.endpoint.change(address, operation);
+			}
+			else if (Command.ForCluster.MOVE.operation().equals(operation)) {
+				String wait = MoveProgress.move(this.endpoint, singleton, to);
+				if (wait != null) {
+					// the clusterctl of the release takes 202 for a failure
+					return new WebEndpointResponse<>(new Problem(wait), WebEndpointResponse.STATUS_OK);
+				}
 			}
 			else {
 				this.endpoint.command(operation, singleton, to);
