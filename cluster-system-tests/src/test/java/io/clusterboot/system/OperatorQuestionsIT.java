@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +26,9 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.ownership.KeyClaim;
+import io.clusterboot.ownership.KeyOwner;
+import io.clusterboot.ownership.Ownership;
 import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.spring.OnOneMember;
 import org.junit.jupiter.api.AfterEach;
@@ -155,6 +159,12 @@ class OperatorQuestionsIT {
 		page.locator("#confirm").click();
 		awaitEndpoint(seed, "/cluster/history", other.address() + " runs 'member-report'");
 		page.locator("#members").getByText(other.address()).click();
+		page.locator("#actions [value=standby]").click();
+		page.locator("#confirm").click();
+		assertThat(page.locator("#members")).containsText("UP, standby");
+		page.locator("#actions [value=activate]").click();
+		page.locator("#confirm").click();
+		assertThat(page.locator("#actions [value=activate]")).isHidden();
 		page.locator("#actions [value=down]").click();
 		page.keyboard().press("Enter");
 		page.locator("#actions [value=drain]").click();
@@ -163,6 +173,35 @@ class OperatorQuestionsIT {
 		awaitEndpoint(seed, "/cluster/history", other.address() + " is REMOVED: it left the cluster");
 		assertThat(seed.cluster.history()).extracting(HistoryEntry::type).doesNotContain("downed");
 		assertThat(ctl(0, seed.url(), "singletons")).contains("member-report", seed.address());
+	}
+
+	@Test
+	void aMoveSaysWhatItWaitsFor() throws Exception {
+		Node seed = member("clusterboot.security.allow-commands=true");
+		Node other = member();
+		CountDownLatch stopped = new CountDownLatch(1);
+		KeyOwner slow = new KeyOwner() {
+
+			@Override
+			public void onGranted(KeyClaim claim) {
+			}
+
+			@Override
+			public void onRevoked(KeyClaim claim) throws InterruptedException {
+				stopped.await();
+			}
+
+		};
+		await().atMost(TIMEOUT).until(seed.context.getBean(Ownership.class).claim("slow", slow)::isOwner);
+		KeyClaim next = other.context.getBean(Ownership.class).claim("slow", slow);
+		String wait = "waits for the stop of the singleton on " + seed.address();
+		Page page = dashboard(other);
+		page.getByLabel("Move slow").click();
+		page.locator("#confirm").click();
+		assertThat(ctl(0, seed.address(), "move", "slow")).contains(wait);
+		assertThat(page.locator("#failure")).containsText(wait);
+		stopped.countDown();
+		await().atMost(TIMEOUT).until(next::isOwner);
 	}
 
 	@Test

@@ -122,7 +122,7 @@ public final class Clusterctl {
 		print(status,
 				paragraphs(
 						Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up",
-								"agreed"),
+								"agreed", "standby"),
 						Stream.of(problems, voterProblems, jobProblems).flatMap(Collection::stream).toList()));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
 	}
@@ -142,7 +142,9 @@ public final class Clusterctl {
 	@Command(description = "Lists the members.")
 	void members() {
 		List<JsonObject> members = Report.list(read(""), "members");
-		print(array(members), Report.table(members, "address", "status", "reachable", "roles", "appVersion"));
+		members.forEach((member) -> member.addProperty("standby", Report.isStandby(member)));
+		print(array(members),
+				Report.table(members, "address", "status", "reachable", "roles", "appVersion", "standby"));
 	}
 
 	@Command(description = "Lists the singletons and their owners.")
@@ -194,8 +196,9 @@ public final class Clusterctl {
 		if (to != null) {
 			command.addProperty("to", to.text);
 		}
-		firstNode().call("", command);
-		printResult("'" + singleton.text() + "' moves to " + ((to != null) ? to.text : "another member"));
+		JsonObject answer = firstNode().call("", command);
+		printResult(answer.has("message") ? answer.get("message").getAsString()
+				: "'" + singleton.text() + "' moves to " + ((to != null) ? to.text : "another member"));
 	}
 
 	@Command(description = "Lists the jobs with their last and next run, or the last runs of one job.")
@@ -348,6 +351,18 @@ public final class Clusterctl {
 	private static boolean hasLeft(List<JsonObject> history) {
 		List<EntryType> types = history.stream().map(EntryType::of).toList();
 		return types.lastIndexOf(EntryType.LEAVING) > types.lastIndexOf(EntryType.JOINED);
+	}
+
+	@Command(description = "Lets a member on standby take jobs, entities and routed messages.")
+	void activate(@Parameters(paramLabel = "ADDRESS") Address address) {
+		send("activate", address);
+		printResult(address.text + " is active. After a restart, clusterboot.standby decides again");
+	}
+
+	@Command(description = "Lets a member hand over its jobs, entities and routed messages. It stays ready.")
+	void standby(@Parameters(paramLabel = "ADDRESS") Address address) {
+		send("standby", address);
+		printResult(address.text + " is on standby. Its work moves when its runs and calls have ended");
 	}
 
 	@Command(description = "Makes a member leave at once.")

@@ -75,11 +75,17 @@ final class Report {
 			.count();
 	}
 
+	static boolean isStandby(JsonObject member) {
+		return member.get("metadata") instanceof JsonObject metadata
+				&& text(metadata, "clusterboot.standby").equals("true");
+	}
+
 	/** Returns the row of a node in the table of {@code status}. */
 	static JsonObject summary(JsonObject cluster) {
 		JsonObject summary = new JsonObject();
 		summary.addProperty("members", list(cluster, "members").size());
 		summary.addProperty("up", up(cluster));
+		summary.addProperty("standby", list(cluster, "members").stream().filter(Report::isStandby).count());
 		for (String field : List.of("address", "status")) {
 			summary.add(field, cluster.getAsJsonObject("self").get(field));
 		}

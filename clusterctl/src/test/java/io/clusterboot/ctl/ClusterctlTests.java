@@ -93,8 +93,9 @@ class ClusterctlTests {
 	@Test
 	void listsMembersInColumns() {
 		assertThat(run("members")).isZero();
-		assertThat(this.out.toString().lines()).containsExactly("ADDRESS  STATUS  REACHABLE  ROLES         APP-VERSION",
-				"a:1      UP      true       web, pricing  -");
+		assertThat(this.out.toString().lines()).containsExactly(
+				"ADDRESS  STATUS  REACHABLE  ROLES         APP-VERSION  STANDBY",
+				"a:1      UP      true       web, pricing  -            false");
 	}
 
 	@ParameterizedTest

@@ -109,6 +109,15 @@ class WorkCommandTests {
 	}
 
 	@Test
+	void showsMembersOnStandby() {
+		this.answers.put("", CLUSTER.formatted("")
+			.replace("\"reachable\"", "\"metadata\": { \"clusterboot.standby\": \"true\" }, \"reachable\""));
+		assertThat(run("status")).isZero();
+		assertThat(run("members")).isZero();
+		assertThat(this.out.toString()).containsPattern("STANDBY\\R.* 1\\R").containsPattern("STANDBY\\R.* true\\R");
+	}
+
+	@Test
 	void listsTheRunsOfOneJob() {
 		this.answers.put("/jobs/bill~5Bus~5D",
 				"""
@@ -138,6 +147,8 @@ class WorkCommandTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			run bill[us]       | {"operation":"run","singleton":"bill[us]"}
+			activate a:1       | {"operation":"activate"}
+			standby a:1        | {"operation":"standby"}
 			pause bill         | {"operation":"pause","singleton":"bill"}
 			resume two\\nlines | {"operation":"resume","singleton":"two\\nlines"}
 			move two\\nlines   | {"operation":"move","singleton":"two\\nlines"}

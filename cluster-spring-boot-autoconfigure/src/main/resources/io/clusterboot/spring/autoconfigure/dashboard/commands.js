@@ -9,6 +9,8 @@ const byId = (id) => document.getElementById(id);
 
 export function changeMember(operation, address) {
 	const [question, effect] = {
+		activate: [`Activate ${address}?`, "The member takes jobs, entities and routed messages. After a restart, its configuration decides again."],
+		standby: [`Put ${address} on standby?`, "The member hands over its jobs, entities and routed messages. It stays ready."],
 		drain: [`Drain ${address}?`, "The node is no longer ready, finishes its jobs and leaves. It returns only after a restart."],
 		leave: [`Make ${address} leave?`, "The node leaves without waiting for its jobs. It returns only after a restart."],
 		down: [`Declare ${address} DOWN?`, "The member is removed. By default, it joins again if it still runs."],
@@ -17,7 +19,13 @@ export function changeMember(operation, address) {
 }
 
 export function moveSingleton(singleton) {
-	confirm(`Move ${singleton}?`, "Its owner stops it, and another member runs it.", () => write([], { operation: "move", singleton }));
+	confirm(`Move ${singleton}?`, "Its owner stops it, and another member runs it.", async () => {
+		const response = await write([], { operation: "move", singleton });
+		if (response.status === 200) {
+			// The dialog stays open, and shows what the move waits for.
+			throw new Error((await response.json()).message);
+		}
+	});
 }
 
 export function changeJob(operation, job, onAccepted) {

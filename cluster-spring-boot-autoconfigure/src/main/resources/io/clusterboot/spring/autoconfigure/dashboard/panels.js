@@ -182,8 +182,10 @@ function roles(member) {
 		: ["–"];
 }
 
+export const isStandby = (member) => member?.metadata?.["clusterboot.standby"] === "true";
+
 function status(member) {
-	const created = element("span", "pill", member.status.replace("_", " "));
+	const created = element("span", "pill", member.status.replace("_", " ") + (isStandby(member) ? ", standby" : ""));
 	created.dataset.status = member.status;
 	return created;
 }
