@@ -56,6 +56,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	final Problems problems = new Problems();
 
+	final Watchdog watchdog = new Watchdog();
+
 	private volatile ClusterSettings settings;
 
 	private final Transport transport;
@@ -90,6 +92,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	private boolean joining;
 
 	private boolean closed;
+
+	private volatile boolean failed;
 
 	/**
 	 * Creates a runtime without a lease store. Nothing runs before {@link #bind}.
@@ -138,6 +142,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
 		this.contactPoints = new ContactPointLookup(settings.contactPoints(), this.publisher::state, this.loop::offer);
+		this.problems.add(this.watchdog::problems);
 		onTerminated((termination) -> {
 		});
 	}
@@ -164,6 +169,10 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 					this.commands, this.leases, this.authority, previous);
 			this.publisher.start("cluster-events-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
+			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);
+			this.watchdog.watchThread("cluster-events-" + address.port(), this.publisher::hasDied);
+			this.watchdog.watchThread("cluster-net", this.transport::hasDeadThread);
+			this.watchdog.start();
 			List<NodeAddress> seedNodes = settings.seedNodes();
 			this.logger.info("Cluster '{}': this node is {}, {}{}", settings.name(), address,
 					seedNodes.isEmpty() ? "there are no seed nodes" : "the seed nodes are " + seedNodes,
@@ -387,6 +396,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 			}
 			this.closed = true;
 		}
+		this.watchdog.close();
 		this.contactPoints.stop();
 		this.loop.stop();
 		this.authority.end();
@@ -405,6 +415,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	 * afterwards.
 	 */
 	private void onFailure(Throwable failure) {
+		this.failed = true;
 		this.authority.end();
 		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;

@@ -52,6 +52,8 @@ final class StatePublisher implements Executor {
 
 	private volatile ClusterState state;
 
+	private volatile boolean stopped;
+
 	private volatile @Nullable DowningDecision lastDecision;
 
 	private volatile Consumer<Output.Terminated> terminationListener = (termination) -> {
@@ -202,6 +204,7 @@ final class StatePublisher implements Executor {
 	 * the application from stopping
 	 */
 	void stop(long timeoutMs) {
+		this.stopped = true;
 		execute(END);
 		if (Thread.currentThread() == this.thread) {
 			return;
@@ -214,11 +217,17 @@ final class StatePublisher implements Executor {
 		}
 	}
 
+	boolean hasDied() {
+		return !this.thread.isAlive() && !this.stopped;
+	}
+
 	private void run() {
 		try {
 			Runnable task = this.tasks.take();
 			while (task != END) {
 				runSafely(task);
+				// a listener may leave the thread interrupted
+				Thread.interrupted();
 				task = this.tasks.take();
 			}
 		}

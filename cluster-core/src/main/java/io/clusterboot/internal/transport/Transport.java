@@ -77,6 +77,11 @@ public interface Transport extends AutoCloseable {
 	default void addMonitor(NodeMonitor monitor) {
 	}
 
+	/** Whether one of its threads has ended although it is not closed. */
+	default boolean hasDeadThread() {
+		return false;
+	}
+
 	/**
 	 * Closes all links and stops listening, within a second. Idempotent.
 	 */

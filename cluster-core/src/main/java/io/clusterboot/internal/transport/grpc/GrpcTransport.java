@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
@@ -334,6 +335,12 @@ public final class GrpcTransport implements Transport {
 		if (!this.closed) {
 			this.inputs.accept(input);
 		}
+	}
+
+	@Override
+	public boolean hasDeadThread() {
+		return StreamSupport.stream(this.loops.spliterator(), false).anyMatch(EventExecutor::isShuttingDown)
+				&& !this.closed;
 	}
 
 	@Override

@@ -1,0 +1,133 @@
+package io.clusterboot.internal.runtime;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import org.slf4j.event.Level;
+
+/**
+ * Finds the dead threads of a node, and passes its running work to {@link LongWork}. It
+ * polls the lists that jobs, locks and entities keep anyway, so work needs no timer.
+ */
+public final class Watchdog implements AutoCloseable {
+
+	private static final long INTERVAL_NANOS = 250_000_000;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+
+	private final List<Supplier<Stream<? extends WatchedWork>>> sources = new CopyOnWriteArrayList<>();
+
+	private final Map<BooleanSupplier, String> threads = new ConcurrentHashMap<>();
+
+	private final List<Problem> deadThreads = new CopyOnWriteArrayList<>();
+
+	private final LongWork longWork = new LongWork();
+
+	private final Thread thread = new Thread(this::run, "cluster-watchdog");
+
+	private volatile WatchdogSettings settings = WatchdogSettings.DEFAULT;
+
+	private volatile Consumer<List<Problem>> listener = (problems) -> {
+	};
+
+	private volatile List<Problem> workProblems = List.of();
+
+	private volatile boolean closed;
+
+	/**
+	 * Returns the watchdog of a node; one that never runs for another kind of cluster.
+	 */
+	public static Watchdog of(Cluster cluster) {
+		return (cluster instanceof ClusterRuntime runtime) ? runtime.watchdog : new Watchdog();
+	}
+
+	/** Sets the times, and what receives the problems after each check. */
+	public void configure(WatchdogSettings settings, Consumer<List<Problem>> listener) {
+		this.settings = settings;
+		this.listener = listener;
+	}
+
+	public void watchWork(Supplier<Stream<? extends WatchedWork>> running) {
+		this.sources.add(running);
+	}
+
+	void watchThread(String name, BooleanSupplier dead) {
+		this.threads.put(dead, name);
+	}
+
+	/** Starts the checks. Idempotent. */
+	public synchronized void start() {
+		if (this.thread.getState() == Thread.State.NEW) {
+			this.thread.setDaemon(true);
+			this.thread.start();
+		}
+	}
+
+	List<Problem> problems() {
+		return Stream.concat(this.deadThreads.stream(), this.workProblems.stream()).toList();
+	}
+
+	/** Allocates nothing outside of the try block, so that it outlasts a full heap. */
+	private void run() {
+		Throwable failure = null;
+		boolean last = false;
+		while (!last) {
+			Thread.interrupted();
+			LockSupport.parkNanos(INTERVAL_NANOS);
+			// the failure of a thread may be why the node has stopped
+			last = this.closed;
+			try {
+				Throwable previous = failure;
+				failure = null;
+				if (previous != null) {
+					this.log.log(Level.ERROR, "check", "A check of the watchdog failed", previous);
+				}
+				check(last);
+			}
+			catch (Throwable ex) {
+				failure = ex;
+			}
+		}
+	}
+
+	private void check(boolean last) {
+		try {
+			this.threads.forEach(this::checkThread);
+			if (!last) {
+				this.workProblems = this.longWork.check(
+						this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList(), this.settings,
+						System.nanoTime());
+			}
+		}
+		finally {
+			this.listener.accept(problems());
+		}
+	}
+
+	private void checkThread(BooleanSupplier dead, String name) {
+		if (dead.getAsBoolean()) {
+			String message = "Thread died: '" + name
+					+ "'. This node no longer works, so liveness fails. Restart the application";
+			this.deadThreads.add(new Problem(Problem.Type.DEAD_THREAD, message));
+			this.threads.remove(dead);
+			Loggers.MEMBERSHIP.error(message);
+		}
+	}
+
+	@Override
+	public void close() {
+		this.closed = true;
+		LockSupport.unpark(this.thread);
+	}
+
+}
