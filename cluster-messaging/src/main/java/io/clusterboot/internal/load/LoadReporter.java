@@ -3,9 +3,7 @@ package io.clusterboot.internal.load;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -17,6 +15,8 @@ import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -36,7 +36,7 @@ public final class LoadReporter implements AutoCloseable {
 
 	private @Nullable LoadSampler sampler;
 
-	private final ScheduledExecutorService timer;
+	private final VitalTimer timer = new VitalTimer("cluster-load");
 
 	private NodeId self;
 
@@ -56,11 +56,7 @@ public final class LoadReporter implements AutoCloseable {
 		this.cluster = cluster;
 		this.self = cluster.self();
 		this.newSampler = newSampler;
-		this.timer = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "cluster-load");
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.timer.reportTo(Watchdog.of(cluster));
 	}
 
 	private static LoadSampler measured(DoubleSupplier queueDelay) {
@@ -108,6 +104,12 @@ public final class LoadReporter implements AutoCloseable {
 		catch (RuntimeException ex) {
 			// an exception would end the timer
 			this.log.log(Level.WARN, "load", "The load of this node could not be sampled: " + ex, ex);
+		}
+		catch (LinkageError ex) {
+			// a restart would not add the module jdk.management
+			Loggers.MEMBERSHIP.info("This node reports no load, because its Java runtime cannot measure it: {}",
+					ex.toString());
+			close();
 		}
 	}
 

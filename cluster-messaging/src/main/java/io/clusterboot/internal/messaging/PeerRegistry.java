@@ -8,9 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -19,6 +16,8 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.messaging.MessageTraffic;
@@ -44,8 +43,7 @@ final class PeerRegistry {
 
 	private static final long DRAIN_POLL_INTERVAL_MS = 10;
 
-	private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, PeerRegistry::timerThread,
-			new ThreadPoolExecutor.DiscardPolicy());
+	private final VitalTimer timer = new VitalTimer("cluster-messages");
 
 	private final Map<NodeId, OutboundPeer> outbound = new ConcurrentHashMap<>();
 
@@ -83,14 +81,9 @@ final class PeerRegistry {
 		this.deadLetters = deadLetters;
 		this.exits = new ExitClassifier(cluster.state());
 		this.acceptor = new StreamAcceptor(cluster, settings, handlers, this.counters, this.timer);
+		this.timer.reportTo(Watchdog.of(cluster));
 		conversations.serve(this.acceptor);
 		this.subscription = cluster.subscribe(this::onEvent);
-	}
-
-	private static Thread timerThread(Runnable task) {
-		Thread thread = new Thread(task, "cluster-messages");
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	/**

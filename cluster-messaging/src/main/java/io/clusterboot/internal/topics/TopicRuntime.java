@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,18 +16,17 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import io.clusterboot.ClusterEvent;
-import io.clusterboot.MembershipEndedEvent;
-import io.clusterboot.internal.runtime.ClusterRuntime;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
-
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.InternalHandlers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.internal.topics.protocol.TopicFrame;
 import io.clusterboot.internal.topics.protocol.TopicLimits;
@@ -40,6 +37,8 @@ import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Passes messages, frames, events and the time to the {@link TopicProtocol}, and performs
@@ -60,7 +59,7 @@ final class TopicRuntime {
 	/** Signalled when a publisher may no longer have to wait. */
 	private final Condition progress = this.lock.newCondition();
 
-	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(TopicRuntime::thread);
+	private final VitalTimer timer = new VitalTimer("cluster-topics");
 
 	private final Map<String, Inbox<?>> inboxes = new HashMap<>();
 
@@ -98,14 +97,9 @@ final class TopicRuntime {
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
 		this.events = cluster.subscribe(this::onEvent);
+		this.timer.reportTo(Watchdog.of(cluster));
 		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> guarded(this::tick), TopicProtocol.TICK_MS,
 				TopicProtocol.TICK_MS, TimeUnit.MILLISECONDS);
-	}
-
-	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(task, "cluster-topics");
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	private static long now() {
