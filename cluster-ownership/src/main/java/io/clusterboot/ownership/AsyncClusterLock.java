@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncClusterLock extends ClusterLock {
 
 	/**
-	 * Returns a future that completes if the lock is lost before it is closed. The work
-	 * under the lock must then end at once. Cancelling the future has no effect on the
-	 * lock.
+	 * Returns a future that completes if the lock is lost or exceeds its longest time
+	 * before it is closed. The work under the lock must then end at once. Cancelling the
+	 * future has no effect on the lock.
 	 */
 	CompletableFuture<Void> whenLost();
 

@@ -1,5 +1,7 @@
 package io.clusterboot.ownership;
 
+import java.time.Duration;
+
 /**
  * A lock that a thread has acquired. If the leader of the cluster has not answered for 6
  * s, the lock is lost, and the thread is interrupted. An {@link AsyncClusterLock} belongs
@@ -19,9 +21,21 @@ public interface ClusterLock extends AutoCloseable {
 
 	/**
 	 * Returns whether the lock is certainly held at this moment. It returns false while
-	 * the leader of the cluster has not answered for 2.5 s.
+	 * the leader of the cluster has not answered for 2.5 s, and after its
+	 * {@linkplain #setMaxHoldTime longest time}.
 	 */
 	boolean isHeld();
+
+	/**
+	 * Sets how long the lock may be held from now on, in place of
+	 * {@code clusterboot.watchdog.max-hold-time}. Until then it is not reported as slow.
+	 * Afterwards its holder is notified as of a loss, but the lock stays until it is
+	 * closed.
+	 * @param time a positive time; {@code ChronoUnit.FOREVER.getDuration()} for no limit
+	 */
+	default void setMaxHoldTime(Duration time) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement setMaxHoldTime");
+	}
 
 	/**
 	 * Releases the lock. Does nothing if it was released before. Close a lost lock too,

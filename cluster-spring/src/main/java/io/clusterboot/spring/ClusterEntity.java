@@ -53,4 +53,11 @@ public @interface ClusterEntity {
 	 */
 	String idleTimeout() default "2m";
 
+	/**
+	 * The time after which a call is interrupted, such as {@code 30s}. Until then it is
+	 * not reported as slow. It may contain placeholders.
+	 * @return the time; by default {@code clusterboot.watchdog.max-call-time}
+	 */
+	String maxCallTime() default "";
+
 }

@@ -48,4 +48,11 @@ public @interface OnOneMember {
 	 */
 	AfterCrash afterCrash() default AfterCrash.SKIP;
 
+	/**
+	 * The time after which a scheduled run is interrupted, such as {@code 2h}. Until then
+	 * it is not reported as slow. It may contain placeholders.
+	 * @return the time; by default {@code clusterboot.watchdog.max-run-time}
+	 */
+	String maxRunTime() default "";
+
 }

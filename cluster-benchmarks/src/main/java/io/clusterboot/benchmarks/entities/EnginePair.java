@@ -80,7 +80,7 @@ abstract class EnginePair implements Pair {
 			Map<String, EntityMethod> methods = Map.of(COUNT, new Count(0), COUNT_SLOWLY, new Count(1));
 			EntityRuntime runtime = this.host.createEntities();
 			runtime.host(types.stream()
-				.map((type) -> new EntityType(type, Duration.ofMinutes(2), Counter::new, (counter) -> {
+				.map((type) -> new EntityType(type, Duration.ofMinutes(2), null, Counter::new, (counter) -> {
 				}, methods))
 				.toList());
 			return runtime;

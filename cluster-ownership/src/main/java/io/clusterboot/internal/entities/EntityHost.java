@@ -1,13 +1,12 @@
 package io.clusterboot.internal.entities;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -22,9 +21,10 @@ import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
-import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,7 @@ final class EntityHost {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
 
-	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, EntityHost::newThread,
-			new ThreadPoolExecutor.DiscardPolicy());
+	private final VitalTimer timer = new VitalTimer("cluster-entities");
 
 	private final Map<String, Hosted> types = new LinkedHashMap<>();
 
@@ -57,27 +56,24 @@ final class EntityHost {
 
 	private final Executor executor;
 
-	private final long timeoutMs;
+	private final Duration timeout;
 
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer) {
 		this.network = network;
 		this.executor = executor;
-		this.timeoutMs = settings.timeout().toMillis();
+		this.timeout = settings.timeout();
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), this.timer, executor,
 				new TurnRunner(observer));
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
 
-	private static Thread newThread(Runnable task) {
-		Thread thread = new Thread(task, "cluster-entities");
-		thread.setDaemon(true);
-		return thread;
-	}
-
 	@SuppressWarnings("FutureReturnValueIgnored") // it ends with the timer
-	void start() {
+	void start(Watchdog watchdog) {
+		this.timer.reportTo(watchdog);
+		watchdog.watchWork(() -> runningTurns().stream());
+		watchdog.start();
 		this.timer.scheduleWithFixedDelay(() -> tick(true), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
 	}
 
@@ -136,7 +132,6 @@ final class EntityHost {
 			}
 			if (periodic) {
 				this.workers.run(this.workers.mailboxes::tick);
-				warnOfLongTurn();
 			}
 			if (drained && !this.drained.isDone()) {
 				// the next stage of the shutdown follows on that thread
@@ -149,13 +144,11 @@ final class EntityHost {
 		}
 	}
 
-	private void warnOfLongTurn() {
-		Turn turn = this.workers.call((now) -> this.workers.mailboxes.nextTurnBefore(now - this.timeoutMs));
-		if (turn != null) {
-			this.log.log(Level.WARN, "blocked", "Entity blocked: " + turn.mailbox() + " is busy with " + turn
-					+ " for more than " + this.timeoutMs
-					+ " ms (clusterboot.entities.timeout). Its other calls time out, and its shard cannot move");
-		}
+	private List<WatchedTurn> runningTurns() {
+		return this.workers.call((now) -> this.workers.mailboxes.runningTurns()
+			.stream()
+			.map((turn) -> new WatchedTurn(turn, (EntityInstance) turn.instance(), this.workers, this.timeout))
+			.toList());
 	}
 
 	List<EntityStatistics> statistics() {

@@ -23,7 +23,7 @@ final class EntityInstance implements EntityContext {
 
 	private final EntityWorkers workers;
 
-	private final EntityType type;
+	final EntityType type;
 
 	private final Mailbox mailbox;
 
@@ -36,6 +36,9 @@ final class EntityInstance implements EntityContext {
 	private @Nullable Map<Timer, Future<?>> timers;
 
 	private boolean destroyed;
+
+	/** The thread that runs a turn. The lock of the workers guards it. */
+	@Nullable Thread thread;
 
 	EntityInstance(EntityWorkers workers, EntityType type, Mailbox mailbox, long token) {
 		this.workers = workers;

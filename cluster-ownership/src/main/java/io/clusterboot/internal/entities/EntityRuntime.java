@@ -18,6 +18,7 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.CallbackExecutor;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageObserver;
@@ -41,6 +42,8 @@ public final class EntityRuntime implements AutoCloseable {
 
 	private final EntityCaller caller;
 
+	private final Watchdog watchdog;
+
 	private volatile @Nullable EntityHost host;
 
 	private @Nullable Runnable stopServing;
@@ -48,7 +51,8 @@ public final class EntityRuntime implements AutoCloseable {
 	private boolean stopping;
 
 	private EntityRuntime(EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer) {
+			@Nullable MessageObserver observer, Watchdog watchdog) {
+		this.watchdog = watchdog;
 		this.network = network;
 		this.settings = settings;
 		this.executor = executor;
@@ -62,12 +66,15 @@ public final class EntityRuntime implements AutoCloseable {
 	 */
 	public static EntityRuntime clustered(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
 			EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
-		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership), settings, executor, observer);
+		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership), settings, executor, observer,
+				Watchdog.of(cluster));
 	}
 
 	/** Creates the entities of an application without a cluster, which hosts them all. */
-	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
-		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor)), settings, executor, observer);
+	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer,
+			Watchdog watchdog) {
+		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor)), settings, executor, observer,
+				watchdog);
 	}
 
 	/**
@@ -100,7 +107,7 @@ public final class EntityRuntime implements AutoCloseable {
 			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer);
 			this.stopServing = this.network.serve(host);
 			this.host = host;
-			host.start();
+			host.start(this.watchdog);
 			Loggers.ENTITIES.info("Hosting entities: {}", String.join(", ", names));
 		}
 	}

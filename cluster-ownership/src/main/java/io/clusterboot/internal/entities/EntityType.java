@@ -8,18 +8,20 @@ import java.util.function.Supplier;
 
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Printable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of entities that this node hosts.
  *
  * @param name its name on the wire
  * @param idleTimeout the time without calls after which an instance is passivated
+ * @param maxCallTime the longest time of a turn; null for that of the watchdog
  * @param create creates an object, which may be an {@link EntityLifecycle}
  * @param destroy destroys an object, also after a failure
  * @param methods the methods by their names on the wire
  */
-public record EntityType(String name, Duration idleTimeout, Supplier<Object> create, Consumer<Object> destroy,
-		Map<String, EntityMethod> methods) {
+public record EntityType(String name, Duration idleTimeout, @Nullable Duration maxCallTime, Supplier<Object> create,
+		Consumer<Object> destroy, Map<String, EntityMethod> methods) {
 
 	/** How many types a node may host. */
 	public static final int MAX_TYPES = 16;

@@ -123,6 +123,7 @@ final class EntityWorkers {
 			Turn turn = next;
 			TurnRunner.Outcome outcome = this.runner.run(turn);
 			next = call((now) -> {
+				((EntityInstance) turn.instance()).thread = null;
 				if (outcome instanceof TurnRunner.Pending pending) {
 					await(turn, pending);
 				}
@@ -139,6 +140,7 @@ final class EntityWorkers {
 	private @Nullable Turn next(Runnable interrupt, long now) {
 		Turn turn = this.mailboxes.next(now, this::newInstance);
 		if (turn != null) {
+			((EntityInstance) turn.instance()).thread = Thread.currentThread();
 			turn.interruptWith(interrupt);
 		}
 		return turn;

@@ -1,10 +1,11 @@
 package io.clusterboot.internal.ownership;
 
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ final class Alarm {
 
 	private final Runnable task;
 
-	private final ScheduledThreadPoolExecutor timer;
+	private final VitalTimer timer = new VitalTimer("cluster-ownership");
 
 	private @Nullable ScheduledFuture<?> next;
 
@@ -31,14 +32,10 @@ final class Alarm {
 	 * @param clock returns the time in ms
 	 * @param task must set all times again that are still due
 	 */
-	Alarm(LongSupplier clock, Runnable task) {
+	Alarm(LongSupplier clock, Runnable task, Watchdog watchdog) {
 		this.clock = clock;
 		this.task = task;
-		this.timer = new ScheduledThreadPoolExecutor(1, (runnable) -> {
-			Thread thread = new Thread(runnable, "cluster-ownership");
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.timer.reportTo(watchdog);
 		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.timer.setRemoveOnCancelPolicy(true);

@@ -93,7 +93,7 @@ final class AsyncLocks {
 					AsyncLocks.this.callbacks.execute(() -> complete(result));
 				}
 			}
-			if (this.claim.isLost() && this.claim.token() != 0 && !this.closed.get()) {
+			if (this.claim.mustEnd() && this.claim.token() != 0 && !this.closed.get()) {
 				reportLoss();
 			}
 		}
@@ -170,6 +170,11 @@ final class AsyncLocks {
 		@Override
 		public boolean isHeld() {
 			return !this.acquisition.closed.get() && this.acquisition.claim.isHeld();
+		}
+
+		@Override
+		public void setMaxHoldTime(Duration time) {
+			this.acquisition.claim.hold().limit(time, time);
 		}
 
 		@Override

@@ -1,5 +1,8 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.runtime.WatchedWork;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Is notified of what happens to a claim, in order. The methods must return at once, as
  * they delay all claims of the process.
@@ -9,6 +12,11 @@ public interface ClaimListener {
 	/** Whether work runs under the key, which must end before this process leaves. */
 	default boolean isWorking() {
 		return true;
+	}
+
+	/** Returns what the watchdog checks at the moment; null for nothing. */
+	default @Nullable WatchedWork work() {
+		return null;
 	}
 
 	/** Comes directly before {@link #onGranted}. */

@@ -152,6 +152,14 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		return new Handle(hold);
 	}
 
+	/** Restarts the time of a lock, if the current thread holds it. */
+	public void renew(LockName name) {
+		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
+		if (hold != null) {
+			hold.claim.hold().renew();
+		}
+	}
+
 	private ClusterLock hold(LockClaim claim) {
 		Holder holder = new Holder(claim.name(), Thread.currentThread());
 		Hold hold = new Hold(holder, claim);
@@ -263,6 +271,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		@Override
 		public boolean isHeld() {
 			return !this.closed.get() && this.hold.claim.isHeld();
+		}
+
+		@Override
+		public void setMaxHoldTime(Duration time) {
+			this.hold.claim.hold().limit(time, time);
 		}
 
 		@Override

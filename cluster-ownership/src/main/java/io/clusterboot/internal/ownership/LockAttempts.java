@@ -49,6 +49,7 @@ final class LockAttempts {
 	@Nullable LockRefusal end(LockClaim claim) {
 		LockRefusal refusal = claim.refusal();
 		if (refusal == null) {
+			claim.onAcquired();
 			record(claim);
 			return null;
 		}

@@ -1,8 +1,10 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
+import io.clusterboot.internal.runtime.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /** A lock that this process waits for or holds. */
@@ -42,6 +44,11 @@ public final class LockClaim implements ClaimListener {
 	private volatile boolean refused;
 
 	private boolean released;
+
+	/** Null until the application has the lock. */
+	private volatile @Nullable WatchedHold hold;
+
+	private volatile boolean overdue;
 
 	/**
 	 * Prepares a claim.
@@ -155,6 +162,36 @@ public final class LockClaim implements ClaimListener {
 		this.runtime.afterSession(this.onChange);
 	}
 
+	void onAcquired() {
+		this.hold = new WatchedHold(this, this.thread);
+	}
+
+	/** Returns the times of a lock that was acquired. */
+	public WatchedHold hold() {
+		return Objects.requireNonNull(this.hold);
+	}
+
+	@Override
+	public synchronized @Nullable WatchedWork work() {
+		return this.working ? this.hold : null;
+	}
+
+	/** Asks the holder to end as after a loss, but keeps the lock until it has. */
+	void onOverdue() {
+		synchronized (this) {
+			if (this.released || !this.working) {
+				return;
+			}
+			this.overdue = true;
+			interruptWork();
+		}
+		this.onChange.run();
+	}
+
+	boolean mustEnd() {
+		return this.lost || this.overdue;
+	}
+
 	private void interruptWork() {
 		if (this.working && this.thread != null) {
 			this.thread.interrupt();
@@ -183,7 +220,8 @@ public final class LockClaim implements ClaimListener {
 
 	/** Returns whether this process certainly holds the lock at this moment. */
 	public boolean isHeld() {
-		return this.runtime.isValid() && !this.lost;
+		hold().onChecked();
+		return this.runtime.isValid() && !mustEnd();
 	}
 
 	/**

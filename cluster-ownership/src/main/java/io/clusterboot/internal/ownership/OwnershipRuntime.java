@@ -30,6 +30,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.LeaseClock;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
@@ -100,7 +101,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
-		this.alarm = new Alarm(cluster::now, this::tick);
+		this.alarm = new Alarm(cluster::now, this::tick, Watchdog.of(cluster));
+		Watchdog.of(cluster)
+			.watchWork(() -> this.listeners.values().stream().map(ClaimListener::work).filter(Objects::nonNull));
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,

@@ -72,7 +72,7 @@ final class EntityNodes implements AutoCloseable {
 
 	Node startHost() {
 		Node node = startCaller();
-		node.entities.host(List.of(new EntityType(TYPE, Duration.ofMinutes(2), () -> new Probe(node),
+		node.entities.host(List.of(new EntityType(TYPE, Duration.ofMinutes(2), null, () -> new Probe(node),
 				(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()),
 				Map.of("run", new RunScript()))));
 		await(() -> this.nodes.stream()

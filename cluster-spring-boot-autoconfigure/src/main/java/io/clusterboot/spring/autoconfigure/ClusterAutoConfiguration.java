@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ClusterProperties.class)
 @Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class, SecretSanitizingConfiguration.class,
-		ClusterMembershipConfiguration.class, ClusterGuardConfiguration.class })
+		ClusterMembershipConfiguration.class, ClusterGuardConfiguration.class, ClusterWatchdogConfiguration.class })
 public final class ClusterAutoConfiguration {
 
 }

@@ -272,14 +272,10 @@ public final class Mailboxes {
 		shard.mayStillWork |= turn.isAborted();
 	}
 
-	/** Returns a turn that runs since before a time, each one once; null for none. */
-	public @Nullable Turn nextTurnBefore(long time) {
-		Mailbox oldest = this.running.first((mailbox) -> mailbox.turn != null && !mailbox.turn.reported);
-		if (oldest == null || oldest.turn == null || oldest.turn.startedAt >= time) {
-			return null;
-		}
-		oldest.turn.reported = true;
-		return oldest.turn;
+	public List<Turn> runningTurns() {
+		List<Mailbox> busy = new ArrayList<>();
+		this.running.copyTo(busy);
+		return busy.stream().map((mailbox) -> Objects.requireNonNull(mailbox.turn)).toList();
 	}
 
 	/**

@@ -14,9 +14,6 @@ public final class Turn {
 	/** See {@link Mailboxes#onPending}. */
 	boolean pending;
 
-	/** See {@link Mailboxes#nextTurnBefore}. */
-	boolean reported;
-
 	private final @Nullable Call call;
 
 	private final Kind kind;
@@ -81,6 +78,25 @@ public final class Turn {
 		this.interrupt = interrupt;
 		if (this.aborted) {
 			interrupt.run();
+		}
+	}
+
+	public long startedAt() {
+		return this.startedAt;
+	}
+
+	/** Whether the thread that has started the turn still runs it. */
+	public boolean hasThread() {
+		return equals(this.mailbox.turn) && !this.pending;
+	}
+
+	/**
+	 * Interrupts that thread. A stage is not cancelled, because its work could continue
+	 * during the next turn, with the same token.
+	 */
+	public void interruptThread() {
+		if (hasThread() && this.interrupt != null) {
+			this.interrupt.run();
 		}
 	}
 

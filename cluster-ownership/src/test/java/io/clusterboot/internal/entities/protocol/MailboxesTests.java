@@ -181,8 +181,7 @@ class MailboxesTests {
 		assertThat(serve(neighbour(0))).isEmpty();
 		advance(1000);
 		assertThat(runAll()).containsExactly("CALL " + neighbour(0));
-		assertThat(this.mailboxes.nextTurnBefore(1)).isSameAs(pending);
-		assertThat(this.mailboxes.nextTurnBefore(1)).isNull();
+		assertThat(this.mailboxes.runningTurns()).contains(pending);
 	}
 
 	@Test

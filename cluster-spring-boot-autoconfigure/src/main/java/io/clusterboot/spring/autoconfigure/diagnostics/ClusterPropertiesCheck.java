@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
@@ -152,7 +153,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
 			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
 			ClusterJdbcProperties jdbc, ClusterCacheProperties cache, ClusterWebSocketProperties websocket,
-			ClusterEntityProperties entities) {
+			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog) {
 
 		private record Switch(boolean enabled) {
 

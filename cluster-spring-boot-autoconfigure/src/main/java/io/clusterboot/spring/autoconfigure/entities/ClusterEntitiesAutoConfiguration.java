@@ -10,6 +10,7 @@ import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
 import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
@@ -25,6 +26,7 @@ import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ClusterWatchdogConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.spring.observation.ClusterHandleObservationConvention;
@@ -50,6 +52,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -62,6 +65,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 		ClusterOwnershipAutoConfiguration.class })
 @EnableConfigurationProperties(ClusterEntityProperties.class)
+@Import(ClusterWatchdogConfiguration.class)
 public final class ClusterEntitiesAutoConfiguration {
 
 	@Bean
@@ -118,11 +122,11 @@ public final class ClusterEntitiesAutoConfiguration {
 
 		@Bean
 		EntityNode clusterLocalEntityNode(ConfigurableApplicationContext context, MessageThreads threads,
-				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer) {
+				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer, Watchdog watchdog) {
 			EntitySettings settings = properties.settings();
 			return new EntityNode((role) -> true, settings.timeout(), () -> {
 				LocalEntityLifecycle.requireNoCluster(context);
-				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable());
+				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(), watchdog);
 			});
 		}
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnOneMember;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -119,14 +120,25 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 	}
 
 	Duration idleTimeout(ConfigurableListableBeanFactory beans) {
-		String text = resolve("idleTimeout", this.annotation.idleTimeout(), beans);
+		return parse("idleTimeout", resolve("idleTimeout", this.annotation.idleTimeout(), beans));
+	}
+
+	@Nullable Duration maxCallTime(ConfigurableListableBeanFactory beans) {
+		String text = resolve("maxCallTime", this.annotation.maxCallTime(), beans);
+		if (text.matches("[+0-9]+")) {
+			throw invalid("has the maxCallTime '" + text + "'", "Add a unit, as in 30s or 2m");
+		}
+		return text.isEmpty() ? null : parse("maxCallTime", text);
+	}
+
+	private Duration parse(String attribute, String text) {
 		try {
 			Duration timeout = DurationStyle.detectAndParse(text);
 			Assert.isTrue(TimeUnit.MILLISECONDS.convert(timeout) > 0, "it is below 1 ms");
 			return timeout;
 		}
 		catch (IllegalArgumentException ex) {
-			throw invalid("has the idleTimeout '" + text + "': " + ex.getMessage(),
+			throw invalid("has the " + attribute + " '" + text + "': " + ex.getMessage(),
 					"Use a positive duration, such as 30s or 2m");
 		}
 	}

@@ -64,7 +64,7 @@ public final class HostedEntities implements SmartInitializingSingleton {
 			methods.put(operation.name(), new HostedMethod(operation));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
-		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans),
+		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> EntityGuard.create(entity.beanName(), beans, active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods);
 	}

@@ -89,6 +89,8 @@ public final class ClusterLockRegistry implements LockRegistry<Lock> {
 		}
 
 		private boolean tryLock(Duration timeout) throws InterruptedException {
+			// this is the heartbeat of a LockRegistryLeaderInitiator
+			ClusterLockRegistry.this.locks.renew(this.name);
 			try {
 				return ClusterLockRegistry.this.locks.tryAcquire(this.name, timeout) != null;
 			}

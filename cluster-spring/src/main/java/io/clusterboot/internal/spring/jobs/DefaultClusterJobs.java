@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.Capability;
@@ -17,6 +19,8 @@ import io.clusterboot.internal.ownership.v1.JobDescription;
 import io.clusterboot.internal.ownership.v1.JobOutcome;
 import io.clusterboot.internal.ownership.v1.JobRelation;
 import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.internal.spring.jobs.JobBoard.Presence;
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.clusterboot.messaging.Messenger;
@@ -40,6 +44,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	private final String application;
 
+	private final Set<WatchedWork> watchedRuns = ConcurrentHashMap.newKeySet();
+
 	private final long startedAt = System.currentTimeMillis();
 
 	/**
@@ -52,6 +58,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		this.commands = new JobCommands(cluster, messenger, this.board, handler);
 		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
 		this.application = application;
+		Watchdog.of(cluster).watchWork(this.watchedRuns::stream);
 	}
 
 	@Override
@@ -188,6 +195,26 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 				run(token, due).setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
 					.setStarted(started.toEpochMilli())
 					.setManual(manual)));
+	}
+
+	@Override
+	public Optional<Duration> longestSuccess(String job) {
+		return job(job).stream()
+			.flatMap((status) -> status.runs().stream())
+			.filter((run) -> run.outcome() == Outcome.SUCCEEDED)
+			.map(RunReport::duration)
+			.filter(Objects::nonNull)
+			.max(Duration::compareTo);
+	}
+
+	@Override
+	public Set<WatchedWork> watchedRuns() {
+		return this.watchedRuns;
+	}
+
+	@Override
+	public void onSlow(String job, String detail) {
+		this.board.change((board) -> board.amend(job, (run) -> run.setDetail(shorten(detail))));
 	}
 
 	@Override

@@ -336,9 +336,10 @@ final class Job {
 
 	/** The scheduler handles an exception, as it does for any other task. */
 	private void work(Run run) {
-		long started = System.nanoTime();
+		WatchedRun watched = new WatchedRun(run.job, run.timetable, this.reports, () -> hasLostKey(run));
 		Throwable failure = null;
 		try {
+			this.reports.watchedRuns().add(watched);
 			CurrentRun.runWith(run, run.timetable.call().task());
 		}
 		catch (Throwable ex) {
@@ -346,10 +347,16 @@ final class Job {
 			throw ex;
 		}
 		finally {
-			if (recordEnd(run, failure, Duration.ofNanos(System.nanoTime() - started))) {
+			this.reports.watchedRuns().remove(watched);
+			failure = watched.end(failure);
+			if (recordEnd(run, failure, watched.age())) {
 				run.tenure.save();
 			}
 		}
+	}
+
+	private synchronized boolean hasLostKey(Run run) {
+		return run.interruption != null && !run.tenure.isValid();
 	}
 
 	/** Returns whether the next owner needs to know of it. */

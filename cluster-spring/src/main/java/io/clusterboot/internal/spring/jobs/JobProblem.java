@@ -14,6 +14,9 @@ public enum JobProblem {
 	/** Its next run is late. */
 	OVERDUE,
 
+	/** A run takes unusually long. */
+	SLOW,
+
 	/** The last run that has ended threw an exception. */
 	FAILED,
 
@@ -30,6 +33,8 @@ public enum JobProblem {
 		return job.state() != State.REMOVED && switch (this) {
 			case NO_MEMBER -> job.state() == State.NO_MEMBER;
 			case OVERDUE -> job.overdue();
+			case SLOW ->
+				job.runs().stream().anyMatch((run) -> run.outcome() == Outcome.RUNNING && !run.detail().isEmpty());
 			case FAILED -> endedLastWith(Outcome.FAILED, job);
 			case INTERRUPTED -> endedLastWith(Outcome.INTERRUPTED, job);
 		};

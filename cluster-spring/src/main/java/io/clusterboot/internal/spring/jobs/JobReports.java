@@ -3,8 +3,10 @@ package io.clusterboot.internal.spring.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,15 @@ public interface JobReports {
 	void onPlanned(String job, String schedule, @Nullable Instant nextRun, boolean paused);
 
 	void onStarted(String job, long token, Instant due, Instant started, boolean manual);
+
+	/** Returns the time of the longest known run that has succeeded, on any member. */
+	Optional<Duration> longestSuccess(String job);
+
+	/** Returns the runs that the watchdog checks. A run adds and removes itself. */
+	Set<WatchedWork> watchedRuns();
+
+	/** The run that started last takes unusually long. */
+	void onSlow(String job, String detail);
 
 	/** The run that started last has ended. */
 	void onEnded(String job, Outcome outcome, Duration duration, String detail);

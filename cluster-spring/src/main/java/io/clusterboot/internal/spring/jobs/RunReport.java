@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long it took; null if it was skipped, still runs, or if its member
  * failed
  * @param outcome how it ended
- * @param detail the exception of a failure, or the reason of an interruption or a skip;
- * otherwise empty. It has up to 200 characters, and may contain any of them
+ * @param detail the exception of a failure, the thread of a slow run, or the reason of an
+ * interruption or a skip; otherwise empty. It has up to 200 characters, and may contain
+ * any of them
  */
 public record RunReport(long token, long number, Instant due, NodeAddress member, boolean manual,
 		@Nullable Instant started, @Nullable Duration duration, Outcome outcome, String detail) {

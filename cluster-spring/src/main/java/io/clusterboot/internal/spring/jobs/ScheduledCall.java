@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
@@ -22,8 +23,14 @@ import org.springframework.scheduling.TaskScheduler;
  * @param qualifier names the scheduler that the annotation asks for; empty for the
  * default
  * @param policy returns the rules of the trigger, given the time zone of the scheduler
+ * @param maxRunTime the longest time of a run; null for that of the watchdog
  */
-public record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
+public record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy,
+		@Nullable Duration maxRunTime) {
+
+	public ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
+		this(task, qualifier, policy, null);
+	}
 
 	/** Only a trigger gets the clock of the scheduler that the qualifier stands for. */
 	@SuppressWarnings("FutureReturnValueIgnored") // the trigger never fires

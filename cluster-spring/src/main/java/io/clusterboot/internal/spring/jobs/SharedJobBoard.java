@@ -11,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,6 +21,8 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.jobs.JobBoard.Batch;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -30,8 +30,6 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Connects the {@link JobBoard} with the messages and the state of the cluster. Has a
@@ -64,7 +62,7 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private final JobBoard board;
 
-	private final ScheduledThreadPoolExecutor timer;
+	private final VitalTimer timer = new VitalTimer("cluster-jobs");
 
 	private final Runnable handler;
 
@@ -95,9 +93,7 @@ final class SharedJobBoard implements AutoCloseable {
 		this.messenger = messenger;
 		this.state = cluster.state();
 		this.board = new JobBoard(this.state);
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("cluster-jobs-");
-		threads.setDaemon(true);
-		this.timer = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+		this.timer.reportTo(Watchdog.of(cluster));
 		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));

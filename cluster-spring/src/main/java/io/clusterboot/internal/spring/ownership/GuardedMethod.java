@@ -3,7 +3,6 @@ package io.clusterboot.internal.spring.ownership;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,11 @@ import io.clusterboot.internal.spring.jobs.ScheduledCall;
 import io.clusterboot.spring.AfterCrash;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
@@ -41,6 +43,8 @@ final class GuardedMethod {
 
 	private @Nullable JobDefinition job;
 
+	private @Nullable Duration maxRunTime;
+
 	GuardedMethod(Singletons singletons, Method method, String bean, AnnotatedClass.Cover cover) {
 		this.singletons = singletons;
 		this.singleton = singletons.get(cover.annotation(), cover.place());
@@ -50,6 +54,7 @@ final class GuardedMethod {
 	}
 
 	synchronized void read(Scheduled scheduled, Runnable runnable, StringValueResolver resolver) {
+		this.maxRunTime = readMaxRunTime(resolver);
 		Handle handle = new Handle();
 		ScheduleReader.Result result = ScheduleReader.read(scheduled, this.method.getName(), runnable, resolver,
 				handle);
@@ -61,11 +66,32 @@ final class GuardedMethod {
 		}
 	}
 
+	private @Nullable Duration readMaxRunTime(StringValueResolver resolver) {
+		String text = resolver.resolveStringValue(this.cover.annotation().maxRunTime());
+		if (!StringUtils.hasText(text)) {
+			return null;
+		}
+		try {
+			Duration time = DurationStyle.detectAndParse(text.strip());
+			Assert.isTrue(TimeUnit.MILLISECONDS.convert(time) > 0, "it is below 1 ms");
+			Assert.isTrue(!text.strip().matches("[+0-9]+"), "it has no unit");
+			return time;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new UnguardedAnnotationException(this.cover.place(),
+					"has the maxRunTime '" + text + "': " + ex.getMessage(),
+					"Use a positive duration, such as 30s or 2h");
+		}
+	}
+
 	/** Adds the job to its singleton, after all annotations have been read. */
 	synchronized void register() {
 		if (!this.schedules.isEmpty()) {
-			List<ScheduledCall> calls = new ArrayList<>();
-			this.schedules.values().forEach((result) -> calls.add(result.call()));
+			List<ScheduledCall> calls = this.schedules.values()
+				.stream()
+				.map(ScheduleReader.Result::call)
+				.map((call) -> new ScheduledCall(call.task(), call.qualifier(), call.policy(), this.maxRunTime))
+				.toList();
 			JobDefinition definition = new JobDefinition(this.method.getName(), this.bean, this.cover.ofClass(),
 					this.cover.annotation().afterCrash() == AfterCrash.REPEAT, calls);
 			this.singletons.add(this.singleton, definition);

@@ -113,6 +113,10 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 						+ "another class, or use the bean ClusterLocks in them", type.name(), type.listeners());
 			}
 		}
+		if (onBean != null && !hasJobs && !onBean.maxRunTime().isEmpty()) {
+			throw new UnguardedAnnotationException(type.name(), "has a maxRunTime, but no scheduled method",
+					"Remove this attribute");
+		}
 		this.annotated.add(beanName);
 		if (hasJobs) {
 			this.withJobs.put(beanName, type.name());

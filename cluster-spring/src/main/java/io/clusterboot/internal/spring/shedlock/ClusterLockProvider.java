@@ -93,6 +93,9 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 			this.claim = claim;
 			this.atMostUntil = end(configuration.getLockAtMostFor(), configuration::getLockAtMostUntil);
 			this.atLeastUntil = end(configuration.getLockAtLeastFor(), configuration::getLockAtLeastUntil);
+			// A caller may leave the lock to expire, so its thread may have other work by
+			// now.
+			claim.hold().limit(configuration.getLockAtMostFor().dividedBy(2), ENDLESS);
 			this.timeout = releaseAt(this.atMostUntil);
 		}
 

@@ -7,6 +7,7 @@ import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
@@ -34,7 +35,7 @@ class SuspendingEntityTests {
 		try (MessageThreads threads = MessageThreads.create(false);
 				AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			EntityNode node = new EntityNode((role) -> true, Duration.ZERO,
-					() -> EntityRuntime.local(EntitySettings.DEFAULT, threads.executor(), null));
+					() -> EntityRuntime.local(EntitySettings.DEFAULT, threads.executor(), null, new Watchdog()));
 			context.registerBean(EntityNode.class, () -> node);
 			context.registerBean(Codecs.class, () -> new Codecs(List.of()));
 			context.register(EntityGuard.class, HostedEntities.class, DefaultClusterEntities.class, Relaying.class);

@@ -1,0 +1,86 @@
+package io.clusterboot.internal.ownership;
+
+import java.time.Duration;
+
+import io.clusterboot.internal.runtime.WatchdogSettings;
+import io.clusterboot.internal.runtime.WatchedWork;
+import org.jspecify.annotations.Nullable;
+
+/** The times of a lock that this process holds. */
+public final class WatchedHold implements WatchedWork {
+
+	private final LockClaim claim;
+
+	private final @Nullable Thread thread;
+
+	private volatile long since = System.nanoTime();
+
+	private volatile long checkedAt = this.since;
+
+	private volatile @Nullable Duration slowAfter;
+
+	private volatile @Nullable Duration longestTime;
+
+	WatchedHold(LockClaim claim, @Nullable Thread thread) {
+		this.claim = claim;
+		this.thread = thread;
+	}
+
+	/** Gives the hold times of its own, which count from now. */
+	public void limit(Duration slowAfter, Duration longestTime) {
+		if (longestTime.isNegative() || longestTime.isZero()) {
+			throw new IllegalArgumentException("The longest time of a lock must be positive, but is " + longestTime);
+		}
+		renew();
+		this.slowAfter = slowAfter;
+		this.longestTime = longestTime;
+	}
+
+	void renew() {
+		this.since = System.nanoTime();
+		onChecked();
+	}
+
+	/** A holder that checks its lock, as a leader does, does not hang. */
+	void onChecked() {
+		this.checkedAt = System.nanoTime();
+	}
+
+	@Override
+	public String describe() {
+		return "the holder of lock '" + this.claim.name() + "'";
+	}
+
+	@Override
+	public Duration age() {
+		return Duration.ofNanos(System.nanoTime() - this.since);
+	}
+
+	@Override
+	public @Nullable Thread thread() {
+		return this.thread;
+	}
+
+	@Override
+	public Duration slowAfter(WatchdogSettings settings) {
+		Duration own = this.slowAfter;
+		return (own != null) ? own : settings.warnAfter().plusNanos(this.checkedAt - this.since);
+	}
+
+	@Override
+	public @Nullable Duration longestTime(WatchdogSettings settings) {
+		return (this.longestTime != null) ? this.longestTime : settings.maxHoldTime();
+	}
+
+	/** Without a live thread, an open handle does not show that work continues. */
+	@Override
+	public boolean hasLostKey() {
+		return this.claim.isLost() && this.thread != null && this.thread.isAlive();
+	}
+
+	@Override
+	public void interrupt() {
+		this.claim.onOverdue();
+	}
+
+}

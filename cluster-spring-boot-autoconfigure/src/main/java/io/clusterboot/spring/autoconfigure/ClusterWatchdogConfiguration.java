@@ -1,0 +1,37 @@
+package io.clusterboot.spring.autoconfigure;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.internal.runtime.WatchdogSettings;
+import io.clusterboot.internal.spring.membership.LivenessReporter;
+
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Configuration for long work and liveness. Entities need it also without a cluster.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ClusterWatchdogProperties.class)
+public final class ClusterWatchdogConfiguration {
+
+	@Bean
+	@Lazy(false)
+	Watchdog clusterWatchdog(ClusterWatchdogProperties properties, ConfigurableApplicationContext context) {
+		// the node of a parent context has the settings of that context
+		Watchdog watchdog = context.getBeansOfType(Cluster.class)
+			.values()
+			.stream()
+			.findFirst()
+			.map(Watchdog::of)
+			.orElseGet(Watchdog::new);
+		watchdog.configure(new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(),
+				properties.maxHoldTime(), properties.maxCallTime(), properties.gracePeriod()),
+				new LivenessReporter(context));
+		return watchdog;
+	}
+
+}

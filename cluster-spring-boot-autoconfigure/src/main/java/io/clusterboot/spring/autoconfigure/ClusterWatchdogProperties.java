@@ -1,0 +1,28 @@
+package io.clusterboot.spring.autoconfigure;
+
+import java.time.Duration;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * {@link ConfigurationProperties Properties} for work that takes too long.
+ *
+ * @param warnAfter Time after which a run of a job, a hold of a lock or a call of an
+ * entity is reported as slow, unless it is known to take longer.
+ * @param maxRunTime Time after which a run of a job is interrupted. By default there is
+ * no limit.
+ * @param maxHoldTime Time after which the holder of a lock is interrupted. By default
+ * there is no limit.
+ * @param maxCallTime Time after which a call of an entity is interrupted. By default
+ * there is no limit.
+ * @param gracePeriod Time in which work must end after its longest time or the loss of
+ * its key. Liveness fails afterwards.
+ */
+@ConfigurationProperties("clusterboot.watchdog")
+public record ClusterWatchdogProperties(@DefaultValue("1m") Duration warnAfter, @Nullable Duration maxRunTime,
+		@Nullable Duration maxHoldTime, @Nullable Duration maxCallTime, @DefaultValue("1m") Duration gracePeriod) {
+
+}
