@@ -38,6 +38,14 @@ class AnnouncementTests {
 		assertThat(this.outputs).isEmpty();
 	}
 
+	@Test
+	void hidesThePortsOfAMemberOnStandbyFromOlderBuilds() {
+		Map<String, String> entries = Map.of("clusterboot.standby", "true", "http-port", "80", "grpc-port", "90");
+		assertThat(publish(entries)).doesNotContainKeys("http-port", "grpc-port");
+		assertThat(Announcement.removeFrom(publish(entries))).isEqualTo(entries);
+		assertThat(publish(Map.of("clusterboot.standby", "false", "http-port", "80"))).containsKey("http-port");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, 127.0.0.1, 7946, false", "localhost, 127.0.0.1, 7946, false",
 			"127.0.0.1, 0.0.0.0, 7946, true", "127.0.0.1, 127.0.0.2, 7946, true", "localhost, localhost, 7000, true",

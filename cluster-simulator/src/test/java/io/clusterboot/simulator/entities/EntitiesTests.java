@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
+import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
@@ -37,6 +38,22 @@ class EntitiesTests {
 	void aRollingRestartFailsAndDelaysNoCall() {
 		forSeeds(1, 4, () -> {
 			this.cluster.nodes().forEach((node) -> restart(node, this.entities.random.nextInt(12_000)));
+			assertQuick(endedCalls());
+			assertConverges();
+		});
+	}
+
+	@Test
+	void aSwitchBetweenActiveHostsAndStandbyFailsAndDelaysNoCall() {
+		forSeeds(1, 4, () -> {
+			for (List<Integer> half : List.of(List.of(0, 1), List.of(2, 3))) {
+				List<SimulatedNode> standby = half.stream().map(this.cluster::node).toList();
+				standby.forEach((node) -> node.putMetadata(Map.of(Member.STANDBY_KEY, "true")));
+				this.cluster.runFor(3000);
+				assertThat(standby).allMatch((node) -> this.entities.process(node).instances.isEmpty());
+				standby.forEach((node) -> node.putMetadata(Map.of(Member.STANDBY_KEY, "false")));
+				this.cluster.runFor(1000);
+			}
 			assertQuick(endedCalls());
 			assertConverges();
 		});
