@@ -64,9 +64,9 @@ public final class ClusterOwnershipAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	DefaultClusterJobs clusterJobs(ClusterRuntime cluster, Messenger messenger, Singletons singletons,
-			ShutdownSequence shutdown, Environment environment) {
-		DefaultClusterJobs jobs = new DefaultClusterJobs(cluster, messenger, singletons,
+	DefaultClusterJobs clusterJobs(ClusterRuntime cluster, Messenger messenger, OwnershipServices services,
+			Singletons singletons, ShutdownSequence shutdown, Environment environment) {
+		DefaultClusterJobs jobs = new DefaultClusterJobs(cluster, messenger, services.ownership(), singletons,
 				environment.getProperty("spring.application.name", ""));
 		shutdown.add(ShutdownStage.LOCKS, jobs::flush);
 		return jobs;

@@ -24,6 +24,7 @@ import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.internal.spring.jobs.JobBoard.Presence;
 import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.clusterboot.messaging.Messenger;
+import io.clusterboot.ownership.Ownership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	private final CheckpointQueries checkpoints;
 
+	private final JobFailover failover;
+
 	private final String application;
 
 	private final Set<WatchedWork> watchedRuns = ConcurrentHashMap.newKeySet();
@@ -52,11 +55,13 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	 * Creates the board of a node, before the node joins its cluster.
 	 * @param application the name that the replicas of this application share
 	 */
-	public DefaultClusterJobs(Cluster cluster, Messenger messenger, JobCommandHandler handler, String application) {
+	public DefaultClusterJobs(Cluster cluster, Messenger messenger, Ownership ownership, JobCommandHandler handler,
+			String application) {
 		this.cluster = cluster;
 		this.board = new SharedJobBoard(cluster, messenger);
 		this.commands = new JobCommands(cluster, messenger, this.board, handler);
 		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
+		this.failover = new JobFailover(this.board, ownership);
 		this.application = application;
 		Watchdog.of(cluster).watchWork(this.watchedRuns::stream);
 	}
@@ -171,6 +176,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	@Override
 	public void onWithdrawn(String job) {
+		this.failover.forget(job);
 		this.board.change((board) -> board.disown(job, JobRelation.JOB_RELATION_NONE));
 	}
 
@@ -181,6 +187,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	@Override
 	public void onReleased(String job, boolean canRun) {
+		this.failover.forget(job);
 		this.board.change((board) -> board.disown(job, relation(canRun)));
 	}
 
@@ -228,6 +235,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		};
 		this.board.change((board) -> board.amend(job,
 				(run) -> run.setOutcome(result).setDuration(duration.toMillis()).setDetail(shorten(detail))));
+		this.failover.onEnded(job, outcome == Outcome.FAILED);
 	}
 
 	@Override

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,6 +20,8 @@ import java.util.function.UnaryOperator;
 import io.clusterboot.Capability;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ownership.v1.JobCheckpoint;
 import io.clusterboot.internal.ownership.v1.JobDescription;
@@ -354,6 +357,27 @@ final class JobBoard {
 			.filter((member) -> epochOf(entry, member) >= entry.standing.getEpoch())
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Returns the next member that can run a job, in a circle. There is none during a run
+	 * of its singleton, because a move holds up all other jobs until that run ends.
+	 */
+	Optional<NodeAddress> successor(String name) {
+		JobEntry job = Objects.requireNonNull(this.entries.get(name));
+		return this.state.members()
+			.stream()
+			.filter((member) -> member.status() == MemberStatus.UP && member.reachable() && !member.isStandby())
+			.map(Member::id)
+			.filter((id) -> job.others.get(id) == JobRelation.JOB_RELATION_CAN_RUN)
+			.min(Comparator.comparing((NodeId id) -> id.compareTo(this.state.self()) < 0).thenComparing((id) -> id))
+			.filter((
+					id) -> this.entries.values()
+						.stream()
+						.noneMatch((entry) -> entry.ownRun != null
+								&& entry.ownRun.getOutcome() == JobOutcome.JOB_OUTCOME_RUNNING
+								&& entry.description.getSingleton().equals(job.description.getSingleton())))
+			.map(NodeId::address);
 	}
 
 	boolean hasOtherMember(String singleton) {
