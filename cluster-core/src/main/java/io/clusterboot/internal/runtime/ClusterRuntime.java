@@ -172,6 +172,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);
 			this.watchdog.watchThread("cluster-events-" + address.port(), this.publisher::hasDied);
 			this.watchdog.watchThread("cluster-net", this.transport::hasDeadThread);
+			this.contactPoints.timer.reportTo(this.watchdog);
 			this.watchdog.start();
 			List<NodeAddress> seedNodes = settings.seedNodes();
 			this.logger.info("Cluster '{}': this node is {}, {}{}", settings.name(), address,

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -49,11 +47,7 @@ final class ContactPointLookup {
 
 	private final LongSupplier nanoTime;
 
-	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor((task) -> {
-		Thread thread = new Thread(task, "cluster-contact-points");
-		thread.setDaemon(true);
-		return thread;
-	});
+	final VitalTimer timer = new VitalTimer("cluster-contact-points");
 
 	private @Nullable Future<?> ticks;
 

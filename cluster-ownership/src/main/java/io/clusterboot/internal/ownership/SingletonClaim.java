@@ -11,6 +11,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.ownership.OwnershipGrantedEvent;
@@ -256,6 +257,10 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 	}
 
+	synchronized @Nullable Thread runningThread() {
+		return this.running;
+	}
+
 	/** Interrupts the owner, if it starts or stops at the moment. */
 	public synchronized void interrupt() {
 		if (this.running != null) {
@@ -383,6 +388,13 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 		private @Nullable Grant granted;
 
+		private volatile @Nullable LostSingleton stopping;
+
+		@Override
+		public @Nullable WatchedWork work() {
+			return this.stopping;
+		}
+
 		@Override
 		public void onGranted(long token, Checkpoint checkpoint, boolean released) {
 			Grant granted = new Grant(token, checkpoint.text(), released);
@@ -416,6 +428,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		private void lose() {
 			if (this.granted != null) {
 				this.granted.lost = true;
+				this.stopping = new LostSingleton(SingletonClaim.this, System.nanoTime());
 				interrupt();
 			}
 		}

@@ -64,7 +64,8 @@ public final class WatchedHold implements WatchedWork {
 	@Override
 	public Duration slowAfter(WatchdogSettings settings) {
 		Duration own = this.slowAfter;
-		return (own != null) ? own : settings.warnAfter().plusNanos(this.checkedAt - this.since);
+		Duration usual = settings.warnAfter().plusNanos(this.checkedAt - this.since);
+		return (own != null && own.compareTo(usual) > 0) ? own : usual;
 	}
 
 	@Override
