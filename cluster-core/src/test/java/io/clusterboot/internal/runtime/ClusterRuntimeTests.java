@@ -180,6 +180,16 @@ class ClusterRuntimeTests {
 	}
 
 	@Test
+	void aListenerThatLeavesItsThreadInterruptedDoesNotEndIt() throws Exception {
+		this.runtime.subscribe((event) -> Thread.currentThread().interrupt());
+		this.runtime.subscribe(this.events::add);
+		this.runtime.join();
+		event(LeaderChangedEvent.class);
+		this.runtime.close();
+		event(MembershipEndedEvent.class);
+	}
+
+	@Test
 	void aFailingListenerDoesNotAffectOthers() throws Exception {
 		this.runtime.subscribe((event) -> {
 			throw new IllegalStateException("expected in this test");
@@ -394,6 +404,9 @@ class ClusterRuntimeTests {
 		Output.Terminated end = end();
 		assertThat(end.cause()).isEqualTo(Output.Cause.FAILED);
 		assertThat(end.message()).contains("internal error");
+		BlockingQueue<Problem> problems = new LinkedBlockingQueue<>();
+		this.runtime.watchdog.configure(WatchdogSettings.DEFAULT, problems::addAll);
+		assertThat(problems.take().type()).isEqualTo(Problem.Type.DEAD_THREAD);
 		event(MembershipEndedEvent.class);
 		assertThat(this.transport.closed).isTrue();
 		assertThat(this.runtime.state().blockedBy()).hasSize(1);

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -92,6 +93,24 @@ class ClusterWatchdogTests {
 				awaitLiveness(context, LivenessState.CORRECT);
 				await(() -> this.blockade.interrupted.size() > 1);
 				assertThat(this.blockade.interrupted).startsWith(true, false);
+			});
+	}
+
+	@Test
+	void workThatOutlastsItsKeyIsStuckWithoutALongestTime() {
+		this.runner.withUserConfiguration(BlockedJob.class)
+			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
+			.run((context) -> {
+				await(() -> job(context).state() == JobStatus.State.RUNNING);
+				try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", TIMEOUT)) {
+					context.getBean(OwnershipServices.class).close();
+					for (String work : List.of("job 'poll'", "the stop of singleton 'poll'",
+							"the holder of lock '" + lock.name())) {
+						await(() -> problems(context).contains("Work is stuck: " + work));
+					}
+				}
+				this.blockade.open.complete(null);
+				await(() -> problems(context).equals("[]"));
 			});
 	}
 
