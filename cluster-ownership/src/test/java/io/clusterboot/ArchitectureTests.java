@@ -34,9 +34,9 @@ class ArchitectureTests {
 			List.of("internal.entities", "internal.findings", "internal.history", "internal.load", "internal.ownership",
 					"internal.runtime", "messaging"),
 			"standalone",
-			List.of("internal.assembly", "internal.transport.grpc", "internal.runtime", "internal.messaging",
-					"internal.ownership", "internal.secret", "internal.topics", "internal.transport", "messaging",
-					"ownership", "topics"));
+			List.of("internal.assembly", "internal.findings", "internal.transport.grpc", "internal.runtime",
+					"internal.messaging", "internal.ownership", "internal.secret", "internal.topics",
+					"internal.transport", "messaging", "ownership", "topics"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

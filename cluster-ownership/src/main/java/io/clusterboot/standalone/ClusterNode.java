@@ -24,6 +24,7 @@ import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
@@ -89,6 +90,7 @@ public final class ClusterNode implements AutoCloseable {
 				this.executor);
 		this.shutdown = new ShutdownSequence(this.cluster, from.settings.shutdownTimeout());
 		this.messagingServices = new MessagingServices(this.cluster, this.messenger, this.shutdown);
+		Question.CACHE.answer(this.messenger, (name) -> List.of());
 		this.topics = new DefaultClusterTopics(this.cluster, this.messenger, codecs, from.messaging.maxPayloadBytes(),
 				this.executor, () -> !transport.conversations().isEventLoopThread(), () -> null);
 		this.shutdown.add(ShutdownStage.TOPICS, this.topics::finish);

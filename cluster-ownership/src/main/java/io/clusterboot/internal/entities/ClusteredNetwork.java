@@ -20,6 +20,7 @@ import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityRequest;
 import io.clusterboot.internal.entities.v1.EntityResponse;
+import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.AdmittedAnswer;
@@ -120,6 +121,7 @@ final class ClusteredNetwork implements EntityNetwork {
 					.of(SHARDS_HANDLER, (message) -> onShardMessage(host, message), EntityAnnouncement.class,
 							EntityReport.class)
 					.runningOnEventLoop());
+		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = this.cluster.subscribe((event) -> {
 			publish(entry);
 			host.wake();
@@ -128,6 +130,7 @@ final class ClusteredNetwork implements EntityNetwork {
 			events.close();
 			calls.run();
 			shards.run();
+			questions.run();
 		};
 	}
 

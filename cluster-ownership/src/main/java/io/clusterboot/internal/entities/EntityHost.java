@@ -21,6 +21,8 @@ import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -154,6 +156,13 @@ final class EntityHost {
 	List<EntityStatistics> statistics() {
 		return this.workers
 			.call((now) -> this.types.values().stream().map((hosted) -> hosted.state.statistics()).toList());
+	}
+
+	/** See {@link Question#ENTITY}. */
+	List<Finding> find(String subject) {
+		String[] key = subject.split(",", 2);
+		Hosted hosted = this.types.get(key[0]);
+		return (hosted != null) ? this.workers.call((now) -> hosted.state.find(key[1], now)) : List.of();
 	}
 
 	/** See {@link Placement#drain}. */

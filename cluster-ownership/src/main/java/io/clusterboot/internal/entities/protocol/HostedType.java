@@ -5,6 +5,8 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.clusterboot.internal.findings.Finding;
+
 /** The shards and the instances of one type at this host. */
 public final class HostedType {
 
@@ -40,6 +42,27 @@ public final class HostedType {
 	/** Returns the answer to all calls for an id; null if this host takes them. */
 	public Reply.@Nullable Redirect redirectFor(String id) {
 		return this.shards.get(Shards.of(id)).redirect;
+	}
+
+	/** Says what an entity does, if this host has it or its shard. It changes nothing. */
+	public List<Finding> find(String id, long now) {
+		Shard shard = this.shards.get(Shards.of(id));
+		Mailbox mailbox = shard.mailboxes.get(id);
+		String place = "Shard " + shard.number + switch (shard.state) {
+			case FREE, CLAIMING -> " is not granted yet";
+			case SERVING -> shard.lapsed ? " waits for its lease" : " is served here";
+			case FINISHING, PASSIVATING -> " is about to move";
+			case ABORTING -> " was lost";
+		};
+		if (mailbox == null) {
+			return shard.isOwned() ? List.of(new Finding("inactive", place)) : List.of();
+		}
+		String queue = "Queued calls: " + mailbox.size() + ". " + place;
+		Turn turn = mailbox.turn;
+		if (turn != null) {
+			return List.of(new Finding("busy", "In " + turn + " for " + (now - turn.startedAt) + " ms. " + queue));
+		}
+		return List.of(new Finding((mailbox.size() > 0) ? "waiting" : "idle", queue));
 	}
 
 	public EntityStatistics statistics() {

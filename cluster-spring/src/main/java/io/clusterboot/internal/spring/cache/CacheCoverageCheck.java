@@ -9,8 +9,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
@@ -43,6 +45,12 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		// not for the messenger of a parent context, which has the handler already
+		this.beans.getBeansOfType(Messenger.class, false, false)
+			.values()
+			.stream()
+			.distinct()
+			.forEach((messenger) -> Question.CACHE.answer(messenger, new CacheFindings(this.caches, this.beans)::find));
 		if (this.caches.names().isEmpty()) {
 			return;
 		}

@@ -82,7 +82,11 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 		return this.topic != null;
 	}
 
-	private long currentAsOfNanos() {
+	Duration maxStaleness() {
+		return this.maxStaleness;
+	}
+
+	long currentAsOfNanos() {
 		DefaultTopic<Invalidation> topic = this.topic;
 		return (topic != null && this.subscribed) ? topic.currentAsOfNanos() : this.createdNanos;
 	}

@@ -1,0 +1,51 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.runtime.Problems;
+
+/** Says whether a cache is coherent on this member. It creates and reads no cache. */
+record CacheFindings(ClusterCaches caches, BeanFactory beans) {
+
+	List<Finding> find(String name) {
+		if (!this.caches.names().contains(name)) {
+			boolean local = this.beans.getBeanProvider(CacheManager.class)
+				.stream()
+				.filter((manager) -> !CacheProviders.isRemote(manager.getClass())
+						&& !(manager instanceof NoOpCacheManager))
+				.anyMatch((manager) -> manager.getCacheNames().contains(name));
+			return local ? List.of(new Finding("unshared", "It is not in " + ClusterCaches.PROPERTY)) : List.of();
+		}
+		long lagMs = (System.nanoTime() - this.caches.currentAsOfNanos()) / 1_000_000;
+		long boundMs = this.caches.maxStaleness().toMillis();
+		String lag = "It had all evictions " + lagMs + " ms ago";
+		String causes = causes(this.beans.getBean(Cluster.class));
+		if (lagMs >= boundMs) {
+			return List.of(new Finding("clearing", lag + ", so it is cleared every " + boundMs + " ms. "
+					+ (causes.isEmpty() ? "A member is slow, or this one cannot connect to it" : causes)));
+		}
+		return List.of(causes.isEmpty() ? new Finding("coherent", lag) : new Finding("behind", lag + ". " + causes));
+	}
+
+	private static String causes(Cluster cluster) {
+		ClusterState state = cluster.state();
+		List<String> causes = new ArrayList<>();
+		state.unreachable().forEach((report) -> causes.add(report.member().address() + " is unreachable"));
+		for (Problem problem : Problems.of(cluster).current()) {
+			if (problem.type() == Problem.Type.SPLIT) {
+				causes.add(problem.message());
+			}
+		}
+		return String.join(". ", causes);
+	}
+
+}
