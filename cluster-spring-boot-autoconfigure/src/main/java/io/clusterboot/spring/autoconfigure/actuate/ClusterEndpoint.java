@@ -260,8 +260,8 @@ public class ClusterEndpoint {
 				? this.topics.statistics().stream().map(TopicDescriptor::of).toList() : List.of());
 	}
 
-	EntityHostDescriptor.Overview describeEntities() {
-		return EntitySurvey.take(this.cluster.state(), this.messenger);
+	Survey survey() {
+		return new Survey(this.cluster.state(), this.messenger);
 	}
 
 	JobDescriptor.Overview describeJobs() {

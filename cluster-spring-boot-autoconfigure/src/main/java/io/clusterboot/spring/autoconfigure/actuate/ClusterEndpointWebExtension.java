@@ -19,7 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
 		TopicDescriptor.Overview.class, JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class,
-		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class })
+		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class, Lookup.class })
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;
@@ -45,14 +45,27 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Explain why a node is or is not a member, or describe a job with its runs.
-	 * @param address the address of the node, as host:port, or {@code jobs}
-	 * @param question {@code why}, or the id of the job
+	 * Explain why a node is or is not a member, or describe a job, a cache or a lock.
+	 * @param address the address of the node, as host:port, {@code jobs}, {@code caches}
+	 * or {@code locks}
+	 * @param question {@code why}, or the escaped name
 	 * @return the description; null for another question or an unknown job
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody explain(@Selector String address, @Selector String question) {
 		return this.router.read(address, question);
+	}
+
+	/**
+	 * Say where an entity is and what it does, without activating it.
+	 * @param kind {@code entities}
+	 * @param type the escaped name of its type
+	 * @param id its escaped id
+	 * @return the description; null for another kind
+	 */
+	@ReadOperation
+	public @Nullable OperationResponseBody find(@Selector String kind, @Selector String type, @Selector String id) {
+		return this.router.read(kind, type, id);
 	}
 
 	/**

@@ -62,7 +62,7 @@ record JobDescriptor(String id, String name, String singleton, @Nullable String 
 			.findFirst()
 			.map((run) -> run.due().toString())
 			.orElse(null);
-		return new JobDescriptor(JobId.of(job.name()), job.name(), job.singleton(),
+		return new JobDescriptor(PathSegment.of(job.name()), job.name(), job.singleton(),
 				job.role().isEmpty() ? null : job.role(), job.schedule(),
 				(silentOwner != null) ? "unreported" : lowerCase(job.state()), job.paused(), problems,
 				Objects.toString((silentOwner != null) ? silentOwner : job.owner(), null),

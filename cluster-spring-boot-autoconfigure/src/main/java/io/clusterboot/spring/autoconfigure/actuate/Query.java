@@ -31,12 +31,14 @@ sealed interface Query {
 				case "jobs" -> new Jobs();
 				default -> new MemberAt(path[0]);
 			});
-			case 2 -> {
-				if (path[0].equals("jobs")) {
-					yield Optional.of(new Job(JobId.toName(path[1])));
-				}
-				yield path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
-			}
+			case 2 -> switch (path[0]) {
+				case "jobs" -> Optional.of(new Job(PathSegment.toName(path[1])));
+				case "caches" -> Optional.of(new Cache(PathSegment.toName(path[1])));
+				default -> path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
+			};
+			case 3 -> path[0].equals("entities")
+					? Optional.of(new Entity(PathSegment.toName(path[1]), PathSegment.toName(path[2])))
+					: Optional.empty();
 			default -> Optional.empty();
 		};
 	}
@@ -86,7 +88,27 @@ sealed interface Query {
 
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
-			return endpoint.describeEntities();
+			return endpoint.survey().entities();
+		}
+
+	}
+
+	/** Where an entity is, and what it does. */
+	record Entity(String type, String id) implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return Lookup.ofEntity(this.type, this.id, endpoint.survey());
+		}
+
+	}
+
+	/** Whether a cache is coherent on each member. */
+	record Cache(String name) implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return Lookup.ofCache(this.name, endpoint.survey());
 		}
 
 	}

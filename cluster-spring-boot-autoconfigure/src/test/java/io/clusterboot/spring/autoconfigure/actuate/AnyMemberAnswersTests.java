@@ -3,7 +3,10 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -14,15 +17,22 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
@@ -38,6 +48,10 @@ import static org.awaitility.Awaitility.await;
 /** Tests what a member without work, such as a lighthouse, says about another one. */
 class AnyMemberAnswersTests {
 
+	private static final String TEXT = "../a,b;<i>%2F~41\\ \u00fc";
+
+	private static final CountDownLatch release = new CountDownLatch(1);
+
 	private static AnnotationConfigApplicationContext worker;
 
 	private static AnnotationConfigApplicationContext viewer;
@@ -46,7 +60,7 @@ class AnyMemberAnswersTests {
 
 	@BeforeAll
 	static void startMembers() {
-		worker = start("clusterboot.seed-nodes=", Node.class);
+		worker = start("clusterboot.cache.names=eu/prices", Caching.class, SlowDoor.class, Node.class);
 		viewer = start("clusterboot.seed-nodes=" + address(worker), Node.class);
 		service = new ManagementService(viewer.getBeanProvider(ClusterEndpoint.class), false);
 		await().untilAsserted(() -> assertThat(viewer.getBean(Cluster.class).state().members()).hasSize(2)
@@ -55,6 +69,7 @@ class AnyMemberAnswersTests {
 
 	@AfterAll
 	static void stopMembers() {
+		release.countDown();
 		viewer.close();
 		worker.close();
 	}
@@ -77,6 +92,54 @@ class AnyMemberAnswersTests {
 		await().untilAsserted(() -> assertThat(read("").required("problems")).isEmpty());
 	}
 
+	@Test
+	void saysWhetherACacheIsCoherentAndWhyNot() {
+		await().untilAsserted(() -> assertThat(states("caches/eu~2Fprices")).containsExactly("coherent"));
+		assertThat(read("caches/eu~2Fprices").path("ok").asBoolean()).isTrue();
+		List<Problem> problems = new CopyOnWriteArrayList<>(List.of(new Problem(Problem.Type.SPLIT, "c:1 is outside")));
+		Problems.of(worker.getBean(Cluster.class)).add(() -> problems);
+		JsonNode split = read("caches/eu~2Fprices");
+		problems.clear();
+		assertThat(split.toString()).contains("\"ok\":false", "is not coherent", "behind", "c:1 is outside");
+	}
+
+	@Test
+	void findsACacheThatIsNotSharedButCreatesNone() {
+		String path = "caches/" + PathSegment.of(TEXT);
+		assertThat(read(path).toString()).contains("\"ok\":false", "no member that keeps");
+		assertThat(worker.getBean(CacheManager.class).getCacheNames()).doesNotContain(TEXT);
+		worker.getBean(CacheManager.class).getCache(TEXT);
+		assertThat(states(path)).containsExactly("unshared");
+	}
+
+	@Test
+	void findsAnEntityWithoutActivatingItOrWaitingForItsCall() {
+		String path = "entities/Door/" + PathSegment.of(TEXT);
+		await().untilAsserted(
+				() -> assertThat(read(path).path("answer").asString()).startsWith("Door '" + TEXT + "' is inactive"));
+		assertThat(read("entities").at("/hosts/0").toString()).contains("\"shards\":0", "\"activations\":0");
+		Door door = viewer.getBean(ClusterEntities.class).get(Door.class, TEXT);
+		CompletableFuture<Void> calls = CompletableFuture.allOf(door.open(), door.open());
+		await().untilAsserted(() -> assertThat(read(path).at("/members/0/detail").asString(""))
+			.matches("In .*open.* for \\d+ ms. Queued calls: 1. Shard \\d+ is served here"));
+		assertThat(read(path).path("answer").asString()).endsWith("is busy on " + address(worker));
+		release.countDown();
+		calls.join();
+		await().untilAsserted(() -> assertThat(states(path)).containsExactly("idle"));
+		String neighbour = IntStream.range(0, 100_000)
+			.mapToObj(String::valueOf)
+			.filter((id) -> Shards.of(id) == Shards.of(TEXT))
+			.findFirst()
+			.orElseThrow();
+		assertThat(states("entities/Door/" + neighbour)).containsExactly("inactive");
+		assertThat(read("entities/Gate/1").toString()).contains("\"ok\":false", "no member that hosts");
+		assertThat(read("entities/Door/" + "x".repeat(256)).toString()).contains("\"ok\":false", "255 characters");
+	}
+
+	private static List<String> states(String path) {
+		return read(path).findValuesAsString("state");
+	}
+
 	private static JsonNode read(String path) {
 		byte[] request = ("{ \"path\": \"" + path + "\" }").getBytes(StandardCharsets.UTF_8);
 		return JsonMapper.shared().readTree(service.handle(request).join()).path("body");
@@ -96,6 +159,33 @@ class AnyMemberAnswersTests {
 
 	private static String address(ApplicationContext member) {
 		return member.getBean(Cluster.class).self().address().toString();
+	}
+
+	interface Door {
+
+		CompletableFuture<String> open();
+
+	}
+
+	@ClusterEntity(Door.class)
+	static class SlowDoor implements Door {
+
+		@Override
+		public CompletableFuture<String> open() {
+			await().until(() -> release.getCount() == 0);
+			return CompletableFuture.completedFuture("open");
+		}
+
+	}
+
+	@EnableCaching
+	static class Caching {
+
+		@Bean
+		CacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
+		}
+
 	}
 
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,

@@ -29,8 +29,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
-/** Tests for {@link EntitySurvey}. Tools rely on the names in the answer. */
-class EntitySurveyTests {
+/** Tests for {@link Survey}. Tools rely on the names in the answer. */
+class SurveyTests {
 
 	private final Messenger messenger = mock();
 
@@ -81,12 +81,30 @@ class EntitySurveyTests {
 
 	@Test
 	void aNodeWithoutMessagingStillNamesTheHosts() {
-		assertThat(EntitySurvey.take(FakeCluster.state(1, host(7946, "Room")), null).hosts())
+		assertThat(new Survey(FakeCluster.state(1, host(7946, "Room")), null).entities().hosts())
 			.containsExactly(new Unanswered("Room", "127.0.0.1:7946", "this node has no messaging. Ask another one"));
 	}
 
+	@Test
+	void aMemberWithoutAnAnswerLeavesALookupIncomplete() {
+		Survey survey = new Survey(
+				FakeCluster.state(1,
+						answering(FakeCluster.member(7946, MemberStatus.UP),
+								CompletableFuture.completedFuture("coherent\tfine\ta later field")),
+						answering(host(7947, "Room"),
+								CompletableFuture.failedFuture(new UndeliveredException(Reason.NO_HANDLER, "none")))),
+				this.messenger);
+		Lookup.Row old = new Lookup.Row("127.0.0.1:7947", "unknown",
+				"No answer: it runs an earlier version, or is starting or stopping");
+		assertThat(Lookup.ofCache("prices", survey))
+			.isEqualTo(new Lookup(false, "The cache 'prices' may not be coherent",
+					List.of(new Lookup.Row("127.0.0.1:7946", "coherent", "fine"), old)));
+		assertThat(Lookup.ofEntity("Room", "1", survey))
+			.isEqualTo(new Lookup(false, "Room '1' is on none of the members that answer", List.of(old)));
+	}
+
 	private List<EntityHostDescriptor> take(Member... members) {
-		return EntitySurvey.take(FakeCluster.state(1, members), this.messenger).hosts();
+		return new Survey(FakeCluster.state(1, members), this.messenger).entities().hosts();
 	}
 
 	private Member answering(Member host, CompletableFuture<Object> answer) {

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts between the name of a job and its segment in a path. Percent-encoding is not
+ * Converts between a name or an id and its segment in a path. Percent-encoding is not
  * sufficient: web servers and Spring Security reject an encoded slash, semicolon or line
  * break, and clients resolve dots. So the bytes of such characters follow a tilde.
  */
-final class JobId {
+final class PathSegment {
 
 	private static final Pattern UNSAFE = Pattern.compile("^\\.|[^A-Za-z0-9._-]");
 
@@ -18,7 +18,7 @@ final class JobId {
 
 	private static final HexFormat BYTES = HexFormat.of().withPrefix("~").withUpperCase();
 
-	private JobId() {
+	private PathSegment() {
 	}
 
 	static String of(String name) {

@@ -1,0 +1,68 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.Set;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.EntityKey;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.findings.Question;
+
+/**
+ * The state of one cache, lock or entity, for serialization to JSON. Tools rely on the
+ * names, so they must not change.
+ *
+ * @param ok whether the answer is complete and, for a cache, whether it is coherent
+ */
+record Lookup(boolean ok, String answer, List<Row> members) implements OperationResponseBody {
+
+	static final String UNKNOWN = "unknown";
+
+	static Lookup ofCache(String name, Survey survey) {
+		List<Row> rows = survey.ask(Question.CACHE, name, (member) -> true);
+		if (rows.isEmpty()) {
+			return failed("This node knows no member that keeps a cache named '" + name + "' in its memory");
+		}
+		long coherent = count(rows, "coherent");
+		String verdict = (coherent == rows.size()) ? "is coherent"
+				: (coherent + count(rows, UNKNOWN) == rows.size()) ? "may not be coherent" : "is not coherent";
+		return new Lookup(coherent == rows.size(), "The cache '" + name + "' " + verdict, rows);
+	}
+
+	static Lookup ofEntity(String type, String id, Survey survey) {
+		EntityKey entity;
+		try {
+			entity = new EntityKey(type, id);
+		}
+		catch (IllegalArgumentException ex) {
+			return failed(String.valueOf(ex.getMessage()));
+		}
+		Set<NodeId> hosts = Hosts.of(survey.state(), type).all();
+		if (hosts.isEmpty()) {
+			return failed("This node knows no member that hosts entities of the type '" + type + "'");
+		}
+		List<Row> rows = survey.ask(Question.ENTITY, type + "," + id, (member) -> hosts.contains(member.id()));
+		List<String> places = rows.stream()
+			.filter((row) -> !row.state().equals(UNKNOWN))
+			.map((row) -> row.state() + " on " + row.member())
+			.toList();
+		boolean complete = places.size() == rows.size() && survey.state().isPrimary();
+		String nowhere = complete ? "inactive, and no member holds its shard" : "on none of the members that answer";
+		return new Lookup(complete, entity + " is " + (places.isEmpty() ? nowhere : String.join(" and ", places)),
+				rows);
+	}
+
+	private static Lookup failed(String reason) {
+		return new Lookup(false, reason, List.of());
+	}
+
+	private static long count(List<Row> rows, String state) {
+		return rows.stream().filter((row) -> row.state().equals(state)).count();
+	}
+
+	record Row(String member, String state, String detail) {
+	}
+
+}

@@ -1,0 +1,84 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.findings.Question;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Answered;
+import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Overview;
+import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Unanswered;
+import io.clusterboot.spring.autoconfigure.actuate.Lookup.Row;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Asks members at the same time, and blocks until each has answered or the timeout has
+ * ended. A member without an answer appears in the result with the reason.
+ */
+record Survey(ClusterState state, @Nullable Messenger messenger) {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	List<Row> ask(Question question, String subject, Predicate<Member> members) {
+		return take(members,
+				(member, messenger) -> question.ask(member.id(), subject, messenger, TIMEOUT)
+					.thenApply((all) -> all.stream()
+						.map((one) -> new Row(member.address().toString(), one.state(), one.detail()))
+						.toList()),
+				(member, reason) -> List
+					.of(new Row(member.address().toString(), Lookup.UNKNOWN, "No answer: " + reason)));
+	}
+
+	Overview entities() {
+		List<EntityHostDescriptor> hosts = take((member) -> member.metadata().containsKey(Hosts.METADATA_KEY),
+				(host, messenger) -> EntityRuntime.statisticsOf(host.id(), messenger, TIMEOUT)
+					.thenApply((types) -> types.stream()
+						.map((type) -> Answered.of(host.address().toString(), type))
+						.toList()),
+				Survey::unanswered);
+		return new Overview(hosts.stream().sorted(Comparator.comparing(EntityHostDescriptor::type)).toList());
+	}
+
+	private <T> List<T> take(Predicate<Member> members, BiFunction<Member, Messenger, CompletableFuture<List<T>>> ask,
+			BiFunction<Member, String, List<T>> unanswered) {
+		List<CompletableFuture<List<T>>> answers = this.state.members().stream().filter(members).map((member) -> {
+			if (this.messenger == null || !member.reachable()) {
+				return CompletableFuture.completedFuture(unanswered.apply(member, (this.messenger == null)
+						? "this node has no messaging. Ask another one" : "it is unreachable"));
+			}
+			return ask.apply(member, this.messenger)
+				.exceptionally((failure) -> unanswered.apply(member, reason(failure)))
+				// a messenger whose executor has stopped no longer reports its timeout
+				.completeOnTimeout(unanswered.apply(member, "timed out after " + TIMEOUT.toSeconds() + " s"),
+						TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}).toList();
+		return answers.stream().flatMap((answer) -> answer.join().stream()).toList();
+	}
+
+	private static String reason(Throwable failure) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+		return (cause instanceof UndeliveredException lost && lost.reason() == UndeliveredException.Reason.NO_HANDLER)
+				? "it runs an earlier version, or is starting or stopping" : String.valueOf(cause.getMessage());
+	}
+
+	private static List<EntityHostDescriptor> unanswered(Member host, String reason) {
+		return Stream.of(Objects.requireNonNull(host.metadata().get(Hosts.METADATA_KEY)).split(","))
+			.<EntityHostDescriptor>map((type) -> new Unanswered(type, host.address().toString(), reason))
+			.toList();
+	}
+
+}
