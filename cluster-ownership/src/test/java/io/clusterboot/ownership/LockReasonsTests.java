@@ -1,10 +1,15 @@
 package io.clusterboot.ownership;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
@@ -34,7 +39,8 @@ class LockReasonsTests {
 	void anotherHolderAndTheEndOfTheNodeAreReasons() throws Exception {
 		ClusterNode node = this.nodes.start();
 		AsyncClusterLock lock = node.locks().acquireAsync("a\nb", LONG).get();
-		assertRefused(node, Reason.HELD, "it has another holder");
+		assertRefused(node, Reason.HELD, "it has another holder. When this attempt began, "
+				+ node.cluster().self().address() + " had held it for ");
 		lock.close();
 		node.close();
 		assertRefused(node, Reason.STOPPED, "this member leaves the cluster");
@@ -73,6 +79,27 @@ class LockReasonsTests {
 		seed.close();
 		TestNodes.await("there is no leader", () -> node.cluster().state().leader() == null);
 		assertRefused(node, Reason.NO_LEADER, "no leader granted it");
+	}
+
+	@Test
+	void anyMemberTellsWhoHoldsALockAndWhoWaits() throws Exception {
+		ClusterNode leader = this.nodes.start(Duration.ZERO);
+		ClusterNode other = this.nodes.start(Duration.ZERO);
+		DefaultOwnership ownership = (DefaultOwnership) other.ownership();
+		try (AsyncClusterLock lock = leader.locks().acquireAsync("stock", LONG).get()) {
+			List<CompletableFuture<AsyncClusterLock>> attempts = Stream
+				.generate(() -> other.locks().acquireAsync("stock", LONG))
+				.limit(1000)
+				.toList();
+			TestNodes.await("all wait", () -> ownership.lock("stock").join().waiting() == 1000);
+			LockStatus status = ownership.lock("stock").get();
+			assertThat(status.holder().token()).isEqualTo(lock.token());
+			assertThat(status.waiters()).hasSize(100)
+				.extracting(LockStatus.Waiter::member)
+				.containsOnly(other.cluster().self().address());
+			assertThat(ownership.lock("free").get()).isEqualTo(new LockStatus(null, 0, List.of()));
+			attempts.forEach((attempt) -> attempt.cancel(false));
+		}
 	}
 
 	private static void assertRefused(ClusterNode node, Reason reason, String cause) {

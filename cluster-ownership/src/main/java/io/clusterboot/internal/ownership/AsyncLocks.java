@@ -108,7 +108,7 @@ final class AsyncLocks {
 			LockRefusal refusal = AsyncLocks.this.attempts.end(this.claim);
 			if (refusal != null) {
 				result.completeExceptionally(
-						refusal.toException(this.claim.name(), this.claim.waitedNanos(), this.claim.dialFailure()));
+						refusal.toException(this.claim.name(), this.claim.waitedNanos(), this.claim.detail()));
 				return;
 			}
 			AsyncLocks.this.held.incrementAndGet();

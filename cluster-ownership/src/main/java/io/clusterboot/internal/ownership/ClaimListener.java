@@ -27,7 +27,7 @@ public interface ClaimListener {
 	void onGranted(long token, Checkpoint checkpoint, boolean released);
 
 	/** See {@link SessionOutput.Waiting}. */
-	default void onWaiting() {
+	default void onWaiting(Message.@Nullable KeyState owner) {
 	}
 
 	/** See {@link SessionOutput.Recalled}. */

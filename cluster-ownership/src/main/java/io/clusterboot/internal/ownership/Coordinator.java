@@ -465,6 +465,12 @@ public final class Coordinator {
 		return states;
 	}
 
+	/** Returns the record of a lock; null if {@link #owners} is. */
+	@Nullable Key lock(String name, long now) {
+		Key.Id id = new Key.Id(ClaimKind.LOCK, name);
+		return (leads(now) && isEveryOwnerKnown(now)) ? this.keys.getOrDefault(id, new Key(id)) : null;
+	}
+
 	/**
 	 * Moves a singleton to another process. Its owner releases it when its running work
 	 * has ended.

@@ -106,6 +106,9 @@ final class CoordinatorRuntime {
 
 	/** Answers with the first keys that follow the previous page. */
 	OwnershipOwners onQuery(OwnershipQuery query) {
+		if (query.hasLock()) {
+			return call((now) -> describe(this.coordinator.lock(query.getLock(), now), now));
+		}
 		List<Message.KeyState> owners = call(this.coordinator::owners);
 		if (owners == null) {
 			return OwnershipOwners.getDefaultInstance();
@@ -121,6 +124,27 @@ final class CoordinatorRuntime {
 			page.addKeys(MessageConverter.toWire(rest.remove()));
 		}
 		return page.setMore(!rest.isEmpty()).build();
+	}
+
+	private OwnershipOwners describe(@Nullable Key lock, long now) {
+		if (lock == null) {
+			return OwnershipOwners.getDefaultInstance();
+		}
+		OwnershipOwners.Builder answer = OwnershipOwners.newBuilder().setKnown(true).setWaiting(lock.waiting.size());
+		if (lock.owner != null) {
+			answer.addKeys(MessageConverter.toWire(lock.toMessage(lock.owner, now)));
+		}
+		int room = this.capacity.batchBytes() - answer.build().getSerializedSize();
+		for (RemoteClaim claim : lock.waiting) {
+			NodeAddress member = claim.session.member.address();
+			room -= Capacity.entryBytes(member.host(), Checkpoint.NONE);
+			if (room < 0 || answer.getWaitersCount() == LockStatus.MAX_WAITERS) {
+				break;
+			}
+			answer.addWaiters(
+					OwnershipKey.newBuilder().setHost(member.host()).setPort(member.port()).setAge(now - claim.since));
+		}
+		return answer.build();
 	}
 
 	private static Key.Id id(Message.KeyState key) {

@@ -92,7 +92,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		LockClaim claim = await(name, timeout, Duration.ZERO);
 		LockRefusal refusal = this.attempts.end(claim);
 		if (refusal != null) {
-			throw refusal.toException(name, claim.waitedNanos(), claim.dialFailure());
+			throw refusal.toException(name, claim.waitedNanos(), claim.detail());
 		}
 		return hold(claim);
 	}

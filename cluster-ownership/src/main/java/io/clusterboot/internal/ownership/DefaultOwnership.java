@@ -106,10 +106,7 @@ public final class DefaultOwnership implements Ownership {
 
 	/** Adds one page of keys to those before it, and asks for the next one. */
 	private CompletableFuture<List<OwnedKey>> owners(OwnershipQuery query, List<OwnedKey> keys) {
-		return askLeader(query, OwnershipOwners.class).thenCompose((page) -> {
-			if (page == null || !page.getKnown()) {
-				throw new NotPrimaryException("The leader does not know all owners yet");
-			}
+		return query(query).thenCompose((page) -> {
 			Instant now = Instant.now();
 			// a leader of the first release lists shards as locks
 			page.getKeysList()
@@ -122,6 +119,37 @@ public final class DefaultOwnership implements Ownership {
 			}
 			return CompletableFuture
 				.completedFuture(keys.stream().sorted(Comparator.comparing(OwnedKey::key)).toList());
+		});
+	}
+
+	/**
+	 * Asks the leader who holds a lock and who waits for it. Fails as {@link #owners()}
+	 * does.
+	 */
+	public CompletableFuture<LockStatus> lock(String name) {
+		return query(OwnershipQuery.newBuilder().setPaged(true).setLock(name).build()).thenCompose((answer) -> {
+			if (!answer.hasWaiting()) {
+				return owners().thenApply((keys) -> new LockStatus(
+						keys.stream().filter((key) -> key.lock() && key.key().equals(name)).findAny().orElse(null),
+						null, List.of()));
+			}
+			Instant now = Instant.now();
+			List<LockStatus.Waiter> waiters = answer.getWaitersList()
+				.stream()
+				.map((waiter) -> new LockStatus.Waiter(new NodeAddress(waiter.getHost(), waiter.getPort()),
+						now.minusMillis(waiter.getAge())))
+				.toList();
+			OwnedKey holder = (answer.getKeysCount() > 0) ? toOwnedKey(answer.getKeys(0), now) : null;
+			return CompletableFuture.completedFuture(new LockStatus(holder, answer.getWaiting(), waiters));
+		});
+	}
+
+	private CompletableFuture<OwnershipOwners> query(OwnershipQuery query) {
+		return askLeader(query, OwnershipOwners.class).thenApply((answer) -> {
+			if (answer == null || !answer.getKnown()) {
+				throw new NotPrimaryException("The leader does not know all owners yet");
+			}
+			return answer;
 		});
 	}
 

@@ -56,7 +56,7 @@ final class LockAttempts {
 		abandon(claim);
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
 			this.log.log(refusal.level(), refusal.name(),
-					refusal.describe(claim.name(), claim.waitedNanos(), claim.dialFailure()));
+					refusal.describe(claim.name(), claim.waitedNanos(), claim.detail()));
 		}
 		return refusal;
 	}

@@ -35,7 +35,9 @@ public final class LockClaim implements ClaimListener {
 	/** Whether the leader has answered that the lock has another holder. */
 	private volatile boolean waiting;
 
-	private volatile String dialFailure = "";
+	private volatile Message.@Nullable KeyState holder;
+
+	private volatile String detail = "";
 
 	private volatile boolean lost;
 
@@ -103,15 +105,20 @@ public final class LockClaim implements ClaimListener {
 				case UNPROVEN -> LockRefusal.UNPROVEN;
 			};
 		}
-		this.dialFailure = this.runtime.dialFailure();
 		// without a lease, the answer of the leader is outdated
-		return (this.waiting && this.runtime.isValid()) ? LockRefusal.HELD
-				: LockRefusal.unanswered(this.runtime.state(), this.dialFailure);
+		if (this.waiting && this.runtime.isValid()) {
+			Message.KeyState holder = this.holder;
+			this.detail = (holder != null) ? ". When this attempt began, " + holder.owner() + " had held it for "
+					+ holder.age() / 1000 + " s, with fencing token " + holder.token() : "";
+			return LockRefusal.HELD;
+		}
+		this.detail = this.runtime.dialFailure();
+		return LockRefusal.unanswered(this.runtime.state(), this.detail);
 	}
 
-	/** Returns {@link OwnershipRuntime#dialFailure} as of {@link #refusal}. */
-	String dialFailure() {
-		return this.dialFailure;
+	/** Returns what the text of the last {@link #refusal} names. */
+	String detail() {
+		return this.detail;
 	}
 
 	/** Whether a leader has granted the lock, or answered that it is held. */
@@ -131,7 +138,8 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	@Override
-	public void onWaiting() {
+	public void onWaiting(Message.@Nullable KeyState owner) {
+		this.holder = owner;
 		this.waiting = true;
 		this.runtime.afterSession(this.onChange);
 	}

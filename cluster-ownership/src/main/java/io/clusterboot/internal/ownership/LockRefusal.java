@@ -13,7 +13,7 @@ import org.slf4j.event.Level;
  */
 enum LockRefusal {
 
-	HELD(Reason.HELD, Level.DEBUG, "it has another holder"),
+	HELD(Reason.HELD, Level.DEBUG, "it has another holder%2$s"),
 
 	HELD_MEANWHILE(Reason.HELD, Level.DEBUG, "it had another holder while this member waited for its first leader"),
 
@@ -76,13 +76,13 @@ enum LockRefusal {
 		return this.level;
 	}
 
-	String describe(LockName name, long waitedNanos, String dialFailure) {
+	String describe(LockName name, long waitedNanos, String detail) {
 		return "Lock '" + name + "' was not acquired, because "
-				+ this.cause.formatted(Math.round(waitedNanos / 1e9), dialFailure);
+				+ this.cause.formatted(Math.round(waitedNanos / 1e9), detail);
 	}
 
-	LockNotAcquiredException toException(LockName name, long waitedNanos, String dialFailure) {
-		return new LockNotAcquiredException(this.reason, describe(name, waitedNanos, dialFailure));
+	LockNotAcquiredException toException(LockName name, long waitedNanos, String detail) {
+		return new LockNotAcquiredException(this.reason, describe(name, waitedNanos, detail));
 	}
 
 }

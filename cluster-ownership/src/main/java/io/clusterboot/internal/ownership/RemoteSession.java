@@ -266,7 +266,12 @@ final class RemoteSession {
 			}
 			boolean grants = owner == claim && claim.grantDue;
 			boolean recalls = owner == claim && key.recalled;
-			Message.KeyState state = key.isLock() ? null : key.toMessage(owner, now);
+			Message.KeyState state = (key.isLock() && (owner == claim || key.isShard())) ? null
+					: key.toMessage(owner, now);
+			if (state != null && key.isLock() && Capacity.entryBytes(state) + Capacity.NUMBER_BYTES > room) {
+				// the holder of a lock only explains a wait
+				state = null;
+			}
 			int size = (grants ? Capacity.entryBytes("", key.checkpoint) : 0)
 					+ ((recalls || owner != claim) ? Capacity.NUMBER_BYTES : 0)
 					+ ((state != null) ? Capacity.entryBytes(state) : 0);

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -258,7 +260,7 @@ public final class Session {
 			answer.grants().forEach((grant) -> onGrant(grant, now));
 			answer.recalled().forEach(this::onRecall);
 			answer.keys().forEach(this::onKeyState);
-			answer.waiting().forEach(this::onWaiting);
+			onWaiting(answer);
 		}
 		this.reporter.onAnswer(answer, now);
 		if (!this.reporter.isSettled()) {
@@ -296,11 +298,15 @@ public final class Session {
 		}
 	}
 
-	private void onWaiting(long number) {
-		LocalClaim claim = this.claims.get(number);
-		if (claim != null && !claim.isOwner() && !claim.waits) {
-			claim.waits = true;
-			this.output.accept(new SessionOutput.Waiting(number));
+	private void onWaiting(Message.Answer answer) {
+		Map<Key.Id, Message.KeyState> owners = new HashMap<>();
+		answer.keys().forEach((key) -> owners.put(new Key.Id(key.kind(), key.key()), key));
+		for (long number : answer.waiting()) {
+			LocalClaim claim = this.claims.get(number);
+			if (claim != null && !claim.isOwner() && !claim.waits) {
+				claim.waits = true;
+				this.output.accept(new SessionOutput.Waiting(number, owners.get(new Key.Id(claim.kind, claim.key))));
+			}
 		}
 	}
 

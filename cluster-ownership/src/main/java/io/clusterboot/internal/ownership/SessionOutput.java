@@ -1,6 +1,7 @@
 package io.clusterboot.internal.ownership;
 
 import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** An action that a {@link Session} requests from its environment. */
 public sealed interface SessionOutput {
@@ -40,12 +41,17 @@ public sealed interface SessionOutput {
 
 	}
 
-	/** Another process owns the key of a new claim, so the claim has to wait. */
-	record Waiting(long claim) implements SessionOutput {
+	/**
+	 * Another process owns the key of a new claim, so the claim has to wait.
+	 *
+	 * @param claim the number of the claim
+	 * @param owner null if the leader has not named it
+	 */
+	record Waiting(long claim, Message.@Nullable KeyState owner) implements SessionOutput {
 
 		@Override
 		public void passTo(Receiver receiver) {
-			receiver.listener(this.claim).onWaiting();
+			receiver.listener(this.claim).onWaiting(this.owner);
 		}
 
 	}

@@ -576,8 +576,13 @@ class OwnershipProtocolTests {
 			this.processes.pass(10);
 		}
 		assertThat(this.processes.get(2).token(first)).isPositive();
-		assertThat(this.processes.get(2).outputs).doesNotContain(new SessionOutput.Waiting(first));
-		assertThat(this.processes.get(3).outputs).containsExactly(new SessionOutput.Waiting(second));
+		assertThat(this.processes.get(2).outputs)
+			.noneMatch((output) -> output instanceof SessionOutput.Waiting waiting && waiting.claim() == first);
+		assertThat(this.processes.get(3).outputs).singleElement()
+			.isInstanceOfSatisfying(SessionOutput.Waiting.class, (waiting) -> {
+				assertThat(waiting.claim()).isEqualTo(second);
+				assertThat(waiting.owner().owner()).isEqualTo(Processes.node(2).address());
+			});
 	}
 
 	@Test
