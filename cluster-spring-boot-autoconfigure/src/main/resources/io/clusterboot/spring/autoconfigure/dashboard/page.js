@@ -1,4 +1,4 @@
-import { EventList, absentVoters, drawDetails, drawEntities, drawMembers, drawOwners, drawTopics, drawVotes } from "./panels.js";
+import { EventList, absentVoters, drawDetails, drawEntities, drawMembers, drawOwners, drawTopics, drawVotes, isStandby } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
@@ -120,6 +120,8 @@ function draw() {
 	drawDetails(byId("details-title"), byId("details"), shown, cluster.self.address);
 	drawVotes(byId("votes"), cluster);
 	byId("actions").hidden = !COMMANDS_ALLOWED || !selected;
+	byId("actions").querySelector("[value=activate]").hidden = !isStandby(shown);
+	byId("actions").querySelector("[value=standby]").hidden = isStandby(shown);
 	byId("actions").onclick = ({ target }) => target.value && changeMember(target.value, shown.address);
 	drawOwners(byId("owners").tBodies[0], byId("no-owners"), cluster);
 	drawMembers(byId("members").tBodies[0], members, shown?.id);
