@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * messages go to a handler that each of these members has (a group), or to workers that
  * the members start (a {@link WorkerPool}). The routees are the reachable UP members of
  * the latest snapshot, or the WEAKLY_UP ones if there are none. A member that leaves or
- * becomes unreachable receives no further messages.
+ * becomes unreachable receives no further messages. One on {@linkplain Member#isStandby()
+ * standby} receives only broadcasts and local messages.
  * <p>
  * The messages of one thread to one routee arrive in order, including those that waited
  * for the first routee. Only an ask that is repeated may be overtaken. Safe for use by

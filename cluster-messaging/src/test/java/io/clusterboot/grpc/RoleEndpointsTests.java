@@ -8,6 +8,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,15 @@ class RoleEndpointsTests {
 		ClusterState state = ClusterState.builder("test", weak.id()).members(List.of(other, weak)).build();
 		assertThat(RoleEndpoints.of(state, "pricing").servers()).map(RoleEndpoints.Server::address)
 			.containsExactly(new NodeAddress(called, 9090));
+	}
+
+	@Test
+	void aMemberOnStandbyIsNotCalled() {
+		Member green = member("green", "pricing", "")
+			.metadata(Map.of(ClusterNameResolverProvider.PORT, "9090", Member.STANDBY_KEY, "true"))
+			.build();
+		ClusterState state = ClusterState.builder("test", green.id()).members(List.of(green)).build();
+		assertThat(RoleEndpoints.of(state, "pricing").servers()).isEmpty();
 	}
 
 	private static Member.Builder member(String host, String role, String port) {

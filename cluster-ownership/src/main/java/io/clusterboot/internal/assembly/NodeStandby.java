@@ -37,6 +37,7 @@ final class NodeStandby implements AutoCloseable {
 
 	private volatile List<Problem> problems = List.of();
 
+	@SuppressWarnings("FutureReturnValueIgnored") // the messenger awaits a stage
 	NodeStandby(ClusterRuntime cluster, Messenger messenger, DefaultOwnership ownership) {
 		this.cluster = cluster;
 		this.ownership = ownership;

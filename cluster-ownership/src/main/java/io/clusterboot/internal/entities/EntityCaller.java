@@ -153,7 +153,8 @@ final class EntityCaller {
 			if (!EntityCaller.this.network.isMember()) {
 				return "this node is in no cluster";
 			}
-			return hosts().all().isEmpty() ? "no member hosts that type" : "no host of that type is reachable and UP";
+			return hosts().all().isEmpty() ? "no member hosts that type"
+					: "no host of that type is reachable and UP, or all are on standby";
 		}
 
 		@Override
