@@ -1,0 +1,68 @@
+package io.clusterboot.spring.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
+
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.findings.ProblemSharing;
+import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.spring.FakeCluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+
+/** Tests for {@link ProblemSharing}, with 500 members that never answer. */
+class ProblemSharingTests {
+
+	private final Member[] members = IntStream.range(7946, 8446)
+		.mapToObj((port) -> FakeCluster.member(port, MemberStatus.UP))
+		.toArray(Member[]::new);
+
+	private final Messenger messenger = mock();
+
+	private final Problems problems = new Problems();
+
+	private final ProblemSharing sharing = new ProblemSharing(
+			new FakeCluster().show(FakeCluster.state(1, this.members)), this.problems, this.messenger);
+
+	@Test
+	void sendsOnlyWithAProblemAndWaitsForNoMember() {
+		this.sharing.tick();
+		then(this.messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
+		given(this.messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
+		this.problems.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut")));
+		this.sharing.tick();
+		then(this.messenger).should(times(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
+	}
+
+	@Test
+	void keepsAReportOfALaterVersionUntilItExpires() throws Exception {
+		ArgumentCaptor<HandlerRegistration> registration = ArgumentCaptor.captor();
+		then(this.messenger).should().handle(registration.capture());
+		registration.getValue()
+			.handler()
+			.handle(new IncomingMessage("new-type\ttext\tnew field", "", this.members[1].id(), "", Map.of()));
+		IntStream.range(0, 9).forEach((second) -> this.sharing.tick());
+		assertThat(this.sharing.reportedBy(this.members[1].id())).containsExactly(new Finding("new-type", "text"));
+		this.sharing.tick();
+		assertThat(this.sharing.reportedBy(this.members[1].id())).isEmpty();
+	}
+
+}
