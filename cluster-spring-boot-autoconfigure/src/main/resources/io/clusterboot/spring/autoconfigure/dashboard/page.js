@@ -2,6 +2,7 @@ import { EventList, absentVoters, drawDetails, drawEntities, drawMembers, drawOw
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
+import { lookUp } from "./lookup.js";
 import { Ring } from "./ring.js";
 import { drawTraffic, withRates } from "./traffic.js";
 import { drawVerdict } from "./verdict.js";
@@ -209,6 +210,7 @@ byId("members").addEventListener("click", ({ target }) => {
 		byId("details-title").focus();
 	}
 });
+byId("lookup").addEventListener("submit", lookUp);
 byId("why").addEventListener("submit", async (event) => {
 	event.preventDefault();
 	setText("answer", await read(byId("address").value.trim(), "why").then(({ answer }) => answer, (error) => error.message));

@@ -1,0 +1,28 @@
+/**
+ * Looks up one cache, lock or entity.
+ */
+import { read } from "./endpoint.js";
+import { code, element, row } from "./panels.js";
+
+const byId = (id) => document.getElementById(id);
+/** Web servers reject an encoded slash, and browsers resolve dots. */
+const segment = ({ value }) => [...new TextEncoder().encode(value)].map((byte) => `~${byte.toString(16).padStart(2, "0")}`).join("");
+
+let latest;
+
+export async function lookUp(event) {
+	event.preventDefault();
+	latest = event;
+	draw({ ok: true, answer: "Asking the members" });
+	const result = await read(event.target.name, ...[...event.target.querySelectorAll("input")].map(segment))
+		.catch((error) => ({ answer: error.message }));
+	if (latest === event) {
+		draw(result);
+	}
+}
+
+function draw({ ok, answer, members = [] }) {
+	byId("found").replaceChildren(element("strong", ok ? "" : "bad", answer));
+	byId("findings").replaceChildren(...members.map(({ member, state, detail }) =>
+		row(code(member), element("td", "", state), element("td", "detail", detail))));
+}
