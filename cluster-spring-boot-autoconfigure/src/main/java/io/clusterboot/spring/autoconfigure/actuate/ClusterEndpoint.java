@@ -26,6 +26,7 @@ import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.findings.ProblemSharing;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
@@ -149,11 +150,16 @@ public class ClusterEndpoint {
 	}
 
 	@Nullable List<OwnedKey> owners() {
-		if (this.ownership == null) {
-			return null;
-		}
+		return (this.ownership != null) ? fromLeader(this.ownership.owners()) : null;
+	}
+
+	@Nullable LockStatus lock(String name) {
+		return (this.ownership instanceof DefaultOwnership keys) ? fromLeader(keys.lock(name)) : null;
+	}
+
+	private static <T> @Nullable T fromLeader(CompletableFuture<T> answer) {
 		try {
-			return this.ownership.owners().get(OWNERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			return answer.get(OWNERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

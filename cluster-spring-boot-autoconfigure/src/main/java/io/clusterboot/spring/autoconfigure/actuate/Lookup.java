@@ -1,14 +1,19 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.EntityKey;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.ownership.LockStatus;
+import io.clusterboot.ownership.OwnedKey;
 
 /**
  * The state of one cache, lock or entity, for serialization to JSON. Tools rely on the
@@ -52,6 +57,24 @@ record Lookup(boolean ok, String answer, List<Row> members) implements Operation
 		String nowhere = complete ? "inactive, and no member holds its shard" : "on none of the members that answer";
 		return new Lookup(complete, entity + " is " + (places.isEmpty() ? nowhere : String.join(" and ", places)),
 				rows);
+	}
+
+	static Lookup ofLock(String name, @Nullable LockStatus lock) {
+		if (lock == null) {
+			return failed("No leader knows the locks at the moment");
+		}
+		OwnedKey holder = lock.holder();
+		List<Row> rows = new ArrayList<>();
+		if (holder != null) {
+			rows.add(new Row(holder.owner().toString(), "holds",
+					"Since " + holder.since().truncatedTo(ChronoUnit.SECONDS) + ", with the token " + holder.token()));
+		}
+		lock.waiters()
+			.forEach((waiter) -> rows.add(new Row(waiter.member().toString(), "waits",
+					"Since " + waiter.since().truncatedTo(ChronoUnit.SECONDS))));
+		return new Lookup(lock.waiting() != null, "The lock '" + name + "' is "
+				+ ((holder != null) ? "held by " + holder.owner() : "not held") + ". Waiting: "
+				+ ((lock.waiting() != null) ? lock.waiting() : "unknown, as the leader runs an earlier version"), rows);
 	}
 
 	private static Lookup failed(String reason) {

@@ -33,6 +33,7 @@ sealed interface Query {
 			});
 			case 2 -> switch (path[0]) {
 				case "jobs" -> Optional.of(new Job(PathSegment.toName(path[1])));
+				case "locks" -> Optional.of(new Lock(PathSegment.toName(path[1])));
 				case "caches" -> Optional.of(new Cache(PathSegment.toName(path[1])));
 				default -> path[1].equals("why") ? Optional.of(new Why(path[0])) : Optional.empty();
 			};
@@ -109,6 +110,16 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return Lookup.ofCache(this.name, endpoint.survey());
+		}
+
+	}
+
+	/** The holder of a lock, and the attempts that wait for it. */
+	record Lock(String name) implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return Lookup.ofLock(this.name, endpoint.lock(this.name));
 		}
 
 	}

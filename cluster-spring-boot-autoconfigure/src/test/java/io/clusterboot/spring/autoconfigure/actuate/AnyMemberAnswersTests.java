@@ -1,11 +1,13 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,6 +33,8 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -110,6 +114,24 @@ class AnyMemberAnswersTests {
 		assertThat(worker.getBean(CacheManager.class).getCacheNames()).doesNotContain(TEXT);
 		worker.getBean(CacheManager.class).getCache(TEXT);
 		assertThat(states(path)).containsExactly("unshared");
+	}
+
+	@Test
+	void namesTheHolderAndTheWaitersOfALock() throws Exception {
+		String path = "locks/" + PathSegment.of(TEXT);
+		FutureTask<Void> waiter = new FutureTask<>(() -> {
+			viewer.getBean(ClusterLocks.class).acquire(TEXT, Duration.ofSeconds(15)).close();
+			return null;
+		});
+		try (ClusterLock lock = worker.getBean(ClusterLocks.class).acquire(TEXT, Duration.ofSeconds(15))) {
+			new Thread(waiter).start();
+			await().untilAsserted(() -> assertThat(states(path)).containsExactly("holds", "waits"));
+			assertThat(read(path).findValuesAsString("member")).containsExactly(address(worker), address(viewer));
+			assertThat(read(path).at("/members/0/detail").asString()).endsWith("token " + lock.token());
+		}
+		waiter.get();
+		await().untilAsserted(() -> assertThat(read(path).path("answer").asString())
+			.isEqualTo("The lock '" + TEXT + "' is not held. Waiting: 0"));
 	}
 
 	@Test
