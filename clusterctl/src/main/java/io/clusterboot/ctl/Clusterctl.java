@@ -186,6 +186,31 @@ public final class Clusterctl {
 		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
 	}
 
+	@Command(description = "Shows whether a cache is coherent on each member. Exits with 1 if it is not.")
+	int cache(@Parameters(paramLabel = "NAME") Name name) {
+		return lookUp("caches/" + name.segment());
+	}
+
+	@Command(description = "Shows which member holds a lock, and which ones wait for it.")
+	int lock(@Parameters(paramLabel = "NAME") Name name) {
+		JsonObject cluster = read("");
+		List<JsonObject> held = Report.knowsOwners(cluster, "locks") ? Report.list(cluster, "locks") : List.of();
+		return lookUp("locks/" + new Name(name.among(held)).segment());
+	}
+
+	@Command(description = "Shows where an entity is and what it does, without activating it.")
+	int entity(@Parameters(paramLabel = "TYPE") Name type, @Parameters(paramLabel = "ID") Name id) {
+		return lookUp("entities/" + type.segment() + "/" + id.segment());
+	}
+
+	private int lookUp(String path) {
+		JsonObject found = askAny((node) -> readFromNewer(node, path));
+		List<JsonObject> rows = Report.list(found, "members");
+		print(found, paragraphs(List.of(Report.text(found, "answer")),
+				rows.isEmpty() ? List.of() : Report.table(rows, "member", "state", "detail")));
+		return found.get("ok").getAsBoolean() ? 0 : CommandException.FAILED;
+	}
+
 	@Command(description = "Moves a singleton to another member, after its running work has ended.")
 	void move(@Parameters(paramLabel = "SINGLETON") Name singleton, @Option(names = "--to", paramLabel = "ADDRESS",
 			description = "The next owner. Default: any other member") @Nullable Address to) {
@@ -251,13 +276,13 @@ public final class Clusterctl {
 		return Report.list(readFromNewer(node, "jobs"), "jobs");
 	}
 
-	/** Reads a path that the first release lacks. */
+	/** Reads a path that earlier versions lack. */
 	private static JsonObject readFromNewer(Node node, String path) {
 		return node.find(path).orElseThrow(() -> {
 			// fails with its own reason if the endpoint is missing altogether
 			node.call("", null);
-			return new CommandException(CommandException.NO_ANSWER, node.name()
-					+ " is too old for this command: the first release reports no " + path + ". Ask a newer node");
+			return new CommandException(CommandException.NO_ANSWER,
+					node.name() + " is too old for this command. Ask a newer node");
 		});
 	}
 

@@ -1,13 +1,15 @@
 package io.clusterboot.ctl;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 
 import com.google.gson.JsonObject;
 import io.clusterboot.internal.logging.Printable;
 
 /**
- * The name of a job or a singleton in an argument: as it is, or with the escapes with
- * which a table shows it.
+ * The name of a job, a key, a cache or an entity in an argument: as it is, or with the
+ * escapes with which a table shows it.
  *
  * @param text the argument
  */
@@ -15,6 +17,14 @@ record Name(String text) {
 
 	String printed() {
 		return Printable.of(this.text);
+	}
+
+	/** Returns the name for a path of the endpoint, which no web server rejects. */
+	String segment() {
+		if (this.text.isEmpty()) {
+			throw new CommandException(CommandException.USAGE, "A name or an id must not be empty");
+		}
+		return HexFormat.of().withPrefix("~").formatHex(this.text.getBytes(StandardCharsets.UTF_8));
 	}
 
 	boolean matches(JsonObject object, String field) {

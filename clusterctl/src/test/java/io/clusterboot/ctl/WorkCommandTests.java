@@ -235,9 +235,25 @@ class WorkCommandTests {
 		assertThat(this.err.toString().strip()).endsWith(work);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "cache .., /caches/~2e~2e, false, 1", "lock a\\n, /locks/~61~0a, true, 0",
+			"entity -- R -/\u00fc, /entities/~52/~2d~2f~c3~bc, true, 0" })
+	void looksUpAnyName(String command, String path, boolean ok, int exitCode) {
+		this.answers.put("", CLUSTER.formatted("{ \"name\": \"a\\n\" }"));
+		assertThat(run(command)).isEqualTo(3);
+		assertThat(this.err.toString()).contains("is too old");
+		this.answers.put(path,
+				"""
+						{ "ok": %s, "answer": "a\\nb", "members": [ { "member": "a:1", "state": "busy", "detail": "\\u001b[2J" } ] }"""
+					.formatted(ok));
+		assertThat(run(command)).isEqualTo(exitCode);
+		assertThat(this.out.toString().lines()).containsExactly("a\\nb", "", "MEMBER  STATE  DETAIL",
+				"a:1     busy   \\u001b[2J");
+	}
+
 	private int run(String command) {
 		return Clusterctl.run(new PrintWriter(this.out), new PrintWriter(this.err),
-				(command + " -n http://localhost:" + this.server.getAddress().getPort()).split(" "));
+				("-n http://localhost:" + this.server.getAddress().getPort() + " " + command).split(" "));
 	}
 
 }
