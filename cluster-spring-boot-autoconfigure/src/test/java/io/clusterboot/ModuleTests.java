@@ -23,7 +23,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
@@ -70,6 +69,7 @@ class ModuleTests {
 			Map.entry("LoopbackAddressCheck", "checks properties"),
 			Map.entry("ResolvedSettings", "is the result of the properties"),
 			Map.entry("VoteExpiry", "is the type of a property"), Map.entry("WitnessCheck", "checks properties"),
+			Map.entry("StartCheck", "checks properties"), Map.entry("RunTimeBeans", "registers beans"),
 			Map.entry("ContactPointTableCheck", "checks properties"));
 
 	@Test

@@ -11,8 +11,10 @@ import io.clusterboot.internal.stores.dns.DnsContactPoints;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.AotDetector;
+import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -37,11 +39,13 @@ import org.springframework.core.env.Environment;
 public final class ContactPointAutoConfiguration {
 
 	@Bean
+	@Reflective
 	@ConditionalOnProperty("clusterboot.contact-points.dns-name")
 	@ConditionalOnMissingBean(name = "clusterDnsContactPoints")
-	ContactPointProvider clusterDnsContactPoints(ContactPointProperties properties, ClusterProperties cluster) {
-		return new DnsContactPoints(String.valueOf(properties.dnsName()), properties.dnsServer(),
-				() -> properties.determinePort(cluster.port()));
+	@Nullable ContactPointProvider clusterDnsContactPoints(ContactPointProperties properties, ClusterProperties cluster) {
+		// With ahead-of-time processing, the name may have been set only for the build.
+		return (properties.dnsName() == null) ? null : new DnsContactPoints(properties.dnsName(),
+				properties.dnsServer(), () -> properties.determinePort(cluster.port()));
 	}
 
 	/** Runs first, because other customizers may read the settings. */

@@ -15,7 +15,9 @@ import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -26,6 +28,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -37,15 +40,21 @@ import org.springframework.util.StringUtils;
 		before = { ClusterAutoConfiguration.class, JdbcLeaseStoreAutoConfiguration.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(KubernetesProperties.class)
+@Import(RunTimeBeans.class)
 public final class ClusterKubernetesAutoConfiguration {
 
 	@Bean
+	@Reflective
 	@ConditionalOnBean(ContactPointProperties.class)
 	@ConditionalOnProperty("clusterboot.contact-points.label-selector")
 	@ConditionalOnMissingBean(name = "clusterPodContactPoints")
-	ContactPointProvider clusterPodContactPoints(KubernetesProperties kubernetes, ContactPointProperties properties,
+	@Nullable ContactPointProvider clusterPodContactPoints(KubernetesProperties kubernetes, ContactPointProperties properties,
 			ClusterProperties cluster, Environment environment) {
 		String selector = properties.labelSelector();
+		if (selector == null) {
+			// It was set only for ahead-of-time processing.
+			return null;
+		}
 		if (!StringUtils.hasText(selector)) {
 			throw new InvalidSettingException("clusterboot.contact-points.label-selector",
 					"is empty, which would select all pods of the namespace");
@@ -54,6 +63,7 @@ public final class ClusterKubernetesAutoConfiguration {
 	}
 
 	@Bean
+	@Reflective
 	@ConditionalOnBooleanProperty("clusterboot.kubernetes.lease")
 	@ConditionalOnMissingBean(LeaseStore.class)
 	KubernetesLeaseStore clusterLeaseStore(KubernetesProperties kubernetes, Environment environment) {
@@ -71,6 +81,7 @@ public final class ClusterKubernetesAutoConfiguration {
 
 	/** Only the leader uses the Lease, so a missing permission could stay unnoticed. */
 	@Bean
+	@Reflective
 	@ConditionalOnBean(KubernetesLeaseStore.class)
 	@ConditionalOnMissingBean(name = "clusterWitnessCheck")
 	ApplicationListener<ApplicationReadyEvent> clusterWitnessCheck(KubernetesLeaseStore leases,
