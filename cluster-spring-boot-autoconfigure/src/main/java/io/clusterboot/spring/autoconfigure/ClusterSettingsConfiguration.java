@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 
 import io.clusterboot.InvalidAddressException;
@@ -24,6 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
@@ -61,7 +63,7 @@ class ClusterSettingsConfiguration {
 	ResolvedSettings clusterResolvedSettings(ClusterProperties properties, Environment environment,
 			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<SslBundles> bundles,
 			ObjectProvider<DefaultQuorumMode> defaultMode) {
-		NodeAddress address = address(properties);
+		NodeAddress address = address(properties, environment);
 		ClusterSettings settings = settings(properties, address, environment, customizers, defaultMode);
 		if (StringUtils.hasText(properties.host()) || !settings.address().equals(address)) {
 			return ResolvedSettings.unchanged(settings);
@@ -124,7 +126,7 @@ class ClusterSettingsConfiguration {
 		return StringUtils.hasText(applicationName) ? applicationName : "cluster";
 	}
 
-	private NodeAddress address(ClusterProperties properties) {
+	private NodeAddress address(ClusterProperties properties, Environment environment) {
 		int port = properties.port();
 		if (port < 0 || port > 65535) {
 			throw new InvalidSettingException("clusterboot.port",
@@ -135,7 +137,15 @@ class ClusterSettingsConfiguration {
 		}
 		boolean open = ConfiguredSecrets.of(properties) != null || properties.ssl().isActive()
 				|| properties.security().insecure();
-		String siteAddress = open ? NonLoopbackAddress.find() : null;
+		List<String> networks = Binder.get(environment)
+			.bind(NonLoopbackAddress.PREFERRED_NETWORKS, Bindable.listOf(String.class))
+			.orElse(List.of());
+		String siteAddress = (open || !networks.isEmpty()) ? NonLoopbackAddress.find(networks) : null;
+		if (!open && siteAddress != null) {
+			throw new InvalidSettingException(NonLoopbackAddress.PREFERRED_NETWORKS,
+					"other machines can reach " + siteAddress
+							+ ", so set clusterboot.security.secret, an SSL bundle or clusterboot.security.insecure");
+		}
 		return new NodeAddress((siteAddress != null) ? siteAddress : LOOPBACK, port);
 	}
 

@@ -153,14 +153,16 @@ class ClusterSettingsConfigurationTests {
 
 	@Test
 	void insecureNodeUsesTheAddressOfTheMachine() {
-		String expected = (NonLoopbackAddress.find() != null) ? NonLoopbackAddress.find() : "127.0.0.1";
+		String expected = (NonLoopbackAddress.find(List.of()) != null) ? NonLoopbackAddress.find(List.of())
+				: "127.0.0.1";
 		this.contextRunner.withPropertyValues("clusterboot.security.insecure=true")
 			.run((context) -> assertThat(context.getBean(ClusterSettings.class).address().host()).isEqualTo(expected));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "clusterboot.port, 70000", "clusterboot.port, -1", "clusterboot.host, not a host",
-			"clusterboot.host, 0.0.0.0", "clusterboot.min-members, 0", "clusterboot.downing.stable-after, 5ms",
+	@CsvSource({ "clusterboot.port, 70000", "clusterboot.port, -1", "clusterboot.preferred-networks, eth0",
+			"clusterboot.preferred-networks, 0.0.0.0/0", "clusterboot.host, not a host", "clusterboot.host, 0.0.0.0",
+			"clusterboot.min-members, 0", "clusterboot.downing.stable-after, 5ms",
 			"clusterboot.failure-detector.threshold, 99", "clusterboot.weakly-up-after, 1ms",
 			"clusterboot.shutdown-timeout, 2d", "clusterboot.join-timeout, 1ms", "clusterboot.formation-timeout, 1ms",
 			"clusterboot.quorum.expire-after, 5s", "clusterboot.quorum.crash-expire-after, 1s",

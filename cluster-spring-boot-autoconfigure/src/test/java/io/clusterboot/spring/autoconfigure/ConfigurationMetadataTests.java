@@ -58,6 +58,7 @@ class ConfigurationMetadataTests {
 	private static List<String> properties() {
 		List<String> names = new ArrayList<>();
 		collectAll(names, new TreeMap<>());
+		names.add("clusterboot.preferred-networks");
 		// Used by conditions only.
 		names.addAll(List.of("clusterboot.discovery.enabled", "clusterboot.integration.enabled",
 				"clusterboot.dashboard.enabled"));

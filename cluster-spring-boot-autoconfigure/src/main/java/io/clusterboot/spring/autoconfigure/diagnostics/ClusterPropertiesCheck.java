@@ -152,8 +152,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
 			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
-			ClusterJdbcProperties jdbc, ClusterCacheProperties cache, ClusterWebSocketProperties websocket,
-			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog) {
+			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterCacheProperties cache,
+			ClusterWebSocketProperties websocket, ClusterEntityProperties entities,
+			ClusterWatchdogProperties watchdog) {
 
 		private record Switch(boolean enabled) {
 
