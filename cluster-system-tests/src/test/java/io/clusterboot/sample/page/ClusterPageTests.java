@@ -89,6 +89,7 @@ class ClusterPageTests {
 	void showsWhyTheNodeIsNotInACluster() {
 		Page page = open();
 		assertThat(page.locator("#agreement")).hasText("not in a cluster");
+		assertThat(page.locator("#verdict")).hasText("Something is wrong: this node is in no cluster");
 		assertThat(page.locator("#blocked")).hasText("no seed node has answered");
 		assertThat(page.locator("#leader")).hasText("no leader");
 		assertThat(page.locator("#details")).containsText("not a member of a cluster");
@@ -159,6 +160,7 @@ class ClusterPageTests {
 		assertThat(page.locator("#group")).hasText("not the primary group");
 		assertThat(page.locator("#leader")).hasText("no leader");
 		assertThat(page.locator("#events li").first()).containsText("no longer in the primary group");
+		assertThat(page.locator("#verdict")).hasText("Something is wrong: no leader");
 	}
 
 	@Test
@@ -169,6 +171,7 @@ class ClusterPageTests {
 		Voter absent = new Voter(NodeAddress.parse("127.0.0.1:7008"), Voter.State.REFUSES, Instant.EPOCH, null);
 		this.cluster.show(state.toBuilder().group(new Group(true, List.of(absent), null, Map.of())).build());
 		assertThat(page.locator("#seeds")).hasText("1 seed node missing");
+		assertThat(page.locator("#verdict")).hasText("The cluster works, but 1 seed node is missing");
 		assertThat(page.locator("#absent")).hasText("The seed node 127.0.0.1:7008 refuses connections");
 		assertThat(page.locator("#keys")).isHidden();
 		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).keysWait(true).build());
@@ -176,6 +179,7 @@ class ClusterPageTests {
 		assertThat(page.locator("#group")).hasAttribute("data-state", "failed");
 		assertThat(page.locator("#votes")).containsText("refuses, expired");
 		assertThat(page).hasTitle("shop: 3 of 3 up, 1 seed node missing, jobs and locks wait");
+		assertThat(page.locator("#verdict")).containsText("Something is wrong: jobs and locks wait");
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-split.png")).setFullPage(true));
 		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).build());
 		assertThat(page.locator("#keys")).isHidden();
@@ -214,6 +218,7 @@ class ClusterPageTests {
 		assertThat(page.locator("#blocked")).hasText("127.0.0.1:7003 is unreachable (CRASHED)");
 		assertThat(page.locator("#members tbody tr").nth(2)).containsText("no, CRASHED, reported by 127.0.0.1:7001");
 		assertThat(page.locator("#count")).hasText("2 of 3 up");
+		assertThat(page.locator("#verdict")).hasText("Something is wrong: 1 unreachable member");
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.clusterboot.sample.page;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -8,6 +9,10 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route.FulfillOptions;
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
@@ -44,7 +49,7 @@ class EntityPageTests {
 	private ApplicationContext viewer;
 
 	@Test
-	void showsEntitiesOnlyWhileAMemberHostsThem() {
+	void showsEntitiesOnlyWhileAMemberHostsThem() throws Exception {
 		Page page = chromium.open();
 		List<String> requests = new CopyOnWriteArrayList<>();
 		page.onRequest((request) -> requests.add(request.url()));
@@ -66,11 +71,43 @@ class EntityPageTests {
 					"clusterboot_entity_activations_total{type=\"Room\"} 1.0",
 					"clusterboot_entity_discards_total{type=\"Room\"} 0.0",
 					"clusterboot_entity_rejections_total{type=\"Room\"} 0.0");
+			looksUpAnyName(page, host);
+			saysFirstWhatIsWrong(page, host);
 			showsASilentHostAndMarkupAsText(page);
 			page.route("**/entities", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
 			assertThat(page.locator("#entity-card[data-stale]")).isVisible();
 		}
 		assertThat(page.locator("#entity-card")).isHidden();
+		assertThat(page.locator("#problems")).isHidden();
+		page.route("**/cluster", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
+		assertThat(page.locator("#verdict")).hasText("Unknown: this node does not answer");
+	}
+
+	private void looksUpAnyName(Page page, ApplicationContext host) throws Exception {
+		String name = "../<b>;%2F~41\\?#\u00fc";
+		page.getByLabel("Name of a cache").fill("..");
+		page.keyboard().press("Enter");
+		assertThat(page.locator("#found .bad")).containsText("no member that keeps a cache named '..'");
+		try (ClusterLock lock = host.getBean(ClusterLocks.class).acquire(name, Duration.ofSeconds(15))) {
+			page.getByLabel("Name of a lock").fill(name);
+			page.keyboard().press("Enter");
+			assertThat(page.locator("#findings tr > *"))
+				.containsText(new String[] { address(host), "holds", "token " + lock.token() });
+		}
+		this.viewer.getBean(ClusterEntities.class).get(Room.class, name).enter();
+		page.getByLabel("Type of an entity").fill("Room");
+		page.locator("#lookup input").last().fill(name);
+		page.keyboard().press("Enter");
+		assertThat(page.locator("#found")).hasText("Room '" + name + "' is idle on " + address(host));
+	}
+
+	private static void saysFirstWhatIsWrong(Page page, ApplicationContext host) {
+		assertThat(page.locator("#verdict")).hasText("Nothing is wrong");
+		Problems.of(host.getBean(Cluster.class))
+			.add(() -> List.of(new Problem(Problem.Type.SLOW_WORK, "Work is slow: job '<b>x'")));
+		assertThat(page.locator("#verdict[data-state=failed]")).hasText("Something is wrong: slow work");
+		assertThat(page.locator("#problems li")).hasText(address(host) + " Work is slow: job '<b>x'");
+		assertThat(new AxeBuilder(page).include("#verdict, #problems, #lookup").analyze().getViolations()).isEmpty();
 	}
 
 	private static void showsASilentHostAndMarkupAsText(Page page) {

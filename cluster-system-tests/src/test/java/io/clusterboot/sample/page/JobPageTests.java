@@ -96,6 +96,7 @@ class JobPageTests {
 				false, true, null, null, List.of()));
 		assertThat(page.locator("#job-summary[data-state=failed]")).hasText("2 of 4 jobs need attention");
 		assertThat(page).hasTitle("shop: 2 of 2 up, jobs need attention");
+		assertThat(page.locator("#verdict")).hasText("Something is wrong: 2 jobs need attention");
 		assertThat(rows(page)).containsText(new String[] { "java.io.IOException: <i>no disk</i>",
 				"no memberoverdueneeds the role imoprter", "paused", "succeeded" });
 		assertThat(rows(page).last()).isInViewport();
