@@ -150,8 +150,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	}
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
-	private record OtherProperties(ClusterMessagingProperties messaging, Switch discovery, Switch integration,
-			Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
+	private record OtherProperties(boolean standby, ClusterMessagingProperties messaging, Switch discovery,
+			Switch integration, Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
 			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterCacheProperties cache,
 			ClusterWebSocketProperties websocket, ClusterEntityProperties entities,
 			ClusterWatchdogProperties watchdog) {
