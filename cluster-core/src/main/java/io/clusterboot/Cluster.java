@@ -81,7 +81,8 @@ public interface Cluster {
 
 	/**
 	 * Declares a member DOWN. The member is then removed, and can only rejoin with a new
-	 * incarnation.
+	 * incarnation. It loses its singletons, locks and entities, and their work is
+	 * interrupted.
 	 * @param address the member's address
 	 * @return completes when the command was recorded at this node, exceptionally with a
 	 * {@link NoSuchMemberException} if there is no such member, or with a

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -18,6 +19,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.HistoryEntry;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
+import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -81,6 +83,9 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	private final Authority authority;
 
 	private final Callability callability;
+
+	private volatile Consumer<NodeId> downed = (member) -> {
+	};
 
 	private @Nullable NodeAddress bound;
 
@@ -272,8 +277,15 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	@Override
 	public CompletableFuture<Void> down(NodeAddress address) {
-		return recorded(submit((command) -> new Input.DownMember(command, address)), HistoryEntryType.DOWNED, address,
-				"was declared DOWN");
+		Optional<Member> member = state().member(address);
+		CompletableFuture<Void> done = submit((command) -> new Input.DownMember(command, address));
+		Future<?> unused = done.thenRun(() -> member.map(Member::id).ifPresent(this.downed));
+		return recorded(done, HistoryEntryType.DOWNED, address, "was declared DOWN");
+	}
+
+	/** Sets the listener for the members that {@link #down} has hit. */
+	public void onDowned(Consumer<NodeId> listener) {
+		this.downed = listener;
 	}
 
 	@Override

@@ -305,7 +305,7 @@ public final class Coordinator {
 			if (release.checkpoint().isAfter(claim.key.checkpoint)) {
 				claim.key.checkpoint = release.checkpoint();
 			}
-			end(claim, true, changed, now);
+			end(claim, !release.abandoned(), changed, now);
 		}
 	}
 

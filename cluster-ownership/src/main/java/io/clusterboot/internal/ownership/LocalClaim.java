@@ -34,11 +34,18 @@ final class LocalClaim {
 
 	boolean ended;
 
+	/** Whether the command {@code down} has hit the claim, and its work has not ended. */
+	boolean downed;
+
 	LocalClaim(long number, ClaimKind kind, String key, long now) {
 		this.number = number;
 		this.kind = kind;
 		this.key = key;
 		this.since = now;
+	}
+
+	Key.Id id() {
+		return new Key.Id(this.kind, this.key);
 	}
 
 	boolean isOwner() {
@@ -49,7 +56,7 @@ final class LocalClaim {
 	void addTo(List<Message.Claim> claims, List<Message.Release> released, long now) {
 		this.reported = true;
 		if (this.ended) {
-			released.add(new Message.Release(this.number, this.checkpoint));
+			released.add(new Message.Release(this.number, this.checkpoint, this.downed));
 		}
 		else {
 			claims.add(new Message.Claim(this.number, this.kind, this.key, this.token, now - this.since,

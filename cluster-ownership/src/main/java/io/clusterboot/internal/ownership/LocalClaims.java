@@ -27,18 +27,14 @@ final class LocalClaims {
 	/** The owners whose work must end. */
 	private final Set<LocalClaim> lost = new LinkedHashSet<>();
 
-	private long numbers;
-
 	private long bytes;
 
-	LocalClaim add(ClaimKind kind, String key, Checkpoint checkpoint, long now) {
-		LocalClaim claim = new LocalClaim(++this.numbers, kind, key, now);
+	void add(LocalClaim claim) {
 		this.all.put(claim.number, claim);
-		if (kind == ClaimKind.SINGLETON) {
+		if (claim.kind == ClaimKind.SINGLETON) {
 			this.singletons.add(claim);
 		}
-		setCheckpoint(claim, checkpoint);
-		return claim;
+		setCheckpoint(claim, claim.checkpoint);
 	}
 
 	void remove(LocalClaim claim) {

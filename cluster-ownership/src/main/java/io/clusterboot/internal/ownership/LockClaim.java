@@ -105,6 +105,9 @@ public final class LockClaim implements ClaimListener {
 				case UNPROVEN -> LockRefusal.UNPROVEN;
 			};
 		}
+		if (this.runtime.isDowned(ClaimKind.LOCK, this.name.text())) {
+			return LockRefusal.DOWNED;
+		}
 		// without a lease, the answer of the leader is outdated
 		if (this.waiting && this.runtime.isValid()) {
 			Message.KeyState holder = this.holder;
@@ -147,14 +150,12 @@ public final class LockClaim implements ClaimListener {
 	@Override
 	public synchronized void onLost() {
 		this.lost = true;
-		if (!this.released) {
+		if (this.token != 0 && !this.released) {
 			interruptWork();
-			this.runtime.warnOfLoss("expired",
-					"Lock '" + this.name
-							+ "' is lost, because its lease has expired. The leader of the cluster did not "
-							+ "answer in time, or this process was paused");
-			this.runtime.afterSession(this.onChange);
+			this.runtime.warnOfLoss("expired", "Lock '" + this.name + "' is lost, because "
+					+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text()));
 		}
+		this.runtime.afterSession(this.onChange);
 	}
 
 	@Override

@@ -17,6 +17,9 @@ enum LockRefusal {
 
 	HELD_MEANWHILE(Reason.HELD, Level.DEBUG, "it had another holder while this member waited for its first leader"),
 
+	DOWNED(Reason.HELD, Level.WARN,
+			"its holder on this member has not ended since the command down. Restart this member"),
+
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
 

@@ -166,8 +166,9 @@ public sealed interface Message {
 	 *
 	 * @param number the number of the claim
 	 * @param checkpoint the last checkpoint
+	 * @param abandoned whether its work has not ended in time, which counts as a crash
 	 */
-	record Release(long number, Checkpoint checkpoint) {
+	record Release(long number, Checkpoint checkpoint, boolean abandoned) {
 	}
 
 	/**

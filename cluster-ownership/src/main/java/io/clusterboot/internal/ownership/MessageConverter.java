@@ -113,6 +113,7 @@ final class MessageConverter {
 		for (Message.Release release : report.released()) {
 			wire.addReleased(OwnershipRelease.newBuilder()
 				.setNumber(release.number())
+				.setAbandoned(release.abandoned())
 				.setCheckpoint(toWire(release.checkpoint())));
 		}
 		return wire.build();
@@ -176,7 +177,8 @@ final class MessageConverter {
 					.toList(),
 				wire.getReleasedList()
 					.stream()
-					.map((release) -> new Message.Release(release.getNumber(), fromWire(release.getCheckpoint())))
+					.map((release) -> new Message.Release(release.getNumber(), fromWire(release.getCheckpoint()),
+							release.getAbandoned()))
 					.toList(),
 				wire.hasPosition() ? fromWire(wire.getPosition()) : null);
 	}

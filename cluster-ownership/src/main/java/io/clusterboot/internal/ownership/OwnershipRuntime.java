@@ -83,6 +83,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final CoordinatorRuntime coordinator;
 
+	private final DownNotices downs;
+
 	/** Handles each type of message, and returns the answer, if it has one. */
 	private final Map<Class<?>, MessageHandler> routes = new LinkedHashMap<>();
 
@@ -118,6 +120,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.handler = messenger
 			.handle(HandlerRegistration.of(HANDLER, this::onMessage, this.routes.keySet().toArray(Class<?>[]::new))
 				.runningOnEventLoop());
+		this.downs = new DownNotices(cluster, messenger,
+				(incarnation) -> run((now) -> this.session.onDowned(incarnation, now)));
 		cluster.setKeysFree(this.coordinator::areKeysFree);
 		this.subscription = cluster.subscribe(this::onEvent);
 	}
@@ -260,6 +264,18 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.losses.log(Level.WARN, cause, message);
 	}
 
+	/** See {@link Session#isDowned}. */
+	boolean isDowned(ClaimKind kind, String key) {
+		synchronized (this.sessionLock) {
+			return this.session.isDowned(new Key.Id(kind, key));
+		}
+	}
+
+	String causeOfLoss(ClaimKind kind, String key) {
+		return isDowned(kind, key) ? "a command has declared this member DOWN"
+				: "its lease has expired. The leader of the cluster did not answer in time, or this process was paused";
+	}
+
 	/** Returns the leader and why the last dial to it failed; empty if it did not. */
 	String dialFailure() {
 		NodeId leader = state().leader();
@@ -337,6 +353,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	public void close() {
 		this.subscription.close();
 		this.handler.run();
+		this.downs.close();
 		this.alarm.close();
 		run((now) -> {
 			this.finished = true;

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Claims keys for one process, and renews the lease under which it owns them. A session
  * without claims sends nothing. It outlives the incarnations of its node, so a process
- * that rejoins in time keeps its keys. A {@link Reporter} decides what the reports hold.
- * Times are monotonic ms.
+ * that rejoins in time keeps its keys, unless a command has removed it. A
+ * {@link Reporter} decides what the reports hold. Times are monotonic ms.
  */
 public final class Session {
 
@@ -38,6 +39,10 @@ public final class Session {
 	private final Capacity capacity;
 
 	private final LocalClaims claims = new LocalClaims();
+
+	private final DownedWork downed = new DownedWork();
+
+	private long numbers;
 
 	private Reporter reporter;
 
@@ -111,7 +116,7 @@ public final class Session {
 	/** Whether this process may claim a further lock. */
 	boolean hasRoomFor(String lock) {
 		int bytes = Capacity.entryBytes(lock, Checkpoint.NONE);
-		return this.claims.locks() < Capacity.MAX_LOCKS && bytes <= this.capacity.batchBytes()
+		return this.claims.locks() + this.downed.withheld() < Capacity.MAX_LOCKS && bytes <= this.capacity.batchBytes()
 				&& this.claims.bytes() + bytes <= this.capacity.lockBytes(this.batches);
 	}
 
@@ -130,11 +135,19 @@ public final class Session {
 	 */
 	long claim(ClaimKind kind, String key, Checkpoint inherited, long now) {
 		expire(now);
-		LocalClaim claim = this.claims.add(kind, key, inherited, now);
+		LocalClaim claim = new LocalClaim(++this.numbers, kind, key, now);
+		claim.checkpoint = inherited;
 		claim.knownOwner = inherited.token();
-		onChange(claim);
-		flush(now);
+		begin(claim, now);
 		return claim.number;
+	}
+
+	private void begin(LocalClaim claim, long now) {
+		if (!this.downed.withholds(claim)) {
+			this.claims.add(claim);
+			onChange(claim);
+			flush(now);
+		}
 	}
 
 	/**
@@ -143,6 +156,7 @@ public final class Session {
 	 */
 	public void release(long number, @Nullable String checkpoint, long now) {
 		expire(now);
+		List<LocalClaim> withheld = this.downed.onReleased(number);
 		LocalClaim claim = this.claims.get(number);
 		if (claim != null) {
 			if (checkpoint != null && claim.isOwner()) {
@@ -151,6 +165,29 @@ public final class Session {
 			end(claim);
 			flush(now);
 		}
+		withheld.forEach((next) -> begin(next, now));
+	}
+
+	/**
+	 * A command has declared an incarnation at the address of this node DOWN. The keys
+	 * from that time are lost; see {@link DownedWork}. The news may be late or repeated.
+	 */
+	public void onDowned(long incarnation, long now) {
+		expire(now);
+		boolean present = this.self != null && this.self.incarnation() == incarnation;
+		for (LocalClaim claim : this.claims.all()) {
+			if (claim.isOwner() && !claim.downed && (present || claim.since <= this.rejoinedAt)) {
+				this.downed.add(claim, now);
+				if (this.claims.lose(claim)) {
+					this.output.accept(new SessionOutput.Lost(claim.number));
+				}
+			}
+		}
+	}
+
+	/** Whether work still runs that has lost a key by the command {@code down}. */
+	boolean isDowned(Key.Id key) {
+		return this.downed.contains(key);
 	}
 
 	/**
@@ -287,9 +324,12 @@ public final class Session {
 			if (this.reporter instanceof CompleteReporter) {
 				// a late report has revived the claim, which a batch cannot do
 				this.lastChange = report(false, List.of(),
-						List.of(new Message.Release(grant.number(), grant.checkpoint())), null, now);
+						List.of(new Message.Release(grant.number(), grant.checkpoint(), false)), null, now);
 				this.reportAt = Math.min(this.reportAt, now + pause(now));
 			}
+		}
+		else if (!claim.isOwner() && isDowned(claim.id())) {
+			onRevoked(claim.number);
 		}
 		else if (!claim.isOwner()) {
 			this.claims.grant(claim, grant, now);
@@ -305,7 +345,7 @@ public final class Session {
 			LocalClaim claim = this.claims.get(number);
 			if (claim != null && !claim.isOwner() && !claim.waits) {
 				claim.waits = true;
-				this.output.accept(new SessionOutput.Waiting(number, owners.get(new Key.Id(claim.kind, claim.key))));
+				this.output.accept(new SessionOutput.Waiting(number, owners.get(claim.id())));
 			}
 		}
 	}
@@ -358,6 +398,16 @@ public final class Session {
 	 * the process may have been paused.
 	 */
 	private void expire(long now) {
+		if (this.downed.isDue(now)) {
+			// the claims that wait end first, or the leader would grant them the key
+			List<LocalClaim> due = this.claims.all()
+				.stream()
+				.filter((claim) -> isDowned(claim.id()))
+				.sorted(Comparator.comparing(LocalClaim::isOwner))
+				.toList();
+			due.forEach((claim) -> onRevoked(claim.number));
+			flush(now);
+		}
 		if (now >= this.validUntil + Lease.INTERRUPTION_DELAY && !this.claims.working().isEmpty()) {
 			for (LocalClaim claim : List.copyOf(this.claims.working())) {
 				this.claims.lose(claim);

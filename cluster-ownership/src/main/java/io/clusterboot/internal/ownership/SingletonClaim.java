@@ -411,10 +411,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 		@Override
 		public void onLost() {
-			Loggers.OWNERSHIP.warn(
-					"'{}' must stop on this member, because its lease has expired. "
-							+ "The leader of the cluster did not answer in time, or this process was paused",
-					SingletonClaim.this.key);
+			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}", SingletonClaim.this.key,
+					SingletonClaim.this.runtime.causeOfLoss(ClaimKind.SINGLETON, SingletonClaim.this.key));
 			lose();
 			SingletonClaim.this.tasks.execute(() -> end(this, 0));
 		}

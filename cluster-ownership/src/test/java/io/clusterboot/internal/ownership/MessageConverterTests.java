@@ -31,7 +31,7 @@ class MessageConverterTests {
 	private static final Message.Report REPORT = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, 9, true,
 			List.of(new Message.Claim(1, ClaimKind.SINGLETON, "invoices", 9, 7, CHECKPOINT, 0),
 					new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 3)),
-			List.of(new Message.Release(4, CHECKPOINT)), null);
+			List.of(new Message.Release(4, CHECKPOINT, false)), null);
 
 	private static final Message.Answer ANSWER = new Message.Answer(2, 3, 4, 5,
 			List.of(new Message.Grant(2, 10, CHECKPOINT, true, Vacancy.UNKNOWN)), List.of(5L), List.of(1L), List.of(6L),

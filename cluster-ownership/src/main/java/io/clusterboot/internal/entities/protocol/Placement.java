@@ -83,6 +83,9 @@ public final class Placement {
 	/** A private claim while this host has no lease, by which it notices the next one. */
 	private @Nullable ShardLock leaseProbe;
 
+	/** See {@link #watchLostShards}. */
+	private boolean givesWay;
+
 	private boolean draining;
 
 	/** From when a draining host no longer waits for successors. */
@@ -174,6 +177,7 @@ public final class Placement {
 	/** Does what is due. Call it after inputs, after a change of a lock, and often. */
 	public void tick(long now) {
 		watchLease(now);
+		watchLostShards(now);
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
 			Shard.State before;
@@ -222,8 +226,26 @@ public final class Placement {
 		}
 	}
 
+	/**
+	 * While an entity outlasts the loss of its shard, this host takes no shards, or the
+	 * calls would return to that entity. If all hosts refuse, the first one serves.
+	 */
+	private void watchLostShards(long now) {
+		Hosts hosts = this.peers.hosts();
+		boolean stuck = this.type.shards.stream()
+			.anyMatch((shard) -> shard.instances > 0 && (shard.state == Shard.State.FREE
+					|| (shard.state == Shard.State.ABORTING && now >= shard.until)));
+		boolean givesWay = stuck
+				&& (hosts.up().indexOf(hosts.self()) != 0 || !this.candidates.stream().allMatch(hosts.self()::equals));
+		if (givesWay != this.givesWay) {
+			this.givesWay = givesWay;
+			this.changed = true;
+			updateCandidates(now);
+		}
+	}
+
 	private boolean refusesShards() {
-		return isDraining() || this.leaseProbe != null;
+		return this.givesWay || isDraining() || this.leaseProbe != null;
 	}
 
 	private void step(Shard shard, long now) {

@@ -1,0 +1,87 @@
+package io.clusterboot.internal.ownership;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+import io.clusterboot.Member;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.v1.OwnershipDown;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notifies a member that a command has removed it, which its membership does not tell
+ * from an automatic removal. The node that took the command does so when the member has
+ * joined again. One that stays away loses its lease anyway.
+ */
+final class DownNotices {
+
+	private static final String HANDLER = "clusterboot.down";
+
+	private static final long RETRY_MS = 200;
+
+	private static final long GIVE_UP_MS = 2 * Lease.END;
+
+	private final ClusterRuntime cluster;
+
+	private final Messenger messenger;
+
+	private final Runnable handler;
+
+	/** Starts to pass the incarnations of this node that a command hits to a listener. */
+	DownNotices(ClusterRuntime cluster, Messenger messenger, LongConsumer listener) {
+		this.cluster = cluster;
+		this.messenger = messenger;
+		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, (message) -> {
+			listener.accept(((OwnershipDown) message.payload()).getIncarnation());
+			return "";
+		}, OwnershipDown.class).runningOnEventLoop());
+		cluster.onDowned((member) -> {
+			if (member.address().equals(cluster.self().address())) {
+				listener.accept(member.incarnation());
+			}
+			else {
+				send(member, cluster.now() + GIVE_UP_MS);
+			}
+		});
+	}
+
+	private void send(NodeId downed, long until) {
+		NodeId present = this.cluster.state().member(downed.address()).map(Member::id).orElse(downed);
+		if (present.equals(downed)) {
+			retry(downed, until, null);
+			return;
+		}
+		OwnershipDown notice = OwnershipDown.newBuilder().setIncarnation(downed.incarnation()).build();
+		Future<?> unused = this.messenger.ask(present, HANDLER, notice, Map.of(), String.class, Duration.ofSeconds(1))
+			.whenComplete((answer, failure) -> {
+				if (failure != null) {
+					retry(downed, until, failure);
+				}
+			});
+	}
+
+	private void retry(NodeId downed, long until, @Nullable Throwable failure) {
+		if (this.cluster.now() < until) {
+			CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(() -> send(downed, until));
+		}
+		else if (failure != null) {
+			Loggers.OWNERSHIP.warn(
+					"{} has joined again after the command down, and may have kept its keys: {}. "
+							+ "It may run an earlier release. Stop its process",
+					downed.address(), failure.getMessage());
+		}
+	}
+
+	void close() {
+		this.handler.run();
+	}
+
+}
