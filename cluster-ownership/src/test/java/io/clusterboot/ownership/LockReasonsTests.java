@@ -102,6 +102,17 @@ class LockReasonsTests {
 		}
 	}
 
+	@Test
+	void aMemberThatDeclaresItselfDownLosesItsLocksAtOnce() throws Exception {
+		this.nodes.start(Duration.ZERO);
+		ClusterNode node = this.nodes.start(Duration.ZERO);
+		try (AsyncClusterLock lock = node.locks().acquireAsync("stock", LONG).get()) {
+			node.cluster().down(node.cluster().self().address()).get();
+			assertThat(lock.whenLost()).succeedsWithin(Duration.ofSeconds(3));
+			assertThat(lock.isHeld()).isFalse();
+		}
+	}
+
 	private static void assertRefused(ClusterNode node, Reason reason, String cause) {
 		assertThatExceptionOfType(LockNotAcquiredException.class)
 			.isThrownBy(() -> node.locks().acquire("a\nb", Duration.ZERO))

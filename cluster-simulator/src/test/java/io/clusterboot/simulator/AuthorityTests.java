@@ -169,6 +169,19 @@ class AuthorityTests {
 		});
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "THREE_SEEDS", "DATABASE" })
+	void downInterruptsOnlyTheWorkOfItsMember(Topology topology) {
+		forSeeds(topology, 3, () -> {
+			SimulatedNode sick = others(leader()).get(0);
+			moveSingletonsTo(sick, leader());
+			leader().down(sick);
+			await("passed", 8500, () -> others(sick).contains(this.ownership.owner("singleton-1")));
+			assertThat(this.ownership.interruptions(sick)).isPositive();
+			assertNotInterrupted(others(sick));
+		});
+	}
+
 	@Test
 	void keysFollowTheExpiryIfThePropertySaysSo() {
 		start(1, Topology.THREE_SEEDS, 3, (quorum) -> quorum.keysAfterExpiry(true));

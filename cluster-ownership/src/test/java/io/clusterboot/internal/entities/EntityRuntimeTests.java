@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -22,6 +23,7 @@ import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.ownership.ClusterLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,41 @@ class EntityRuntimeTests {
 				EntityRuntime.statisticsOf(hosts.get(1).cluster.self(), hosts.get(0).messenger, Duration.ofSeconds(5))
 					.join())
 			.containsExactly(hosts.get(1).statistics());
+	}
+
+	@Test
+	@Tag("slow")
+	void downTakesTheLockAndTheShardOfADeadlockedEntity() throws Exception {
+		Node leader = this.nodes.startHost();
+		Node sick = this.nodes.startHost();
+		String id = IntStream.range(0, 100)
+			.mapToObj(String::valueOf)
+			.filter((next) -> leader.call(next, (probe) -> probe.node == sick).equals("true"))
+			.findFirst()
+			.orElseThrow();
+		Semaphore deadlock = new Semaphore(0);
+		CompletableFuture<Long> token = new CompletableFuture<>();
+		leader.send(id, (probe) -> {
+			try (ClusterLock lock = sick.ownership.locks().acquire("stock", Duration.ofSeconds(10))) {
+				token.complete(lock.token());
+				deadlock.acquireUninterruptibly();
+				return "";
+			}
+		});
+		long before = token.get();
+		try {
+			leader.cluster.down(sick.cluster.self().address()).get();
+			try (ClusterLock lock = leader.ownership.locks().acquire("stock", Duration.ofSeconds(20))) {
+				assertThat(lock.token()).isGreaterThan(before);
+			}
+			assertThat(sick.call(id, (probe) -> probe.node == leader)).isEqualTo("true");
+			assertThatThrownBy(() -> sick.ownership.locks().acquire("stock", Duration.ZERO))
+				.hasMessageContaining("has not ended since the command down");
+		}
+		finally {
+			deadlock.release();
+		}
+		sick.ownership.locks().acquire("stock", Duration.ofSeconds(10)).close();
 	}
 
 	@Test

@@ -389,6 +389,9 @@ public final class SimulatedNode {
 	 */
 	public void down(SimulatedNode other) {
 		arrive(new Input.DownMember(1, other.address()));
+		if (other.isRunning()) {
+			this.cluster.listeners().onDownCommand(other, other.id().incarnation());
+		}
 	}
 
 	/** Makes the group of this node take over, as an operator does at this node. */

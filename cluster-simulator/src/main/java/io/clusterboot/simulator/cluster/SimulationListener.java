@@ -123,4 +123,8 @@ public interface SimulationListener {
 	default void onDisturbance(String what) {
 	}
 
+	/** An operator has declared an incarnation of a node DOWN. */
+	default void onDownCommand(SimulatedNode node, long incarnation) {
+	}
+
 }

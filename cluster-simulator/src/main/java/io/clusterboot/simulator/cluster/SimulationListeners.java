@@ -100,4 +100,9 @@ final class SimulationListeners implements SimulationListener {
 		this.all.forEach((listener) -> listener.onDisturbance(what));
 	}
 
+	@Override
+	public void onDownCommand(SimulatedNode node, long incarnation) {
+		this.all.forEach((listener) -> listener.onDownCommand(node, incarnation));
+	}
+
 }

@@ -170,6 +170,12 @@ public final class OwnershipSimulation implements SimulationListener {
 	}
 
 	@Override
+	public void onDownCommand(SimulatedNode node, long incarnation) {
+		// the news arrives before or after the node has joined again
+		this.cluster.at(this.cluster.now() + this.random.nextInt(3000), () -> process(node).onDowned(incarnation));
+	}
+
+	@Override
 	public void onDisturbance(String what) {
 		this.clocksJumped |= what.startsWith("clock-jump");
 	}

@@ -164,6 +164,10 @@ final class SimulatedProcess {
 		});
 	}
 
+	void onDowned(long incarnation) {
+		input(() -> this.session.onDowned(incarnation, this.node.monotonicTime()));
+	}
+
 	void onSettled() {
 		KeyTerm present = this.node.keyTerm();
 		if (present != null && present != this.term) {
