@@ -267,7 +267,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	/** See {@link Session#isDowned}. */
 	boolean isDowned(ClaimKind kind, String key) {
 		synchronized (this.sessionLock) {
-			return this.session.isDowned(new Key.Id(kind, key));
+			return this.session.isDowned(kind, key);
 		}
 	}
 

@@ -186,8 +186,8 @@ public final class Session {
 	}
 
 	/** Whether work still runs that has lost a key by the command {@code down}. */
-	boolean isDowned(Key.Id key) {
-		return this.downed.contains(key);
+	public boolean isDowned(ClaimKind kind, String key) {
+		return this.downed.contains(new Key.Id(kind, key));
 	}
 
 	/**
@@ -328,7 +328,7 @@ public final class Session {
 				this.reportAt = Math.min(this.reportAt, now + pause(now));
 			}
 		}
-		else if (!claim.isOwner() && isDowned(claim.id())) {
+		else if (!claim.isOwner() && isDowned(claim.kind, claim.key)) {
 			onRevoked(claim.number);
 		}
 		else if (!claim.isOwner()) {
@@ -402,7 +402,7 @@ public final class Session {
 			// the claims that wait end first, or the leader would grant them the key
 			List<LocalClaim> due = this.claims.all()
 				.stream()
-				.filter((claim) -> isDowned(claim.id()))
+				.filter((claim) -> isDowned(claim.kind, claim.key))
 				.sorted(Comparator.comparing(LocalClaim::isOwner))
 				.toList();
 			due.forEach((claim) -> onRevoked(claim.number));

@@ -414,7 +414,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			Loggers.OWNERSHIP.warn("'{}' must stop on this member, because {}", SingletonClaim.this.key,
 					SingletonClaim.this.runtime.causeOfLoss(ClaimKind.SINGLETON, SingletonClaim.this.key));
 			lose();
-			SingletonClaim.this.tasks.execute(() -> end(this, 0));
+			// after the command down, the other members come first
+			boolean downed = SingletonClaim.this.runtime.isDowned(ClaimKind.SINGLETON, SingletonClaim.this.key);
+			SingletonClaim.this.tasks.execute(() -> end(this, downed ? RETRY_SECONDS : 0));
 		}
 
 		@Override

@@ -29,6 +29,8 @@ final class SimulatedProcess {
 
 	private static final int MAX_LOCK_MS = 3000;
 
+	private static final int PAUSE_AFTER_DOWN_MS = 5000;
+
 	private static final int MAX_LOCK_PAUSE_MS = 20_000;
 
 	/** How long a process mostly keeps a singleton before it gives it to another one. */
@@ -274,9 +276,13 @@ final class SimulatedProcess {
 		if (work == null) {
 			return;
 		}
+		boolean downed = this.session.isDowned(work.kind, work.key);
 		this.session.release(claim, (work.token != 0) ? "ended" : null, this.node.monotonicTime());
 		if (work.kind == ClaimKind.LOCK) {
 			lockLater(work.key);
+		}
+		else if (downed) {
+			after(PAUSE_AFTER_DOWN_MS, () -> claim(work.kind, work.key));
 		}
 		else {
 			claim(work.kind, work.key);
