@@ -16,6 +16,7 @@ import java.util.function.LongFunction;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.HistoryEntry;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
@@ -86,6 +87,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	private volatile Consumer<NodeId> downed = (member) -> {
 	};
+
+	private volatile @Nullable KeyDelay keyDelay;
 
 	private @Nullable NodeAddress bound;
 
@@ -358,6 +361,21 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	 */
 	public @Nullable KeyTerm keyTerm() {
 		return this.authority.get().keyTerm();
+	}
+
+	/** Sets the listener for what this node reads at the witness. It must not block. */
+	public void onLeaseRead(Consumer<DeputyLeaseStore.Reading> listener) {
+		this.leases.onRead(listener);
+	}
+
+	public void setKeyDelay(KeyDelay delay) {
+		this.keyDelay = delay;
+	}
+
+	/** Returns the time for which free keys wait from now on; null if none is known. */
+	public @Nullable KeyDelay keyDelay() {
+		KeyDelay delay = this.keyDelay;
+		return (delay != null) ? delay.asOf(state().leader(), now()) : null;
 	}
 
 	/** See {@link Input.TokensUsed}. */

@@ -38,6 +38,9 @@ final class Leases {
 
 	private volatile BooleanSupplier keysFree = () -> false;
 
+	private volatile Consumer<DeputyLeaseStore.Reading> readings = (reading) -> {
+	};
+
 	/** Completes with the answer to the last request that takes the lease. */
 	private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
 
@@ -52,6 +55,10 @@ final class Leases {
 		this.keysFree = keysFree;
 	}
 
+	void onRead(Consumer<DeputyLeaseStore.Reading> readings) {
+		this.readings = readings;
+	}
+
 	void ask(Output.LeaseRequest request) {
 		CompletableFuture<LeaseResult> answer = new CompletableFuture<>();
 		Thread thread = thread(() -> ask(request, answer), "cluster-lease-" + request.number());
@@ -62,6 +69,9 @@ final class Leases {
 			.thenAccept((result) -> {
 				thread.interrupt();
 				this.answers.accept(new Input.LeaseAnswered(request, result));
+				if (result instanceof LeaseResult.Read read && read.reading() != null) {
+					this.readings.accept(read.reading());
+				}
 			});
 		this.taking = (request instanceof Output.TakeLease) ? answered : this.taking;
 		try {

@@ -28,6 +28,7 @@ import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -72,6 +73,11 @@ final class ClusteredNetwork implements EntityNetwork {
 			this.views.put(type, view);
 		}
 		return view.hosts();
+	}
+
+	@Override
+	public @Nullable KeyDelay delay() {
+		return this.cluster.keyDelay();
 	}
 
 	@Override

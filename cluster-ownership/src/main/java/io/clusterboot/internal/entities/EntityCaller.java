@@ -20,6 +20,7 @@ import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.MessageObserver;
@@ -128,13 +129,15 @@ final class EntityCaller {
 		private void send() {
 			long left = this.deadline - EntityWorkers.now();
 			this.count++;
+			KeyDelay delay = EntityCaller.this.network.delay();
 			this.host = this.routes.choose(this.shard, hosts());
 			if (EntityCaller.this.closed || this.result.isDone()) {
 				notCalled(Reason.STOPPED, this.result.isDone() ? "the call was cancelled" : "this node has stopped");
 			}
-			else if (left < SHORTEST_ATTEMPT_MS) {
-				notCalled(Reason.NO_ROUTEE, whyNoHost() + " (clusterboot.entities.timeout is "
-						+ EntityCaller.this.settings.timeout().toMillis() + " ms)");
+			else if (left < SHORTEST_ATTEMPT_MS || (delay != null && delay.outlasts(left))) {
+				notCalled(Reason.NO_ROUTEE,
+						((delay != null) ? delay.describe() : whyNoHost()) + " (clusterboot.entities.timeout is "
+								+ EntityCaller.this.settings.timeout().toMillis() + " ms)");
 			}
 			else if (this.host == null) {
 				accept(new Reply.Redirect(null));

@@ -9,6 +9,8 @@ import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.runtime.KeyDelay;
+import org.jspecify.annotations.Nullable;
 
 /** What entities need of their cluster, or of its absence. */
 interface EntityNetwork {
@@ -18,6 +20,11 @@ interface EntityNetwork {
 
 	/** Whether this node is a member of a cluster at the moment. */
 	boolean isMember();
+
+	/** Returns for how long no shard gets a host; null if no such wait is known. */
+	default @Nullable KeyDelay delay() {
+		return null;
+	}
 
 	/**
 	 * Sends a call to a host, once.

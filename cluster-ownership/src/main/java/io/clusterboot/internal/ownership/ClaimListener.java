@@ -1,5 +1,6 @@
 package io.clusterboot.internal.ownership;
 
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,10 @@ public interface ClaimListener {
 
 	/** See {@link SessionOutput.Waiting}. */
 	default void onWaiting(Message.@Nullable KeyState owner) {
+	}
+
+	/** Free keys wait. The news is repeated while they do. */
+	default void onDelay(KeyDelay delay) {
 	}
 
 	/** See {@link SessionOutput.Recalled}. */

@@ -12,9 +12,12 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.runtime.KeyDelay;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -377,6 +380,23 @@ public final class Coordinator {
 	/** Whether claims wait because this leader does not know all owners yet. */
 	boolean awaitsFormerOwners(long now) {
 		return !this.postponed.isEmpty() && leads(now) && !isEveryOwnerKnown(now);
+	}
+
+	/**
+	 * Returns the wait for owners that this leader cannot know; null if there is none.
+	 * Only the first leader of a cluster is certain of it: a former leader may still hand
+	 * over, and without a quorum another group may grant keys after a merge.
+	 */
+	public @Nullable KeyDelay delay(ClusterState state, long now) {
+		KeyTerm term = this.term;
+		if (term == null || this.succession == null || !leads(now) || this.succession.unknownOwners(now) != null) {
+			return null;
+		}
+		GroupSettings settings = state.group().settings();
+		boolean certain = term.past().first() && !term.past().onlyMembers() && settings != null
+				&& settings.quorum() != QuorumMode.NONE
+				&& this.sessions.values().stream().noneMatch(RemoteSession::mayWork);
+		return new KeyDelay(state.self(), now, 0, term.past().vacantSince() + Lease.END - now, certain);
 	}
 
 	/** Does what is due. */

@@ -20,6 +20,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,15 @@ final class CoordinatorRuntime {
 							+ "leader, and a member that it has not heard from may still work for them",
 					(term.since() + Lease.END - now + 999) / 1000);
 		}
+	}
+
+	/** Returns the wait of this leader, unless it is the usual one for a handover. */
+	@Nullable KeyDelay delay() {
+		return call((now) -> {
+			KeyDelay delay = this.coordinator.delay(this.cluster.state(), now);
+			boolean explained = this.term != null && this.term.since() == this.explainedTerm;
+			return (delay != null && (delay.certain() || explained)) ? delay : null;
+		});
 	}
 
 	boolean areKeysFree() {

@@ -1,9 +1,11 @@
 package io.clusterboot.internal.ownership;
 
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +85,23 @@ public final class LockClaim implements ClaimListener {
 
 	/** Returns how long the attempt continues; 0 or less if it has ended. */
 	long nanosLeft() {
-		return (this.token != 0 || this.lost) ? 0 : this.timeout.limit(this.waiting) - waitedNanos();
+		if (this.token != 0 || this.lost) {
+			return 0;
+		}
+		return (isFutile(this.runtime.delay()) ? LockTimeout.FUTILE_NANOS : this.timeout.limit(this.waiting))
+				- waitedNanos();
+	}
+
+	private boolean isFutile(@Nullable KeyDelay delay) {
+		return delay != null && !isAnswered()
+				&& delay.outlasts(TimeUnit.NANOSECONDS.toMillis(this.timeout.limit(false) - waitedNanos()));
+	}
+
+	@Override
+	public void onDelay(KeyDelay delay) {
+		if (isFutile(delay)) {
+			this.runtime.afterSession(this.onChange);
+		}
 	}
 
 	long waitedNanos() {
@@ -114,6 +132,11 @@ public final class LockClaim implements ClaimListener {
 			this.detail = (holder != null) ? ". When this attempt began, " + holder.owner() + " had held it for "
 					+ holder.age() / 1000 + " s, with fencing token " + holder.token() : "";
 			return LockRefusal.HELD;
+		}
+		KeyDelay delay = this.runtime.delay();
+		if (delay != null) {
+			this.detail = delay.describe();
+			return LockRefusal.DELAYED;
 		}
 		this.detail = this.runtime.dialFailure();
 		return LockRefusal.unanswered(this.runtime.state(), this.detail);

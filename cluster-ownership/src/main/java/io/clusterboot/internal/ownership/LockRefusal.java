@@ -23,6 +23,8 @@ enum LockRefusal {
 	NO_LEADER(Reason.NO_LEADER, Level.WARN,
 			"no leader granted it within %s s. A job that needs the lock may be skipped on all members"),
 
+	DELAYED(Reason.NO_LEADER, Level.WARN, "%2$s. A job that needs the lock may be skipped on all members"),
+
 	NO_CONNECTION(Reason.NO_LEADER, Level.WARN, "this member cannot connect to the leader %2$s"),
 
 	KEYS_WAIT(Reason.NO_LEADER, Level.WARN,

@@ -18,6 +18,9 @@ record LockTimeout(long forHolder, long forFirstLeader, long overdue) {
 	/** How long each attempt waits at least for the answer of the leader. */
 	static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+	/** How long an attempt takes that cannot succeed, so that a loop does not spin. */
+	static final long FUTILE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	/** Accepts any duration. A long one is cut to 292 years. */
 	static LockTimeout of(Duration timeout, long forFirstLeader, Duration overdue) {
 		return new LockTimeout(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), forFirstLeader, overdue.toNanos());

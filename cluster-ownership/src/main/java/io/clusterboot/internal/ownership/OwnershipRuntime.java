@@ -29,6 +29,7 @@ import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.HistoryEntryType;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.LeaseClock;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -85,6 +86,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final DownNotices downs;
 
+	private final DelayNotices delays;
+
 	/** Handles each type of message, and returns the answer, if it has one. */
 	private final Map<Class<?>, MessageHandler> routes = new LinkedHashMap<>();
 
@@ -122,6 +125,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 				.runningOnEventLoop());
 		this.downs = new DownNotices(cluster, messenger,
 				(incarnation) -> run((now) -> this.session.onDowned(incarnation, now)));
+		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.alarm,
+				(delay) -> run((now) -> this.listeners.values().forEach((listener) -> listener.onDelay(delay))));
 		cluster.setKeysFree(this.coordinator::areKeysFree);
 		this.subscription = cluster.subscribe(this::onEvent);
 	}
@@ -283,6 +288,11 @@ public final class OwnershipRuntime implements AutoCloseable {
 		return (leader != null && cause != null) ? leader.address() + ": " + cause : "";
 	}
 
+	/** See {@link ClusterRuntime#keyDelay}. */
+	@Nullable KeyDelay delay() {
+		return this.cluster.keyDelay();
+	}
+
 	ClusterState state() {
 		return this.cluster.state();
 	}
@@ -346,6 +356,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	private void tick() {
 		run(this.session::tick);
 		this.coordinator.tick();
+		this.delays.tick();
 	}
 
 	/** Interrupts work that still runs under a key, as its lease is no longer renewed. */
@@ -354,6 +365,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.subscription.close();
 		this.handler.run();
 		this.downs.close();
+		this.delays.close();
 		this.alarm.close();
 		run((now) -> {
 			this.finished = true;

@@ -1,0 +1,47 @@
+package io.clusterboot.internal.ownership;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.runtime.KeyDelay;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule for when a candidate has to wait for the long lease at the witness, as after a
+ * crash of all members. Times are monotonic ms.
+ */
+public final class AbandonedLease {
+
+	/** A holder that reaches the store renews its lease within this time. */
+	private static final long UNCHANGED_MS = 3000;
+
+	/** A longer pause between two readings may be an outage of the store. */
+	private static final long MAX_PAUSE_MS = 2000;
+
+	private String revision = "";
+
+	private long unchangedSince;
+
+	private long readAt = Validity.NEVER;
+
+	/** Returns the wait that a reading shows; null if a leader may come earlier. */
+	public @Nullable KeyDelay onReading(Reading reading, ClusterState state, long now) {
+		if (!reading.revision().equals(this.revision) || now - this.readAt > MAX_PAUSE_MS) {
+			this.revision = reading.revision();
+			this.unchangedSince = now;
+		}
+		this.readAt = now;
+		// this group may yet merge with that of a holder or a deputy that lives
+		boolean silent = now - this.unchangedSince >= UNCHANGED_MS
+				&& reading.shortLeft().toMillis() <= -Validity.VOTE_MS;
+		// the holder and its deputies need not wait
+		boolean outside = state.members()
+			.stream()
+			.map((member) -> member.id().toString())
+			.noneMatch((member) -> member.equals(reading.holder()) || reading.deputies().contains(member));
+		long left = reading.longLeft().toMillis();
+		return (silent && outside && !reading.holder().isEmpty() && state.leader() == null)
+				? new KeyDelay(state.self(), now, left, left + Lease.END, true) : null;
+	}
+
+}
