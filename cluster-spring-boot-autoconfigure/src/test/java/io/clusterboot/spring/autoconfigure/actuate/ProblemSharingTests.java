@@ -43,6 +43,7 @@ class ProblemSharingTests {
 			new FakeCluster().show(FakeCluster.state(1, this.members)), this.problems, this.messenger);
 
 	@Test
+	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
 	void sendsOnlyWithAProblemAndWaitsForNoMember() {
 		this.sharing.tick();
 		then(this.messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
