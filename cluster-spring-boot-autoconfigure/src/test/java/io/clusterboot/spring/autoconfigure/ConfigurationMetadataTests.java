@@ -69,7 +69,7 @@ class ConfigurationMetadataTests {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
 				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
 				ClusterJdbcProperties.class, ClusterCacheProperties.class, ClusterWebSocketProperties.class,
-				ClusterEntityProperties.class)) {
+				ClusterEntityProperties.class, ClusterWatchdogProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -73,7 +73,7 @@ class ClusterJobMetricsTests {
 			.forEach((bean) -> this.jobs.put(FakeJobs.status("sync[" + bean + "]", State.IDLE,
 					(bean % 1000 == 0) ? Outcome.FAILED : Outcome.SUCCEEDED)));
 		IntStream.range(0, 100).forEach((bean) -> this.jobs.put(FakeJobs.status("bill[" + bean + "]", State.IDLE)));
-		await().untilAsserted(() -> assertThat(this.registry.getMeters()).hasSize(6 * 101));
+		await().untilAsserted(() -> assertThat(this.registry.getMeters()).hasSize(7 * 101));
 		assertThat(this.registry.get("clusterboot.job.problems").tags("job.name", "sync", "problem", "failed").gauge())
 			.extracting(Gauge::value)
 			.isEqualTo(5.0);
