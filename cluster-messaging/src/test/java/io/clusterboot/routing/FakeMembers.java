@@ -18,6 +18,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUpEvent;
+import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,15 @@ final class FakeMembers implements Cluster {
 
 	FakeMembers reachable(int number, boolean reachable) {
 		return change(number, (member) -> member.toBuilder().reachable(reachable).build());
+	}
+
+	void standby(int number, boolean standby) {
+		Member before = this.members.get(id(number));
+		Member after = before.toBuilder().metadata(Map.of(Member.STANDBY_KEY, String.valueOf(standby))).build();
+		put(after);
+		this.state = createState();
+		this.listeners
+			.forEach((listener) -> listener.accept(new MetadataChangedEvent(after, before.metadata(), this.state)));
 	}
 
 	FakeMembers load(int number, MemberLoad load) {

@@ -70,6 +70,15 @@ class WorkerPoolTests {
 	}
 
 	@Test
+	void aMemberOnStandbyStartsItsWorkersWhenItIsActivated() {
+		this.members.up(0, 1).standby(0, true);
+		pool();
+		assertThat(this.running).isEmpty();
+		this.members.standby(0, false);
+		assertThat(this.running).hasSize(3);
+	}
+
+	@Test
 	void aMemberStartsTheWorkersThatAreAssignedToIt() {
 		WorkerPool pool = pool();
 		assertThat(this.running).isEmpty();
