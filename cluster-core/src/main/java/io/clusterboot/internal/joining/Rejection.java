@@ -45,7 +45,10 @@ public enum Rejection {
 	CERTIFICATE,
 
 	/** The request could not be read. */
-	MALFORMED;
+	MALFORMED,
+
+	/** The other node uses another database. */
+	OTHER_DATABASE;
 
 	/**
 	 * Returns whether a later attempt may succeed without a change of settings.

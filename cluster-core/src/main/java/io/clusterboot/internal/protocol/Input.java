@@ -7,6 +7,7 @@ import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event that a {@code MembershipProtocol} handles. Links that the node dialled have
@@ -77,8 +78,14 @@ public sealed interface Input {
 	 *
 	 * @param call the id of the call, assigned by the transport
 	 * @param request the request
+	 * @param mark the row of the sender; null if it has none
 	 */
-	record CallReceived(long call, Request request) implements Input {
+	record CallReceived(long call, Request request, @Nullable DatabaseMark mark) implements Input {
+
+		public CallReceived(long call, Request request) {
+			this(call, request, null);
+		}
+
 	}
 
 	/**
@@ -86,8 +93,14 @@ public sealed interface Input {
 	 *
 	 * @param call the id of the call, assigned by the node
 	 * @param response the answer
+	 * @param mark the row of the sender; null if it has none
 	 */
-	record CallAnswered(long call, Response response) implements Input {
+	record CallAnswered(long call, Response response, @Nullable DatabaseMark mark) implements Input {
+
+		public CallAnswered(long call, Response response) {
+			this(call, response, null);
+		}
+
 	}
 
 	/**

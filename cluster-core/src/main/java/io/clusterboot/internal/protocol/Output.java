@@ -60,8 +60,15 @@ public sealed interface Output {
 	 * @param address the address of the other node
 	 * @param request the request
 	 * @param timeoutMillis the timeout in ms, including the time to connect
+	 * @param mark the row of the sender; null if it has none
 	 */
-	record Call(long call, NodeAddress address, Request request, long timeoutMillis) implements Network {
+	record Call(long call, NodeAddress address, Request request, long timeoutMillis,
+			@Nullable DatabaseMark mark) implements Network {
+
+		public Call(long call, NodeAddress address, Request request, long timeoutMillis) {
+			this(call, address, request, timeoutMillis, null);
+		}
+
 	}
 
 	/**
@@ -69,8 +76,14 @@ public sealed interface Output {
 	 *
 	 * @param call the id from {@link Input.CallReceived}
 	 * @param response the answer
+	 * @param mark the row of the sender; null if it has none
 	 */
-	record Reply(long call, Response response) implements Network {
+	record Reply(long call, Response response, @Nullable DatabaseMark mark) implements Network {
+
+		public Reply(long call, Response response) {
+			this(call, response, null);
+		}
+
 	}
 
 	/**

@@ -5,7 +5,10 @@ import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.DatabaseMark;
+import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.v1.Wire;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes requests and responses.
@@ -15,8 +18,11 @@ final class CallCodec {
 	private CallCodec() {
 	}
 
-	static byte[] encode(Request request) {
+	static byte[] encode(Request request, @Nullable DatabaseMark mark) {
 		Wire.Request.Builder wire = Wire.Request.newBuilder().setFrom(ValueCodec.write(request.from()));
+		if (mark != null) {
+			wire.setDatabase(write(mark));
+		}
 		if (request instanceof Request.Query query) {
 			Wire.Query.Builder question = Wire.Query.newBuilder();
 			if (query.summary() != null) {
@@ -36,7 +42,7 @@ final class CallCodec {
 		return wire.build().toByteArray();
 	}
 
-	static Request decodeRequest(byte[] bytes) throws MalformedFrameException {
+	static Input.CallReceived decodeRequest(long call, byte[] bytes) throws MalformedFrameException {
 		Wire.Request wire;
 		try {
 			wire = Wire.Request.parseFrom(bytes);
@@ -45,12 +51,13 @@ final class CallCodec {
 			throw new MalformedFrameException("Not a request", ex);
 		}
 		Greeting from = ValueCodec.read(wire.getFrom());
-		return switch (wire.getKindCase()) {
+		Request request = switch (wire.getKindCase()) {
 			case QUERY -> new Request.Query(from,
 					wire.getQuery().hasSummary() ? ValueCodec.read(wire.getQuery().getSummary()) : null);
 			case JOIN -> join(from, wire.getJoin());
 			case KIND_NOT_SET -> throw new MalformedFrameException("Unknown kind of request");
 		};
+		return new Input.CallReceived(call, request, wire.hasDatabase() ? read(wire.getDatabase()) : null);
 	}
 
 	private static Request join(Greeting from, Wire.Join wire) throws MalformedFrameException {
@@ -60,8 +67,11 @@ final class CallCodec {
 				DecodingLimits.metadata(wire.getMetadataMap()), ValueCodec.read(wire.getWanted()));
 	}
 
-	static byte[] encode(Response response) {
+	static byte[] encode(Response response, @Nullable DatabaseMark mark) {
 		Wire.Response.Builder wire = Wire.Response.newBuilder();
+		if (mark != null) {
+			wire.setDatabase(write(mark));
+		}
 		if (response instanceof Response.Clustered clustered) {
 			wire.setClustered(Wire.Clustered.newBuilder()
 				.setSummary(ValueCodec.write(clustered.summary()))
@@ -87,7 +97,7 @@ final class CallCodec {
 		return wire.build().toByteArray();
 	}
 
-	static Response decodeResponse(byte[] bytes) throws MalformedFrameException {
+	static Input.CallAnswered decodeResponse(long call, byte[] bytes) throws MalformedFrameException {
 		Wire.Response wire;
 		try {
 			wire = Wire.Response.parseFrom(bytes);
@@ -95,7 +105,7 @@ final class CallCodec {
 		catch (InvalidProtocolBufferException ex) {
 			throw new MalformedFrameException("Not a response", ex);
 		}
-		return switch (wire.getKindCase()) {
+		Response response = switch (wire.getKindCase()) {
 			case CLUSTERED -> new Response.Clustered(ValueCodec.read(wire.getClustered().getSummary()),
 					ValueCodec.read(wire.getClustered().getSelf()), wire.getClustered().getKnowsRequester());
 			case STARTING -> new Response.Starting(ValueCodec.read(wire.getStarting().getSelf()),
@@ -108,6 +118,18 @@ final class CallCodec {
 						DecodingLimits.natural(wire.getRejected().getHighestIncarnation(), "The floor"));
 			case KIND_NOT_SET -> throw new MalformedFrameException("Unknown kind of response");
 		};
+		return new Input.CallAnswered(call, response, wire.hasDatabase() ? read(wire.getDatabase()) : null);
+	}
+
+	private static Wire.DatabaseMark.Builder write(DatabaseMark mark) {
+		return Wire.DatabaseMark.newBuilder()
+			.setId(mark.id())
+			.setState(Wire.DatabaseMark.State.valueOf(mark.state().name()));
+	}
+
+	private static DatabaseMark read(Wire.DatabaseMark wire) throws MalformedFrameException {
+		return new DatabaseMark(DecodingLimits.name(wire.getId(), "the id of the row"),
+				DecodingLimits.constant(DatabaseMark.State.class, wire.getState()));
 	}
 
 }

@@ -289,7 +289,7 @@ public final class GrpcTransport implements Transport {
 		else if (output instanceof Output.Reply reply) {
 			IncomingCall call = this.calls.remove(reply.call());
 			if (call != null) {
-				call.reply(reply.response());
+				call.reply(reply.response(), reply.mark());
 			}
 		}
 	}

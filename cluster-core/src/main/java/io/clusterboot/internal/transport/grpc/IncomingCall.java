@@ -4,10 +4,11 @@ import java.util.function.Consumer;
 
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.joining.Rejection;
-import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.protocol.DatabaseMark;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Input;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request of another node and its one response.
@@ -25,8 +26,8 @@ final class IncomingCall extends PeerStream {
 	}
 
 	/** Responds and ends the call. May be called by any thread. */
-	void reply(Response response) {
-		byte[] message = encode(response);
+	void reply(Response response, @Nullable DatabaseMark mark) {
+		byte[] message = encode(response, mark);
 		onLoop(() -> {
 			if (!hasEnded()) {
 				transmit(message);
@@ -35,25 +36,25 @@ final class IncomingCall extends PeerStream {
 		});
 	}
 
-	private static byte[] encode(Response response) {
-		byte[] message = CallCodec.encode(response);
+	private static byte[] encode(Response response, @Nullable DatabaseMark mark) {
+		byte[] message = CallCodec.encode(response, mark);
 		if (message.length <= Limits.WELCOME_BYTES) {
 			return message;
 		}
 		return CallCodec.encode(new Response.Rejected(Rejection.TOO_MANY_MEMBERS,
-				"The cluster's state is too large to be sent: " + message.length + " bytes", 0));
+				"The cluster's state is too large to be sent: " + message.length + " bytes", 0), mark);
 	}
 
 	@Override
 	void onMessage(byte[] message) throws MalformedFrameException {
 		cancelHandshakeTimeout();
-		Request request = CallCodec.decodeRequest(message);
-		String problem = findCertificateProblem(request.from().self().address().host());
+		Input.CallReceived call = CallCodec.decodeRequest(this.number, message);
+		String problem = findCertificateProblem(call.request().from().self().address().host());
 		if (problem == null) {
-			this.inputs.accept(new Input.CallReceived(this.number, request));
+			this.inputs.accept(call);
 		}
 		else {
-			reply(new Response.Rejected(Rejection.CERTIFICATE, problem, 0));
+			reply(new Response.Rejected(Rejection.CERTIFICATE, problem, 0), null);
 		}
 	}
 

@@ -4,7 +4,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
@@ -43,7 +42,7 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 				.withDeadlineAfter(output.timeoutMillis(), TimeUnit.MILLISECONDS));
 		call.start(new OutgoingCall(output.call(), connection, inputs), new Metadata());
 		call.request(2);
-		call.sendMessage(CallCodec.encode(output.request()));
+		call.sendMessage(CallCodec.encode(output.request(), output.mark()));
 		call.halfClose();
 	}
 
@@ -69,15 +68,12 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	}
 
 	private void decode(byte[] message) {
-		Response response;
 		try {
-			response = CallCodec.decodeResponse(message);
+			this.inputs.accept(CallCodec.decodeResponse(this.number, message));
 		}
 		catch (MalformedFrameException ex) {
 			fail(Disconnect.PROTOCOL, String.valueOf(ex.getMessage()));
-			return;
 		}
-		this.inputs.accept(new Input.CallAnswered(this.number, response));
 	}
 
 	private void fail(Disconnect reason, String detail) {

@@ -38,7 +38,7 @@ public final class WireFormat {
 	 * @return its bytes
 	 */
 	public static byte[] encode(Request request) {
-		return CallCodec.encode(request);
+		return CallCodec.encode(request, null);
 	}
 
 	/**
@@ -48,7 +48,7 @@ public final class WireFormat {
 	 * @throws IllegalArgumentException if a node would refuse the bytes
 	 */
 	public static Request decodeRequest(byte[] bytes) {
-		return decode(CallCodec::decodeRequest, bytes);
+		return decode((message) -> CallCodec.decodeRequest(0, message).request(), bytes);
 	}
 
 	/**
@@ -57,7 +57,7 @@ public final class WireFormat {
 	 * @return its bytes
 	 */
 	public static byte[] encode(Response response) {
-		return CallCodec.encode(response);
+		return CallCodec.encode(response, null);
 	}
 
 	/**
@@ -67,7 +67,7 @@ public final class WireFormat {
 	 * @throws IllegalArgumentException if a node would refuse the bytes
 	 */
 	public static Response decodeResponse(byte[] bytes) {
-		return decode(CallCodec::decodeResponse, bytes);
+		return decode((message) -> CallCodec.decodeResponse(0, message).response(), bytes);
 	}
 
 	private static <T> T decode(Decoder<T> decoder, byte[] bytes) {

@@ -43,25 +43,25 @@ class CallFuzzTests {
 	private static void request(byte[] bytes) throws MalformedFrameException {
 		Request request;
 		try {
-			request = CallCodec.decodeRequest(bytes);
+			request = CallCodec.decodeRequest(0, bytes).request();
 		}
 		catch (MalformedFrameException ex) {
 			assertThat(ex.getMessage()).isNotBlank();
 			return;
 		}
-		assertThat(CallCodec.decodeRequest(CallCodec.encode(request))).isEqualTo(request);
+		assertThat(CallCodec.decodeRequest(0, CallCodec.encode(request, null)).request()).isEqualTo(request);
 	}
 
 	private static void response(byte[] bytes) throws MalformedFrameException {
 		Response response;
 		try {
-			response = CallCodec.decodeResponse(bytes);
+			response = CallCodec.decodeResponse(0, bytes).response();
 		}
 		catch (MalformedFrameException ex) {
 			assertThat(ex.getMessage()).isNotBlank();
 			return;
 		}
-		assertThat(CallCodec.decodeResponse(CallCodec.encode(response))).isEqualTo(response);
+		assertThat(CallCodec.decodeResponse(0, CallCodec.encode(response, null)).response()).isEqualTo(response);
 	}
 
 	static Stream<byte[]> seeds() {

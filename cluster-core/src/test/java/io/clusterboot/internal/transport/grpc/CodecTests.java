@@ -94,12 +94,12 @@ class CodecTests {
 
 	@Property
 	void aDecodedRequestEqualsTheEncodedOne(@ForAll("requests") Request request) throws MalformedFrameException {
-		assertThat(CallCodec.decodeRequest(CallCodec.encode(request))).isEqualTo(request);
+		assertThat(CallCodec.decodeRequest(0, CallCodec.encode(request, null)).request()).isEqualTo(request);
 	}
 
 	@Property
 	void aDecodedResponseEqualsTheEncodedOne(@ForAll("responses") Response response) throws MalformedFrameException {
-		assertThat(CallCodec.decodeResponse(CallCodec.encode(response))).isEqualTo(response);
+		assertThat(CallCodec.decodeResponse(0, CallCodec.encode(response, null)).response()).isEqualTo(response);
 	}
 
 	@Property
@@ -119,10 +119,10 @@ class CodecTests {
 	@Tag("slow")
 	void aDamagedCallIsDecodedOrRejected(@ForAll("requests") Request request, @ForAll("responses") Response response,
 			@ForAll int place, @ForAll byte value) {
-		byte[] first = CallCodec.encode(request);
+		byte[] first = CallCodec.encode(request, null);
 		first[Math.floorMod(place, first.length)] = value;
 		assertReadOrRefused(first);
-		byte[] second = CallCodec.encode(response);
+		byte[] second = CallCodec.encode(response, null);
 		second[Math.floorMod(place, second.length)] = value;
 		assertReadOrRefused(second);
 	}
@@ -251,13 +251,13 @@ class CodecTests {
 			assertThat(ex.getMessage()).isNotBlank();
 		}
 		try {
-			CallCodec.decodeRequest(bytes);
+			CallCodec.decodeRequest(0, bytes).request();
 		}
 		catch (MalformedFrameException ex) {
 			assertThat(ex.getMessage()).isNotBlank();
 		}
 		try {
-			CallCodec.decodeResponse(bytes);
+			CallCodec.decodeResponse(0, bytes).response();
 		}
 		catch (MalformedFrameException ex) {
 			assertThat(ex.getMessage()).isNotBlank();

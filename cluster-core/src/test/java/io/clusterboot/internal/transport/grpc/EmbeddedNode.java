@@ -126,7 +126,7 @@ final class EmbeddedNode {
 		Request request;
 		try {
 			DecodingLimits.firstMessage(bytes);
-			request = CallCodec.decodeRequest(bytes);
+			request = CallCodec.decodeRequest(0, bytes).request();
 		}
 		catch (MalformedFrameException ex) {
 			return null;
@@ -152,7 +152,7 @@ final class EmbeddedNode {
 			return false;
 		}
 		try {
-			handle(new Input.CallAnswered(call, CallCodec.decodeResponse(bytes)));
+			handle(new Input.CallAnswered(call, CallCodec.decodeResponse(0, bytes).response()));
 		}
 		catch (MalformedFrameException ex) {
 			handle(new Input.CallFailed(call, Disconnect.PROTOCOL, String.valueOf(ex.getMessage())));
@@ -249,7 +249,7 @@ final class EmbeddedNode {
 
 	private static void assertReadable(Request request) {
 		try {
-			assertThat(CallCodec.decodeRequest(CallCodec.encode(request))).isEqualTo(request);
+			assertThat(CallCodec.decodeRequest(0, CallCodec.encode(request, null)).request()).isEqualTo(request);
 		}
 		catch (MalformedFrameException ex) {
 			throw new AssertionError("The node sends a message that cannot be decoded: " + request, ex);
@@ -258,7 +258,8 @@ final class EmbeddedNode {
 
 	private static void assertReadable(Response response) {
 		try {
-			assertThat(CallCodec.decodeResponse(CallCodec.encode(response)).getClass()).isEqualTo(response.getClass());
+			assertThat(CallCodec.decodeResponse(0, CallCodec.encode(response, null)).response().getClass())
+				.isEqualTo(response.getClass());
 		}
 		catch (MalformedFrameException ex) {
 			throw new AssertionError("The node sends a message that cannot be decoded: " + response, ex);

@@ -69,11 +69,11 @@ class ForgedMessageTests {
 	@Test
 	void aRejectionWithTheMaximumFloorDoesNotChangeTheIncarnation() {
 		EmbeddedNode node = new EmbeddedNode(looking());
-		assertThat(node.answer(CallCodec
-			.encode(new Response.Clustered(new GroupSummary(node.clusterId, true, true, 1, MEMBER), MEMBER, false))))
+		assertThat(node.answer(CallCodec.encode(
+				new Response.Clustered(new GroupSummary(node.clusterId, true, true, 1, MEMBER), MEMBER, false), null)))
 			.isTrue();
 		assertThat(node
-			.answer(CallCodec.encode(new Response.Rejected(Rejection.STALE_INCARNATION, "a\nb", Long.MAX_VALUE))))
+			.answer(CallCodec.encode(new Response.Rejected(Rejection.STALE_INCARNATION, "a\nb", Long.MAX_VALUE), null)))
 			.isTrue();
 		assertThat(node.protocol.self()).isEqualTo(EmbeddedNode.SELF);
 	}
@@ -100,7 +100,7 @@ class ForgedMessageTests {
 
 	private static byte[] join(ClusterId clusterId, NodeId contact, NodeId id) {
 		return CallCodec.encode(new Request.Join(greeting(id), clusterId, contact, new TreeSet<>(), "1.0", Map.of(),
-				EmbeddedNode.settings().groupSettings()));
+				EmbeddedNode.settings().groupSettings()), null);
 	}
 
 	private static Greeting greeting(NodeId id) {

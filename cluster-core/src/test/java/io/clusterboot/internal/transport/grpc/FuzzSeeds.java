@@ -84,12 +84,12 @@ final class FuzzSeeds {
 			.<Request>of(new Request.Query(greeting(), null), new Request.Query(greeting(), summary),
 					new Request.Join(greeting(), clusterId, self, new TreeSet<>(List.of("web")), "1.0",
 							Map.of("zone", "a"), settings()))
-			.map(CallCodec::encode);
+			.map(WireFormat::encode);
 		Stream<byte[]> responses = Stream
 			.<Response>of(new Response.Clustered(summary, self, true), new Response.Starting(self, 0),
 					new Response.Welcome(clusterId, delta()),
 					new Response.Rejected(Rejection.STALE_INCARNATION, "known", 8))
-			.map(CallCodec::encode);
+			.map(WireFormat::encode);
 		return Stream.concat(requests, responses);
 	}
 

@@ -127,9 +127,9 @@ class LimitsTests {
 			}
 			case REQUEST -> {
 				DecodingLimits.firstMessage(bytes);
-				CallCodec.decodeRequest(bytes);
+				CallCodec.decodeRequest(0, bytes).request();
 			}
-			case RESPONSE -> CallCodec.decodeResponse(bytes);
+			case RESPONSE -> CallCodec.decodeResponse(0, bytes).response();
 		}
 	}
 

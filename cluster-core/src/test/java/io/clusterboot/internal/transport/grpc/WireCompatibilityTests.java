@@ -87,8 +87,8 @@ class WireCompatibilityTests {
 	void messagesAreTheRecordedOnes() throws IOException {
 		List<String> actual = new ArrayList<>();
 		FRAMES.forEach((frame) -> actual.add(line(frame, new FrameCodec().encode(frame))));
-		REQUESTS.forEach((request) -> actual.add(line(request, CallCodec.encode(request))));
-		RESPONSES.forEach((response) -> actual.add(line(response, CallCodec.encode(response))));
+		REQUESTS.forEach((request) -> actual.add(line(request, CallCodec.encode(request, null))));
+		RESPONSES.forEach((response) -> actual.add(line(response, CallCodec.encode(response, null))));
 		Files.write(ACTUAL, actual);
 		assertThat(actual).as("If only new kinds of messages were added, run: cp %s %s", ACTUAL, RECORDED)
 			.isEqualTo(Files.readAllLines(RECORDED));
@@ -105,10 +105,10 @@ class WireCompatibilityTests {
 			assertThat(new FrameCodec().decode(FrameCodec.parse(recorded.get(name(frame))))).isEqualTo(frame);
 		}
 		for (Request request : REQUESTS) {
-			assertThat(CallCodec.decodeRequest(recorded.get(name(request)))).isEqualTo(request);
+			assertThat(CallCodec.decodeRequest(0, recorded.get(name(request))).request()).isEqualTo(request);
 		}
 		for (Response response : RESPONSES) {
-			assertThat(CallCodec.decodeResponse(recorded.get(name(response)))).isEqualTo(response);
+			assertThat(CallCodec.decodeResponse(0, recorded.get(name(response))).response()).isEqualTo(response);
 		}
 	}
 
