@@ -58,6 +58,8 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 
 	private @Nullable Registration registration;
 
+	private List<Entry> entries = List.of();
+
 	private boolean renewalDue = true;
 
 	private long renewedAt;
@@ -73,6 +75,11 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	 */
 	public JdbcContactPoints(Connections connections) {
 		this(connections, System::nanoTime);
+	}
+
+	/** Creates the registry of a node whose witness is in a database. */
+	public JdbcContactPoints(LeaseTable witness) {
+		this(witness.connections());
 	}
 
 	JdbcContactPoints(Connections connections, LongSupplier nanoTime) {
@@ -162,9 +169,14 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 
 	private List<NodeAddress> addresses(List<Row> rows, Registration own) {
 		Set<NodeAddress> addresses = new LinkedHashSet<>(List.of(own.address()));
+		this.entries = new ArrayList<>();
 		int expired = 0;
 		for (Row row : rows) {
 			NodeAddress address = addressOf(row);
+			if (address != null && !this.id.equals(row.id())) {
+				this.entries.add(new Entry(row.id(), address, row.until(), VALIDITY.minus(row.left()),
+						!row.left().isNegative()));
+			}
 			if (address == null) {
 				if (!this.warnedOfUnreadableRow.getAndSet(true)) {
 					Loggers.NETWORK.warn(
@@ -206,6 +218,21 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	private boolean isOfRival(Row row, Registration own) {
 		Duration age = VALIDITY.minus(row.left());
 		return !this.id.equals(row.id()) && age.plus(RENEWAL).compareTo(since(own.startedAt())) < 0;
+	}
+
+	@Override
+	public String id() {
+		return this.id;
+	}
+
+	@Override
+	public List<Entry> entries() {
+		return this.entries;
+	}
+
+	@Override
+	public boolean contains(String cluster, String id) {
+		return this.table.read(cluster).stream().anyMatch((row) -> id.equals(row.id()));
 	}
 
 	@Override

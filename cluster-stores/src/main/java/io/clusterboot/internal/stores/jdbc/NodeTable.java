@@ -37,7 +37,7 @@ final class NodeTable {
 	List<Row> read(String cluster) {
 		return call((session) -> session.query(session.dialect().selectNodes(), Map.of("cluster", cluster),
 				(row, number) -> new Row(row.getString("node_id"), row.getInt("format_version"),
-						String.valueOf(row.getString("node_address")),
+						String.valueOf(row.getString("node_address")), row.getLong("valid_until_micros"),
 						micros(row.getLong("valid_until_micros")).minus(micros(row.getLong("now_micros"))))));
 	}
 
@@ -79,9 +79,10 @@ final class NodeTable {
 	 * @param id identifies the process
 	 * @param format the version of the format
 	 * @param address any text
+	 * @param until the expiry in microseconds since 1970
 	 * @param left the time until the row expires; negative if it has
 	 */
-	record Row(String id, int format, String address, Duration left) {
+	record Row(String id, int format, String address, long until, Duration left) {
 	}
 
 }
