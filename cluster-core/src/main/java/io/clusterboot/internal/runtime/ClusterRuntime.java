@@ -61,6 +61,10 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	final Watchdog watchdog = new Watchdog();
 
+	final SplitWatch split;
+
+	private final DatabaseGate gate;
+
 	private volatile ClusterSettings settings;
 
 	private final Transport transport;
@@ -122,11 +126,17 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	 * @throws InvalidSettingException if the settings need a witness and there is none
 	 */
 	public ClusterRuntime(ClusterSettings settings, Transport transport, @Nullable LeaseStore leases) {
-		this(settings, transport, leases, MembershipProtocol::new, Loggers.MEMBERSHIP);
+		this(settings, transport, leases, null);
 	}
 
-	ClusterRuntime(ClusterSettings settings, Transport transport, @Nullable LeaseStore leases, Engine.Factory factory,
-			Logger membership) {
+	/** Creates a runtime whose witness may be in a database. */
+	public ClusterRuntime(ClusterSettings settings, Transport transport, @Nullable LeaseStore leases,
+			ContactPointRegistry.@Nullable OfWitness registry) {
+		this(settings, transport, leases, registry, MembershipProtocol::new, Loggers.MEMBERSHIP);
+	}
+
+	ClusterRuntime(ClusterSettings settings, Transport transport, @Nullable LeaseStore leases,
+			ContactPointRegistry.@Nullable OfWitness registry, Engine.Factory factory, Logger membership) {
 		if (leases == null && settings.quorum().mode() == QuorumMode.WITNESS) {
 			throw new InvalidSettingException("clusterboot.quorum.mode",
 					"witness needs a lease store that all nodes share, and there is none");
@@ -149,7 +159,15 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.loop = new EventLoop(this::now, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
-		this.contactPoints = new ContactPointLookup(settings.contactPoints(), this.publisher::state, this.loop::offer);
+		ContactPointRegistry database = ContactPointLookup.database(settings, registry);
+		this.split = new SplitWatch(settings.seedNodes(), this.publisher::state, this::now);
+		this.gate = new DatabaseGate(settings, database, this.publisher::state, this::now, transport::perform,
+				this.loop::offer, this.split);
+		this.contactPoints = new ContactPointLookup(settings, database, leases, this, this.loop::offer, this.gate,
+				this.split, this::now);
+		this.publisher.subscribe(this.split::onEvent);
+		this.problems.add(this.split::problems);
+		this.problems.add(this.gate::problems);
 		this.problems.add(this.watchdog::problems);
 		onTerminated((termination) -> {
 		});
@@ -167,14 +185,14 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		}
 		if (this.bound == null) {
 			NodeAddress address = this.transport.bind(this.settings.address(), this.settings.bindHost(),
-					this.settings.bindPort(), this.loop::offer);
+					this.settings.bindPort(), this.gate::receive);
 			this.bound = address;
 			this.boundAt = now();
 			ClusterSettings settings = this.settings.toBuilder().address(address).build();
 			this.startedAt = this.boundAt - Incarnations.previousProcessGoneFor(address);
 			PreviousIncarnation previous = PreviousIncarnation.votedUntil(this.startedAt + Validity.VOTE_BOUND_MS);
-			NodeSupervisor node = new NodeSupervisor(settings, this.factory, this.transport, this.publisher,
-					this.commands, this.leases, this.authority, previous);
+			NodeSupervisor node = new NodeSupervisor(settings, this.factory, this.transport, this.gate::perform,
+					this.publisher, this.commands, this.leases, this.authority, previous);
 			this.publisher.start("cluster-events-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
 			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);

@@ -2,7 +2,9 @@ package io.clusterboot.internal.runtime;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,28 +12,34 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.ContactPointProvider;
+import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
+import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
  * Looks up the contact points of a node on a dedicated thread. A node needs them to join,
- * and its group needs them to find other groups. In the primary group, only the leader
- * looks them up, but each member keeps its entry in a {@link ContactPointRegistry}.
+ * and its group needs them to find other groups. Each member looks them up, because each
+ * must know of a split. It also keeps its entry in a {@link ContactPointRegistry}.
  */
 final class ContactPointLookup {
 
 	private static final long INTERVAL_MS = 1000;
 
-	/** Measured on the clock, because a registry that is away may block each tick. */
-	private static final long MEMBER_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+	/** Limits the lookups of a large cluster to fifty a second. */
+	private static final long INTERVAL_PER_MEMBER_MS = 20;
 
 	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
 
@@ -39,40 +47,68 @@ final class ContactPointLookup {
 
 	private final List<ContactPointProvider> providers;
 
-	private final List<ContactPointRegistry> registries;
+	private final @Nullable ContactPointRegistry database;
 
-	private final Supplier<ClusterState> state;
+	/** The witness, if it is the only voter of nodes that look for each other. */
+	private final @Nullable DeputyLeaseStore witness;
+
+	private final Cluster node;
+
+	private final DatabaseGate gate;
+
+	private final SplitWatch split;
 
 	private final Consumer<Input> inputs;
 
-	private final LongSupplier nanoTime;
+	private final LongSupplier clock;
 
 	final VitalTimer timer = new VitalTimer("cluster-contact-points");
 
 	private @Nullable Future<?> ticks;
 
-	private long lookedUpAt;
+	/** What each source has listed last. A failure says nothing about the nodes. */
+	private final Map<ContactPointProvider, Collection<NodeAddress>> listed = new HashMap<>();
 
-	ContactPointLookup(List<ContactPointProvider> providers, Supplier<ClusterState> state, Consumer<Input> inputs) {
-		this(providers, state, inputs, System::nanoTime);
+	private long lookedUpAt = Validity.NEVER;
+
+	private boolean registered = true;
+
+	ContactPointLookup(ClusterSettings settings, @Nullable ContactPointRegistry database, @Nullable LeaseStore leases,
+			Cluster node, Consumer<Input> inputs, DatabaseGate gate, SplitWatch split, LongSupplier clock) {
+		this.providers = settings.contactPoints();
+		this.database = database;
+		this.witness = (settings.quorum().mode() == QuorumMode.WITNESS && settings.groupSettings().seedNodes().isEmpty()
+				&& leases instanceof DeputyLeaseStore store) ? store : null;
+		this.node = node;
+		this.inputs = inputs;
+		this.gate = gate;
+		this.split = split;
+		this.clock = clock;
 	}
 
-	ContactPointLookup(List<ContactPointProvider> providers, Supplier<ClusterState> state, Consumer<Input> inputs,
-			LongSupplier nanoTime) {
-		this.nanoTime = nanoTime;
-		this.lookedUpAt = nanoTime.getAsLong();
-		this.providers = providers;
-		this.registries = providers.stream()
-			.filter(ContactPointRegistry.class::isInstance)
-			.map(ContactPointRegistry.class::cast)
-			.toList();
-		this.state = state;
-		this.inputs = inputs;
+	/**
+	 * Returns the registry among the contact points, or else that of the witness.
+	 * Replicas that do not look for each other need none.
+	 */
+	static @Nullable ContactPointRegistry database(ClusterSettings settings,
+			ContactPointRegistry.@Nullable OfWitness witness) {
+		for (ContactPointProvider provider : settings.contactPoints()) {
+			if (provider instanceof ContactPointRegistry registry) {
+				return registry;
+			}
+		}
+		boolean alone = settings.contactPoints().isEmpty() && settings.groupSettings().seedNodes().isEmpty();
+		return (witness != null && settings.quorum().mode() == QuorumMode.WITNESS && !alone) ? witness.create() : null;
 	}
 
 	/** Starts with the address that the node has bound. */
 	synchronized void start(String cluster, NodeAddress self) {
-		if (!this.providers.isEmpty() && !this.timer.isShutdown()) {
+		if (this.timer.isShutdown()) {
+			return;
+		}
+		boolean looksUp = !this.providers.isEmpty() || this.database != null;
+		this.split.start(looksUp);
+		if (looksUp) {
 			this.ticks = this.timer.scheduleWithFixedDelay(() -> tick(cluster, self), 0, INTERVAL_MS,
 					TimeUnit.MILLISECONDS);
 		}
@@ -80,8 +116,9 @@ final class ContactPointLookup {
 
 	/** Interrupts the lookup, and begins to remove the entries of this node. */
 	synchronized void stop() {
-		if (this.ticks != null && this.ticks.cancel(true)) {
-			this.registries.forEach((registry) -> this.timer.execute(registry::deregister));
+		this.split.stop();
+		if (this.ticks != null && this.ticks.cancel(true) && this.database != null) {
+			this.timer.execute(this.database::deregister);
 		}
 		this.timer.shutdown();
 	}
@@ -89,9 +126,9 @@ final class ContactPointLookup {
 	/** Waits briefly after {@link #stop}. An entry that remains expires. */
 	void awaitDeregistration() {
 		try {
-			if (!this.registries.isEmpty()
+			if (this.database != null
 					&& !this.timer.awaitTermination(DEREGISTRATION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-				Loggers.NETWORK.debug("This node stops before it has been removed from {}", this.registries);
+				Loggers.NETWORK.debug("This node stops before it has been removed from {}", this.database);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -101,24 +138,20 @@ final class ContactPointLookup {
 
 	private void tick(String cluster, NodeAddress self) {
 		List<String> problems = new ArrayList<>();
-		List<ContactPointProvider> available = new ArrayList<>(this.providers);
-		for (ContactPointRegistry registry : this.registries) {
-			try {
-				registry.register(cluster, self);
-			}
-			catch (Throwable ex) {
-				problems.add(problem(registry, ex));
-				available.remove(registry);
-			}
-		}
-		ClusterState state = this.state.get();
+		ClusterState state = this.node.state();
 		boolean member = state.clusterId() != null;
-		boolean searches = !state.isPrimary() || state.self().equals(state.leader());
-		long now = this.nanoTime.getAsLong();
-		if (!member || (searches && now - this.lookedUpAt >= MEMBER_INTERVAL_NANOS)) {
+		if (this.database != null) {
+			register(this.database, cluster, self, problems);
+		}
+		if (this.witness != null && this.registered && !state.isPrimary()) {
+			readLease(this.witness, cluster);
+		}
+		// Measured on the clock, because a registry that is away may block each tick.
+		long now = this.clock.getAsLong();
+		long interval = Math.max(this.split.lookupIntervalMs(), INTERVAL_PER_MEMBER_MS * state.members().size());
+		if (!member || now - this.lookedUpAt >= interval) {
 			this.lookedUpAt = now;
-			List<NodeAddress> addresses = lookUp(available, member, problems);
-			this.inputs.accept(new Input.ContactPointsFound(addresses, problems));
+			this.inputs.accept(new Input.ContactPointsFound(lookUp(state, problems), problems));
 		}
 		// a node that is not a member reports the problems as the reason
 		if (member && !problems.isEmpty() && !this.timer.isShutdown()) {
@@ -127,16 +160,59 @@ final class ContactPointLookup {
 		}
 	}
 
-	private static List<NodeAddress> lookUp(List<ContactPointProvider> providers, boolean member,
-			List<String> problems) {
+	private void register(ContactPointRegistry database, String cluster, NodeAddress self, List<String> problems) {
+		try {
+			database.register(cluster, self);
+			this.registered = true;
+			if (this.node.state()
+				.selfMember()
+				.filter((own) -> !own.metadata().containsKey(DatabaseGate.FLAG))
+				.isPresent()) {
+				// The next tick repeats it if it fails.
+				Future<?> unused = this.node.putMetadata(Map.of(DatabaseGate.FLAG, database.id()));
+			}
+		}
+		catch (Throwable ex) {
+			onDatabaseFailure(database, ex, problems);
+		}
+		this.gate.onRegistration(this.registered);
+	}
+
+	private void onDatabaseFailure(ContactPointRegistry database, Throwable failure, List<String> problems) {
+		if (this.providers.contains(database)) {
+			problems.add(problem(database, failure));
+		}
+		else if (this.registered && !this.timer.isShutdown()) {
+			Loggers.MEMBERSHIP.warn(
+					"This node cannot prove which database it uses: {}. Meanwhile, it meets only nodes that it knows, or that cannot either",
+					problem(database, failure));
+		}
+		this.registered = false;
+	}
+
+	private void readLease(DeputyLeaseStore witness, String cluster) {
+		try {
+			if (witness.supportsDeputies()) {
+				witness.read(cluster).flatMap(this.split::onLease).ifPresent(this.gate::onLeaseRenewed);
+			}
+		}
+		catch (Throwable ex) {
+			// The election reports a witness that is away.
+			Loggers.MEMBERSHIP.debug("The holder of the lease is unknown", ex);
+		}
+	}
+
+	private List<NodeAddress> lookUp(ClusterState state, List<String> problems) {
 		Set<NodeAddress> addresses = new TreeSet<>();
-		for (ContactPointProvider provider : providers) {
-			if (!member && provider instanceof ContactPointRegistry registry && registry.isRecovering()) {
-				problems.add(provider + ": available again, waiting for running nodes to register");
+		List<Entry> rows = (this.database != null && this.registered)
+				? readRows(this.database, state, addresses, problems) : null;
+		for (ContactPointProvider provider : this.providers) {
+			if (provider instanceof ContactPointRegistry) {
 				continue;
 			}
 			try {
-				Collection<NodeAddress> found = provider.findContactPoints();
+				Collection<NodeAddress> found = List.copyOf(provider.findContactPoints());
+				this.listed.put(provider, found);
 				addresses.addAll(found);
 				if (found.isEmpty()) {
 					problems.add(provider + ": no node found");
@@ -146,7 +222,33 @@ final class ContactPointLookup {
 				problems.add(problem(provider, ex));
 			}
 		}
+		this.split.onLookup(this.listed.values().stream().flatMap(Collection::stream).toList(), rows, this.lookedUpAt);
+		if (state.isPrimary() && !state.self().equals(state.leader())) {
+			// It suffices that the leader checks the other addresses of members again.
+			addresses.removeIf(this.split::isInside);
+		}
 		return List.copyOf(addresses);
+	}
+
+	/** Returns null if rows of running nodes may be missing. */
+	private @Nullable List<Entry> readRows(ContactPointRegistry database, ClusterState state,
+			Set<NodeAddress> addresses, List<String> problems) {
+		boolean source = this.providers.contains(database);
+		if (source && state.clusterId() == null && database.isRecovering()) {
+			problems.add(database + ": available again, waiting for running nodes to register");
+			return null;
+		}
+		try {
+			Collection<NodeAddress> found = database.findContactPoints();
+			addresses
+				.addAll(source ? found : database.entries().stream().filter(Entry::valid).map(Entry::address).toList());
+			this.gate.onEntries(database.entries(), database.isRecovering() ? List.of() : state.members());
+			return database.isRecovering() ? null : database.entries();
+		}
+		catch (Throwable ex) {
+			onDatabaseFailure(database, ex, problems);
+			return null;
+		}
 	}
 
 	/** Also takes errors of the application, which would end all further lookups. */

@@ -83,7 +83,8 @@ public final class EngineWarmUp {
 
 	private ClusterRuntime node(List<NodeAddress> seeds) {
 		ClusterSettings settings = ClusterSettings.builder().name("warm-up").address(ANY_PORT).seedNodes(seeds).build();
-		return new ClusterRuntime(settings, this.transports.get(), null, MembershipProtocol::new, NOPLogger.NOP_LOGGER);
+		return new ClusterRuntime(settings, this.transports.get(), null, null, MembershipProtocol::new,
+				NOPLogger.NOP_LOGGER);
 	}
 
 	private static boolean areUp(ClusterEvent event) {

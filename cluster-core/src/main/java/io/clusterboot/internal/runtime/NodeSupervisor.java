@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecidedEvent;
@@ -55,6 +56,8 @@ final class NodeSupervisor {
 
 	private final Transport transport;
 
+	private final Consumer<Output.Network> network;
+
 	private final StatePublisher publisher;
 
 	private final PendingCommands commands;
@@ -100,11 +103,13 @@ final class NodeSupervisor {
 	 * @param settings the settings, with the port that the transport listens on
 	 * @param previous the state inherited from the previous process at the address
 	 */
-	NodeSupervisor(ClusterSettings settings, Engine.Factory factory, Transport transport, StatePublisher publisher,
-			PendingCommands commands, Leases leases, Authority authority, PreviousIncarnation previous) {
+	NodeSupervisor(ClusterSettings settings, Engine.Factory factory, Transport transport,
+			Consumer<Output.Network> network, StatePublisher publisher, PendingCommands commands, Leases leases,
+			Authority authority, PreviousIncarnation previous) {
 		this.settings = settings;
 		this.factory = factory;
 		this.transport = transport;
+		this.network = network;
 		this.publisher = publisher;
 		this.commands = commands;
 		this.leases = leases;
@@ -216,7 +221,7 @@ final class NodeSupervisor {
 
 	private void perform(Output output) {
 		if (output instanceof Output.Network network) {
-			this.transport.perform(network);
+			this.network.accept(network);
 			if (network instanceof Output.Reply reply) {
 				onReply(reply);
 			}

@@ -505,7 +505,7 @@ class ClusterRuntimeTests {
 			.seedNodes(this.seeds)
 			.onRemoved(this.onRemoved)
 			.build();
-		return new ClusterRuntime(settings, this.transport, this.leases,
+		return new ClusterRuntime(settings, this.transport, this.leases, null,
 				FakeEngine.factory(this.engines, (engine, input) -> this.behaviour.accept(engine, input)),
 				this.lines.logger());
 	}

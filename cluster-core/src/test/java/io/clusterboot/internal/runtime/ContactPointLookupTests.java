@@ -1,5 +1,6 @@
 package io.clusterboot.internal.runtime;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -7,7 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.ContactPointProvider;
@@ -15,6 +18,7 @@ import io.clusterboot.Group;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,15 +53,14 @@ class ContactPointLookupTests {
 	}
 
 	@Test
-	void aFollowerRegistersButDoesNotLookUp() throws InterruptedException {
+	void aFollowerLooksUpButQueriesOnlyNodesOutsideItsGroup() throws InterruptedException {
 		start(STARTING.toBuilder()
 			.clusterId(new ClusterId(1, 1))
 			.group(new Group(true, List.of(), null, Map.of()))
 			.leader(new NodeId(new NodeAddress("leader", 1), 1))
-			.build(), this.registry);
-		assertThat(this.registry.called.await(1, TimeUnit.MINUTES)).isTrue();
-		stop();
-		assertThat(this.registry.calls).containsOnly("register shop self:1", "deregister");
+			.build(), this.registry, () -> List.of(new NodeAddress("other", 1)));
+		assertThat(nextInput())
+			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("other", 1)), List.of()));
 	}
 
 	@Test
@@ -65,11 +68,11 @@ class ContactPointLookupTests {
 		this.registry.away = true;
 		ClusterState leader = STARTING.toBuilder().clusterId(new ClusterId(1, 1)).leader(SELF).build();
 		ContactPointProvider attempts = () -> List.of(new NodeAddress("attempt", this.registry.calls.size()));
-		this.lookup = new ContactPointLookup(List.of(this.registry, attempts), () -> leader, this.inputs::add,
-				() -> TimeUnit.SECONDS.toNanos(30L * this.registry.calls.size()));
-		this.lookup.start("shop", SELF.address());
+		start(leader, this.registry, attempts);
 		assertThat(nextInput())
 			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 1)), List.of("registry: away")));
+		assertThat(nextInput())
+			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 2)), List.of("registry: away")));
 	}
 
 	@Test
@@ -102,7 +105,18 @@ class ContactPointLookupTests {
 	}
 
 	private void start(ClusterState state, ContactPointProvider... providers) {
-		this.lookup = new ContactPointLookup(List.of(providers), () -> state, this.inputs::add);
+		ClusterSettings settings = ClusterSettings.builder()
+			.address(SELF.address())
+			.seedNodes(List.of(SELF.address()))
+			.contactPoints(List.of(providers))
+			.build();
+		Cluster node = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Cluster.class },
+				(proxy, method, arguments) -> state);
+		LongSupplier clock = () -> 30_000L * this.registry.calls.size();
+		SplitWatch split = new SplitWatch(List.of(), () -> state, clock);
+		DatabaseGate gate = new DatabaseGate(settings, this.registry, () -> state, clock, new FakeTransport()::perform,
+				this.inputs::add, split);
+		this.lookup = new ContactPointLookup(settings, this.registry, null, node, this.inputs::add, gate, split, clock);
 		this.lookup.start("shop", SELF.address());
 	}
 
@@ -114,8 +128,6 @@ class ContactPointLookupTests {
 
 		private final List<String> calls = new CopyOnWriteArrayList<>();
 
-		private final CountDownLatch called = new CountDownLatch(1);
-
 		private boolean away;
 
 		private boolean recovering;
@@ -123,7 +135,6 @@ class ContactPointLookupTests {
 		@Override
 		public void register(String cluster, NodeAddress self) {
 			this.calls.add("register " + cluster + " " + self);
-			this.called.countDown();
 			if (this.away) {
 				throw new IllegalStateException("away");
 			}
@@ -143,6 +154,21 @@ class ContactPointLookupTests {
 		@Override
 		public void deregister() {
 			this.calls.add("deregister");
+		}
+
+		@Override
+		public String id() {
+			return "own";
+		}
+
+		@Override
+		public List<Entry> entries() {
+			return List.of();
+		}
+
+		@Override
+		public boolean contains(String cluster, String id) {
+			return false;
 		}
 
 		@Override

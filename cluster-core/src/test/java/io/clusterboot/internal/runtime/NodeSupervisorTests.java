@@ -33,7 +33,8 @@ class NodeSupervisorTests {
 				if (input instanceof Input.CallReceived) {
 					node.terminate(Output.Cause.REMOVED);
 				}
-			}), new FakeTransport(), this.publisher, new PendingCommands((input) -> {
+			}), new FakeTransport(), (output) -> {
+			}, this.publisher, new PendingCommands((input) -> {
 			}, this.publisher), new Leases(null, (input) -> {
 			}), new Authority(new LeaseClock(() -> 0, () -> 0)), PreviousIncarnation.NONE);
 

@@ -1,0 +1,250 @@
+package io.clusterboot.internal.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
+import io.clusterboot.LoadChangedEvent;
+import io.clusterboot.MemberRemovedEvent;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes what a node observes to {@link Outsiders}, and reports the result to the log,
+ * the health indicator, the caches and the readiness. Thread-safe; no method blocks.
+ */
+public final class SplitWatch {
+
+	/** A holder renews its lease at least twice in this time. */
+	private static final long LEASE_SILENCE_MS = 5000;
+
+	/** How long the readiness waits for the first lookup. */
+	private static final long FIRST_LOOKUP_MS = 5000;
+
+	private static final long LOOKUP_INTERVAL_MS = 5000;
+
+	/** Allows for the duration of a lookup. */
+	private static final long LOOKUP_MS = 500;
+
+	private static final long REPORT_PAUSE_MS = 60_000;
+
+	private static final int MAX_NAMED = 5;
+
+	private final Outsiders outsiders;
+
+	private final Supplier<ClusterState> state;
+
+	private final LongSupplier clock;
+
+	private boolean running;
+
+	private boolean looksUp;
+
+	private long startedAt;
+
+	private long lookupIntervalMs = LOOKUP_INTERVAL_MS;
+
+	private boolean lookedUp;
+
+	private boolean wasPrimary;
+
+	/** The row of another running process that advertises the address of this one. */
+	private @Nullable Entry rival;
+
+	private long rivalLosses;
+
+	private @Nullable String leaseRevision;
+
+	private long leaseChangedAt;
+
+	private long reportedAt = Validity.NEVER;
+
+	SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock) {
+		this.outsiders = new Outsiders(seeds);
+		this.state = state;
+		this.clock = clock;
+	}
+
+	/** Returns the watch of a node. That of an application's own cluster sees nothing. */
+	public static SplitWatch of(Cluster cluster) {
+		return (cluster instanceof ClusterRuntime runtime) ? runtime.split
+				: new SplitWatch(List.of(), cluster::state, () -> 0);
+	}
+
+	synchronized void start(boolean looksUp) {
+		this.running = true;
+		this.looksUp = looksUp;
+		this.startedAt = this.clock.getAsLong();
+	}
+
+	synchronized void stop() {
+		this.running = false;
+	}
+
+	synchronized void onEvent(ClusterEvent event) {
+		if (event instanceof MemberRemovedEvent removal && (removal.previousStatus() == MemberStatus.LEAVING
+				|| removal.previousStatus() == MemberStatus.EXITING)) {
+			this.outsiders.onLeft(removal.member().address(), this.clock.getAsLong());
+		}
+		if (!(event instanceof LoadChangedEvent)) {
+			update();
+		}
+	}
+
+	synchronized void onAnswer(NodeAddress address, Response response) {
+		this.outsiders.onAnswer(address, response, update());
+	}
+
+	synchronized void onFailure(NodeAddress address, Input.CallFailed failure) {
+		this.outsiders.onFailure(address, failure.reason(), failure.detail(), update());
+	}
+
+	/**
+	 * Takes the result of a lookup.
+	 * @param rows those of the other processes; null if they cannot be read
+	 */
+	synchronized void onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt) {
+		this.lookedUp = true;
+		this.outsiders.onListed(listed);
+		if (rows == null) {
+			this.outsiders.onRowsUnreadable();
+		}
+		else {
+			this.outsiders.onRows(rows, startedAt);
+			// The last write of a predecessor may arrive shortly after this node has
+			// started.
+			Entry rival = rows.stream()
+				.filter((row) -> row.valid() && row.address().equals(this.state.get().self().address())
+						&& startedAt - row.age().toMillis() > this.startedAt + LEASE_SILENCE_MS)
+				.findFirst()
+				.orElse(null);
+			this.rivalLosses += (rival == null && this.rival != null) ? 1 : 0;
+			this.rival = rival;
+		}
+		update();
+	}
+
+	/**
+	 * Takes a reading of the lease, and returns its holder if that has just renewed it.
+	 */
+	synchronized Optional<NodeAddress> onLease(Reading lease) {
+		long now = update();
+		boolean first = this.leaseRevision == null;
+		boolean changed = !lease.revision().equals(this.leaseRevision);
+		this.leaseRevision = lease.revision();
+		int end = lease.holder().lastIndexOf('#');
+		if (changed && end > 0 && lease.shortLeft().toMillis() > -LEASE_SILENCE_MS) {
+			NodeAddress holder = NodeAddress.parse(lease.holder().substring(0, end));
+			this.leaseChangedAt = now;
+			this.outsiders.onLeaseHolder(holder, now);
+			return first ? Optional.empty() : Optional.of(holder);
+		}
+		if (now - this.leaseChangedAt >= LEASE_SILENCE_MS) {
+			this.outsiders.onLeaseHolder(null, now);
+		}
+		return Optional.empty();
+	}
+
+	synchronized boolean isInside(NodeAddress address) {
+		return this.outsiders.isInside(address);
+	}
+
+	synchronized long lookupIntervalMs() {
+		return this.lookupIntervalMs;
+	}
+
+	/** Makes the node look up contact points often enough for a bound of staleness. */
+	public synchronized void detectWithin(Duration bound) {
+		this.lookupIntervalMs = Math.min(this.lookupIntervalMs, Math.max(1, bound.toSeconds() / 3) * 1000);
+	}
+
+	/** Returns for how long a node may have been running outside this group. */
+	public synchronized Duration outsiderAge() {
+		long now = update();
+		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now);
+		return Duration.ofMillis(now - asOf + (this.looksUp ? this.lookupIntervalMs + LOOKUP_MS : 0));
+	}
+
+	/** Returns a number that rises when a node has ended outside this group. */
+	public synchronized long losses() {
+		return this.outsiders.losses() + this.rivalLosses;
+	}
+
+	/** Returns why this node, if it does not serve yet, must not begin to. */
+	public synchronized Optional<String> notReadyBecause() {
+		long now = update();
+		if (!this.running || this.wasPrimary) {
+			return Optional.empty();
+		}
+		if (this.looksUp && !this.lookedUp && now - this.startedAt < FIRST_LOOKUP_MS) {
+			return Optional.of("The lookup of contact points has not finished");
+		}
+		List<String> unmet = this.outsiders.unmet(now);
+		return unmet.isEmpty() ? Optional.empty()
+				: Optional.of("This node is not ready until it has joined the running nodes: " + enumerate(unmet));
+	}
+
+	synchronized List<Problem> problems() {
+		update();
+		return this.running ? describe().map((text) -> new Problem(Problem.Type.SPLIT, text)).stream().toList()
+				: List.of();
+	}
+
+	private Optional<String> describe() {
+		List<String> nodes = new ArrayList<>(this.outsiders.split());
+		if (this.rival != null) {
+			nodes.add(this.rival.address() + " is the address of this node and of another one");
+		}
+		return nodes.isEmpty() ? Optional.empty() : Optional.of("The cluster is split: " + enumerate(nodes)
+				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret");
+	}
+
+	/** Returns the time. */
+	private long update() {
+		long now = this.clock.getAsLong();
+		if (this.running) {
+			ClusterState state = this.state.get();
+			if (state.isPrimary()) {
+				this.wasPrimary = true;
+				this.leaseRevision = null;
+				this.outsiders.onLeaseHolder(null, now);
+			}
+			this.outsiders.update(state, now);
+			report(now);
+		}
+		return now;
+	}
+
+	private void report(long now) {
+		Optional<String> split = describe();
+		if (split.isPresent() && now - this.reportedAt >= REPORT_PAUSE_MS) {
+			this.reportedAt = now;
+			Loggers.MEMBERSHIP.warn("{}", split.get());
+		}
+		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
+			this.reportedAt = Validity.NEVER;
+			Loggers.MEMBERSHIP.info("The split has ended: the other nodes have returned, or show no sign of life");
+		}
+	}
+
+	static String enumerate(Collection<?> nodes) {
+		return nodes.stream().limit(MAX_NAMED).map(String::valueOf).collect(Collectors.joining("; "))
+				+ ((nodes.size() > MAX_NAMED) ? "; and " + (nodes.size() - MAX_NAMED) + " more" : "");
+	}
+
+}
