@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +75,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 			throw invalid("evictions travel as messages, which are not available. Remove "
 					+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
 		}
-		this.caches.connect(topics);
+		this.caches.connect(topics, SplitWatch.of(this.beans.getBean(Cluster.class)));
 	}
 
 	/** Returns the managers, first those that a cache most likely belongs to. */

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
@@ -45,9 +46,14 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 
 	private volatile boolean subscribed;
 
+	private volatile @Nullable SplitWatch split;
+
+	/** Guarded by the lock of the bound. */
+	private long losses;
+
 	public ClusterCaches(Collection<String> names, Duration maxStaleness) {
 		this.maxStaleness = maxStaleness;
-		this.bound = new StalenessBound(maxStaleness.toNanos(), this::currentAsOfNanos, System::nanoTime);
+		this.bound = new StalenessBound(maxStaleness.toNanos(), this::renewTrust, System::nanoTime);
 		KeyCodec keys = new KeyCodec();
 		for (String name : names) {
 			this.caches.put(name, new SharedCache(name, this.bound.cover(name), keys, this::send, this::reserve));
@@ -63,7 +69,9 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // until it is ready, reads clear
-	void connect(DefaultClusterTopics topics) {
+	void connect(DefaultClusterTopics topics, SplitWatch split) {
+		this.split = split;
+		split.detectWithin(this.maxStaleness);
 		DefaultTopic<Invalidation> topic = topics.toOthers(TOPIC, Invalidation.FORMAT);
 		synchronized (this.changedBeforeConnecting) {
 			this.topic = topic;
@@ -88,7 +96,23 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 
 	long currentAsOfNanos() {
 		DefaultTopic<Invalidation> topic = this.topic;
-		return (topic != null && this.subscribed) ? topic.currentAsOfNanos() : this.createdNanos;
+		SplitWatch split = this.split;
+		if (topic == null || split == null || !this.subscribed) {
+			return this.createdNanos;
+		}
+		long now = System.nanoTime();
+		return now - Math.max(now - topic.currentAsOfNanos(), split.outsiderAge().toNanos());
+	}
+
+	/** The evictions of a node that has ended outside the group never arrive. */
+	private long renewTrust() {
+		long asOf = currentAsOfNanos();
+		SplitWatch split = this.split;
+		if (split != null && split.losses() != this.losses) {
+			this.losses = split.losses();
+			this.bound.distrustAll();
+		}
+		return asOf;
 	}
 
 	/** Keeps a node that leaves from claiming that it has sent all its evictions. */

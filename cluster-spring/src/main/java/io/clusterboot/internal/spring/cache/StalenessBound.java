@@ -76,10 +76,10 @@ final class StalenessBound {
 
 	private void report(boolean current, long lagNanos) {
 		if (!current && !this.behind) {
-			Loggers.MESSAGING.info(
-					"Cache is cleared every {} ms: {}. This node may have missed evictions for {} ms, because a "
-							+ "member is unreachable or this node is in no cluster. Expect more loads meanwhile.",
-					this.maxStalenessNanos / 1_000_000, this.caches.keySet(), lagNanos / 1_000_000);
+			Loggers.MESSAGING
+				.info("Cache is cleared every {} ms: {}. This node may have missed evictions for {} ms, because a "
+						+ "member is unreachable, a node may run outside its group, or this node is in no cluster. Expect more loads meanwhile.",
+						this.maxStalenessNanos / 1_000_000, this.caches.keySet(), lagNanos / 1_000_000);
 		}
 		else if (current && this.behind) {
 			Loggers.MESSAGING.info("Cache keeps its values again: {}. This node receives all evictions.",
