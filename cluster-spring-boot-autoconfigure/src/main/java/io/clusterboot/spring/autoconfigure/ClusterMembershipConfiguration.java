@@ -13,6 +13,8 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.spring.address.IsolationWarnings;
 import io.clusterboot.internal.spring.address.LocalMachine;
 import io.clusterboot.internal.spring.address.OwnAddress;
@@ -23,6 +25,7 @@ import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
+import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.membership.StandbyProperty;
 import io.clusterboot.internal.transport.Transport;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -51,8 +55,9 @@ class ClusterMembershipConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(Cluster.class)
 	ClusterRuntime cluster(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
-			ConfigurableApplicationContext context) {
-		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases));
+			ObjectProvider<ContactPointRegistry.OfWitness> registry, ConfigurableApplicationContext context) {
+		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases),
+				registry.getIfAvailable());
 		context.addApplicationListener(new StandbyProperty(cluster,
 				() -> Binder.get(context.getEnvironment()).bind("clusterboot.standby", Boolean.class).orElse(false)));
 		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
@@ -112,6 +117,15 @@ class ClusterMembershipConfiguration {
 		return new ClusterTransportLifecycle(() -> {
 		}, () -> {
 		}, events, end);
+	}
+
+	/** Does not depend on the cluster, because listeners are created early. */
+	@Bean
+	@ConditionalOnMissingBean(ApplicationAvailability.class)
+	ReadinessGate applicationAvailability(ObjectProvider<Cluster> cluster) {
+		ReadinessGate gate = new ReadinessGate();
+		gate.add(() -> SplitWatch.of(cluster.getObject()).notReadyBecause());
+		return gate;
 	}
 
 	@Bean

@@ -9,21 +9,30 @@ import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.runtime.KeyWait;
+import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.runtime.UncallableMember;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * {@link HealthIndicator} that reports UP while this node is a member of the cluster,
  * even if its group is not the primary one. It reports OUT_OF_SERVICE before the node has
- * joined, while it leaves and after it was removed. The state of other members does not
- * affect the status, because healthy nodes must stay in service when another one fails.
+ * joined, while it leaves and after it was removed. It reports DEGRADED while a promise
+ * does not hold, as in a split. That status keeps the node in service. A new node that
+ * cannot reach the running ones stays OUT_OF_SERVICE.
  */
 public class ClusterHealthIndicator extends AbstractHealthIndicator {
 
+	private static final Status DEGRADED = new Status("DEGRADED");
+
 	private final Cluster cluster;
+
+	private volatile boolean served;
 
 	/**
 	 * Create a new indicator.
@@ -39,15 +48,22 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		ClusterState state = this.cluster.state();
 		Optional<MemberStatus> status = state.selfMember().map(Member::status);
 		boolean member = status.filter(this::isMember).isPresent();
-		if (member) {
-			builder.up();
+		Optional<String> objection = this.served ? Optional.empty() : SplitWatch.of(this.cluster).notReadyBecause();
+		List<String> problems = Problems.of(this.cluster).current().stream().map(Problem::message).toList();
+		List<UncallableMember> uncallable = UncallableMember.of(this.cluster);
+		if (member && objection.isEmpty()) {
+			this.served = true;
+			builder.status((problems.isEmpty() && uncallable.isEmpty() && !state.keysWait()) ? Status.UP : DEGRADED);
 		}
 		else {
 			builder.outOfService();
 		}
-		List<UncallableMember> uncallable = UncallableMember.of(this.cluster);
+		builder.withDetail("problems", problems);
 		builder.withDetail("primary", state.isPrimary());
-		if (!member || !state.isPrimary()) {
+		if (member && objection.isPresent()) {
+			builder.withDetail("reason", objection.get());
+		}
+		else if (!member || !state.isPrimary()) {
 			builder.withDetail("reason", member ? reasonNotPrimary(state.group()) : reasonOutOfService(status, state));
 		}
 		else if (state.keysWait()) {

@@ -9,11 +9,13 @@ import java.util.function.Function;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ContactPointRegistry;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.TableRefusedException;
 import io.clusterboot.internal.stores.jdbc.UnsupportedDatabaseException;
 import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -26,7 +28,8 @@ import org.springframework.context.ApplicationListener;
  * <p>
  * Without seed nodes, a database that can never be a witness fails the start.
  */
-final class WitnessCheck implements StartCheck, ApplicationListener<ApplicationReadyEvent> {
+final class WitnessCheck
+		implements StartCheck, ContactPointRegistry.OfWitness, ApplicationListener<ApplicationReadyEvent> {
 
 	/** How long a database that does not answer delays the start. */
 	private static final long CONNECT_TIMEOUT_SECONDS = 5;
@@ -38,6 +41,12 @@ final class WitnessCheck implements StartCheck, ApplicationListener<ApplicationR
 	WitnessCheck(ObjectProvider<ClusterSettings> settings, ObjectProvider<JdbcLeaseStore> leases) {
 		this.settings = settings;
 		this.leases = leases;
+	}
+
+	@Override
+	public @Nullable ContactPointRegistry create() {
+		JdbcLeaseStore leases = this.leases.getIfAvailable();
+		return (leases != null) ? new JdbcContactPoints(leases.table()) : null;
 	}
 
 	@Override

@@ -80,11 +80,11 @@ class ClusterHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
-	void memberWhoseKeysWaitIsUpWithTheRemedy() {
+	void memberWhoseKeysWaitIsDegradedWithTheRemedy() {
 		ClusterState state = FakeCluster.state(1, FakeCluster.member(7946, MemberStatus.UP));
 		assertThat(health(state).getDetails()).containsEntry("keysWait", false);
 		Health health = health(state.toBuilder().keysWait(true).build());
-		assertThat(health.getStatus()).isEqualTo(Status.UP);
+		assertThat(health.getStatus()).isEqualTo(new Status("DEGRADED"));
 		assertThat(health.getDetails()).containsEntry("keysWait", true);
 		assertThat(health.getDetails().get("reason")).asString().contains("Jobs and locks wait", "take-over");
 	}
