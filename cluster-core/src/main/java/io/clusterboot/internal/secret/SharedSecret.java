@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
+import java.util.regex.Pattern;
 
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -53,6 +54,10 @@ public final class SharedSecret {
 
 	private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+	/** How platforms refer to a stored secret. Such a text is easy to guess. */
+	private static final Pattern REFERENCE = Pattern
+		.compile("(?i)(@Microsoft\\.|arn:aws|sm://|op://|vault:.*#).*|\\{\\{.*}}|\\(\\(.*\\)\\)");
+
 	private final String text;
 
 	private SharedSecret(String text) {
@@ -85,6 +90,9 @@ public final class SharedSecret {
 		}
 		if (secret.contains("${") || secret.startsWith("$(")) {
 			return "the secret contains a placeholder that was not resolved. Set the variable that it names";
+		}
+		if (REFERENCE.matcher(secret).matches()) {
+			return "the secret is a reference that the platform has not resolved. Check its name and the permissions";
 		}
 		// Java decodes other characters by the locale, and differently for each format
 		if (!secret.chars().allMatch((character) -> character >= ' ' && character <= '~')) {
@@ -140,7 +148,8 @@ public final class SharedSecret {
 	static IllegalStateException unsupported(GeneralSecurityException cause) {
 		return new IllegalStateException(
 				"This Java runtime cannot derive a key from the shared secret, which needs "
-						+ "PBKDF2 and the Ed25519 of the provider SunEC (module jdk.crypto.ec): " + cause.getMessage(),
+						+ "PBKDF2 and the Ed25519 of the provider SunEC (module jdk.crypto.ec): " + cause.getMessage()
+						+ ". A runtime in FIPS mode may lack them. Use certificates there (clusterboot.ssl.bundle)",
 				cause);
 	}
 

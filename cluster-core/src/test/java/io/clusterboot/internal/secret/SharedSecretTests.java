@@ -45,6 +45,19 @@ class SharedSecretTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "@Microsoft.KeyVault(VaultName=shop;SecretName=cluster)",
+			" @microsoft.keyvault(VaultName=shop;SecretName=cluster)",
+			"@Microsoft.AppConfiguration(Endpoint=https://example.com;Key=cluster)",
+			"{{resolve:secretsmanager:shop/cluster-secret}}", "((shop-production-cluster-secret))",
+			"arn:aws:ssm:eu-west-1:123456789012:parameter/shop/secret", "sm://projects/shop/secrets/cluster-secret",
+			"op://production/shop/cluster-secret", "vault:secret/data/production/shop#cluster" })
+	void refusesAReferenceToASecret(String reference) {
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> SharedSecret.of("source", reference))
+			.withMessageContaining("reference that the platform has not resolved")
+			.withMessageNotContaining("shop");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "@\n", "@\r\n", " @\t", "\uFEFF@\r\n\r\n" })
 	void ignoresWhatFilesAdd(String form) {
 		assertThat(SharedSecret.of("secret", form.replace("@", SECRET))).isEqualTo(SharedSecret.of("secret", SECRET))
