@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 
 import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.spring.membership.ClusterTls;
@@ -11,18 +12,22 @@ import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -71,18 +76,23 @@ class ClusterTransportConfiguration {
 	}
 
 	/**
-	 * Hints for the messages of the transport. The lite runtime of protobuf finds their
+	 * Hints for the messages of all protocols. The lite runtime of protobuf finds their
 	 * fields by name.
 	 */
 	static final class WireRuntimeHints implements RuntimeHintsRegistrar {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-			Class<?> wire = ClassUtils.resolveClassName("io.clusterboot.internal.v1.Wire", classLoader);
-			for (Class<?> type : wire.getDeclaredClasses()) {
-				if (!type.isInterface() && !type.isEnum()) {
-					hints.reflection().registerType(type, MemberCategory.ACCESS_DECLARED_FIELDS);
-				}
+			ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(
+					false);
+			scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
+			scanner.addIncludeFilter((type, types) -> "com.google.protobuf.GeneratedMessageLite"
+				.equals(type.getClassMetadata().getSuperClassName()));
+			for (BeanDefinition message : scanner.findCandidateComponents("io.clusterboot.internal.**.v?")) {
+				hints.reflection()
+					.registerType(TypeReference.of(String.valueOf(message.getBeanClassName())),
+							(hint) -> hint.withMembers(MemberCategory.ACCESS_DECLARED_FIELDS)
+								.withMethod("parser", List.of(), ExecutableMode.INVOKE));
 			}
 		}
 

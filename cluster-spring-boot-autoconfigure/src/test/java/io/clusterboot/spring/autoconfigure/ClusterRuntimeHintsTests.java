@@ -1,19 +1,21 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.google.protobuf.GeneratedMessageLite;
 import com.google.protobuf.StringValue;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ownership.v1.JobUpdates;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
-import io.clusterboot.internal.v1.Wire;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ImportClusterServices;
@@ -109,20 +111,38 @@ class ClusterRuntimeHintsTests {
 	}
 
 	@Test
-	void registersTheFieldsOfAllMessagesOfTheTransport() {
-		List<Class<?>> messages = Stream.of(Wire.class.getDeclaredClasses())
-			.filter(GeneratedMessageLite.class::isAssignableFrom)
-			.toList();
-		assertThat(messages).hasSizeGreaterThan(40)
-			.allSatisfy((type) -> assertThat(
-					reflection().onType(type).withMemberCategory(MemberCategory.ACCESS_DECLARED_FIELDS))
-				.accepts(hints));
+	void registersTheFieldsOfTheMessagesOfAllProtoFiles() throws IOException {
+		List<String> declared = new ArrayList<>();
+		for (Path file : protoFiles()) {
+			Pattern.compile("(?m)^\\s*message (\\w+)")
+				.matcher(Files.readString(file))
+				.results()
+				.forEach((message) -> declared.add(message.group(1)));
+		}
+		assertThat(declared).contains("Frame", "OwnershipReport", "EntityRequest", "Redirect");
+		assertThat(hints.reflection().typeHints())
+			.filteredOn((hint) -> hint.getType().getName().matches("io\\.clusterboot\\..*\\.v\\d+\\..*")
+					&& hint.getMemberCategories().contains(MemberCategory.ACCESS_DECLARED_FIELDS))
+			.map((hint) -> hint.getType().getSimpleName())
+			.containsExactlyInAnyOrderElementsOf(declared);
 	}
 
 	@Test
 	void registersThePropertiesThatAreCheckedForMistakes() {
 		assertBound(ClusterProperties.class, "seedNodes");
 		assertBound(ClusterProperties.Quorum.class, "mode");
+	}
+
+	private static List<Path> protoFiles() throws IOException {
+		List<Path> files = new ArrayList<>();
+		try (Stream<Path> modules = Files.list(Path.of(".."))) {
+			for (Path root : modules.map((module) -> module.resolve("src/main/proto")).filter(Files::exists).toList()) {
+				try (Stream<Path> tree = Files.walk(root)) {
+					tree.filter(Files::isRegularFile).forEach(files::add);
+				}
+			}
+		}
+		return files;
 	}
 
 	private static void assertBound(Class<? extends Record> type, String component) {
