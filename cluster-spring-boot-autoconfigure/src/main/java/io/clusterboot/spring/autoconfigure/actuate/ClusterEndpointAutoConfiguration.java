@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.ownership.QuorumCheck.EndpointCommands;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.Messenger;
@@ -54,7 +55,12 @@ public final class ClusterEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(EndpointAccessResolver.class)
+	@Lazy(false)
 	EndpointCommands clusterEndpointCommands(EndpointAccessResolver access) {
+		if (isUnrestricted(access)) {
+			Loggers.MEMBERSHIP.info("The cluster endpoint accepts commands, such as down and take-over. "
+					+ "Protect it with authentication, or set management.endpoint.cluster.access=read-only");
+		}
 		return new EndpointCommands(isUnrestricted(access));
 	}
 

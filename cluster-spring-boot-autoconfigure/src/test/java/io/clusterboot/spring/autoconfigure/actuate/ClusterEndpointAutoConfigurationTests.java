@@ -12,10 +12,13 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +42,15 @@ class ClusterEndpointAutoConfigurationTests {
 		this.contextRunner.withBean(FakeCluster.class)
 			.run((context) -> assertThat(context).hasSingleBean(ClusterEndpoint.class)
 				.hasSingleBean(ClusterEndpointWebExtension.class));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void logsThatADefaultForAllEndpointsAllowsCommands(CapturedOutput output) {
+		ApplicationContextRunner runner = this.contextRunner.withBean(FakeCluster.class);
+		runner.run((context) -> assertThat(output).doesNotContain("accepts commands"));
+		runner.withPropertyValues("management.endpoints.access.default=unrestricted")
+			.run((context) -> assertThat(output).containsOnlyOnce("accepts commands"));
 	}
 
 	@Test
