@@ -24,6 +24,9 @@ final class ChannelPool {
 	 */
 	private static final long IDLE_GRACE_MS = 1000;
 
+	/** Time for the last frames, without which a peer takes the end for a failure. */
+	private static final long CLOSE_GRACE_MS = 200;
+
 	private final ChannelFactory factory;
 
 	private final EventLoopGroup loops;
@@ -77,7 +80,7 @@ final class ChannelPool {
 	 * Closes all connections.
 	 * @return those that are ending
 	 */
-	List<ManagedChannel> close() {
+	List<ManagedChannel> close() throws InterruptedException {
 		List<ManagedChannel> ending;
 		synchronized (this) {
 			this.closed = true;
@@ -85,7 +88,16 @@ final class ChannelPool {
 			this.open.clear();
 			this.shared.clear();
 		}
-		ending.forEach(ManagedChannel::shutdownNow);
+		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_GRACE_MS);
+		ending.forEach(ManagedChannel::shutdown);
+		try {
+			for (ManagedChannel channel : ending) {
+				channel.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+			}
+		}
+		finally {
+			ending.forEach(ManagedChannel::shutdownNow);
+		}
 		return ending;
 	}
 

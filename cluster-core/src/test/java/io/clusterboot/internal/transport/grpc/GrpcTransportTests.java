@@ -25,6 +25,7 @@ import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -304,7 +305,7 @@ class GrpcTransportTests {
 		}
 	}
 
-	@Test
+	@RepeatedTest(20)
 	void closingNotifiesPeersAndTakesLessThanASecond() {
 		this.first.greet(this.second);
 		this.second.accept();
