@@ -119,11 +119,17 @@ public final class Clusterctl {
 		status.add("jobProblems", array(jobProblems.stream().map(JsonPrimitive::new).toList()));
 		Set<String> voterProblems = Report.voterProblems(clusters);
 		status.add("voterProblems", array(voterProblems.stream().map(JsonPrimitive::new).toList()));
+		List<String> delays = clusters.stream()
+			.map((cluster) -> Report.text(cluster, "keysDelay"))
+			.filter((delay) -> !delay.equals("-"))
+			.limit(1)
+			.map("Jobs, locks and entities wait: "::concat)
+			.toList();
 		print(status,
 				paragraphs(
 						Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up",
 								"agreed", "standby"),
-						Stream.of(problems, voterProblems, jobProblems).flatMap(Collection::stream).toList()));
+						Stream.of(problems, delays, voterProblems, jobProblems).flatMap(Collection::stream).toList()));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
 	}
 

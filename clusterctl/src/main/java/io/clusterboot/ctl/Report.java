@@ -89,7 +89,7 @@ final class Report {
 		for (String field : List.of("address", "status")) {
 			summary.add(field, cluster.getAsJsonObject("self").get(field));
 		}
-		for (String field : List.of("name", "clusterId", "leader", "primary", "agreed")) {
+		for (String field : List.of("name", "clusterId", "leader", "primary", "agreed", "keysDelay")) {
 			summary.add(field, cluster.get(field));
 		}
 		return summary;

@@ -162,6 +162,13 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void statusSaysWhenAWaitEndsWithoutFailing() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysDelay\": \"leases end in 9 s\", \"agreed\""));
+		assertThat(run("status")).isZero();
+		assertThat(this.out.toString()).contains("entities wait: leases end in 9 s");
+	}
+
+	@Test
 	void statusFailsWhileKeysWait() {
 		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysWaitReason\": \"Jobs wait\", \"agreed\""));
 		assertThat(run("status")).isEqualTo(1);

@@ -9,6 +9,8 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route.FulfillOptions;
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.ownership.ClusterLock;
@@ -79,6 +81,11 @@ class EntityPageTests {
 		}
 		assertThat(page.locator("#entity-card")).isHidden();
 		assertThat(page.locator("#problems")).isHidden();
+		ClusterRuntime node = this.viewer.getBean(ClusterRuntime.class);
+		page.waitForCondition(() -> {
+			node.setKeyDelay(new KeyDelay(node.self(), node.now(), 0, 40_000, true));
+			return page.locator("#verdict").textContent().contains("wait (the leases of former owners end in");
+		});
 		page.route("**/cluster", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
 		assertThat(page.locator("#verdict")).hasText("Unknown: this node does not answer");
 	}

@@ -23,6 +23,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.ownership.OwnedKey;
@@ -65,6 +66,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param keysWaitReason the cause of that wait and its remedy; null if they do not wait
  * @param uncallable the reachable members to which this node cannot connect for messages
  * @param problems the problems of this node, and then those of the other members
+ * @param keysDelay why free keys wait for former owners, and how long; null if they do
+ * not
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -73,8 +76,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
 		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
-		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable,
-		List<ProblemDescriptor> problems) implements OperationResponseBody {
+		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable, List<ProblemDescriptor> problems,
+		@Nullable String keysDelay) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
 
@@ -91,7 +94,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 			@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable) {
 		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
 				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				expiredVoters, keysWait, keysWaitReason, uncallable, List.of());
+				expiredVoters, keysWait, keysWaitReason, uncallable, List.of(), null);
 	}
 
 	/**
@@ -110,7 +113,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 	}
 
 	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, List<UncallableMember> uncallable,
-			List<ProblemDescriptor> problems, BinaryOperator<String> sanitizer) {
+			List<ProblemDescriptor> problems, @Nullable KeyDelay delay, BinaryOperator<String> sanitizer) {
 		Map<String, String> roleLeaders = new TreeMap<>();
 		state.roleLeaders().forEach((role, leader) -> roleLeaders.put(role, leader.address().toString()));
 		return new ClusterDescriptor(state.name(), (state.clusterId() != null) ? state.clusterId().toString() : null,
@@ -126,7 +129,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				DecisionDescriptor.of(state.lastDecision()),
 				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
 				state.keysWait() ? KeyWait.describe(state) : null,
-				uncallable.stream().map(UncallableDescriptor::of).toList(), problems);
+				uncallable.stream().map(UncallableDescriptor::of).toList(), problems,
+				(delay != null) ? delay.describe() : null);
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {

@@ -27,6 +27,7 @@ import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.findings.ProblemSharing;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.LockStatus;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.UncallableMember;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
@@ -132,7 +133,7 @@ public class ClusterEndpoint {
 	@ReadOperation
 	public ClusterDescriptor cluster() {
 		return ClusterDescriptor.of(this.cluster.state(), owners(), UncallableMember.of(this.cluster), problems(),
-				this::sanitize);
+				KeyDelay.of(this.cluster), this::sanitize);
 	}
 
 	private List<ProblemDescriptor> problems() {

@@ -20,6 +20,7 @@ function judge(cluster, jobs) {
 	const faults = [...new Set(cluster.problems?.map(({ type }) => type.replaceAll("-", " "))),
 		cluster.clusterId ? !cluster.leader && "no leader" : "this node is in no cluster",
 		cluster.keysWait && "jobs and locks wait",
+		cluster.keysDelay && `jobs, locks and entities wait (${cluster.keysDelay})`,
 		count(cluster.unreachable.length, "unreachable member", "unreachable members"),
 		count(cluster.uncallable?.length, "uncallable member", "uncallable members"),
 		count(cluster.foreignClusters.length, "other cluster of this name", "other clusters of this name"),
