@@ -60,7 +60,7 @@ class ConfigurationMetadataTests {
 		collectAll(names, new TreeMap<>());
 		names.add("clusterboot.preferred-networks");
 		// Used by conditions only.
-		names.addAll(List.of("clusterboot.discovery.enabled", "clusterboot.integration.enabled",
+		names.addAll(List.of("clusterboot.standby", "clusterboot.discovery.enabled", "clusterboot.integration.enabled",
 				"clusterboot.dashboard.enabled"));
 		return names;
 	}
