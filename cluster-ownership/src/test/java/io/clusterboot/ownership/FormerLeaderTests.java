@@ -24,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("slow")
 class FormerLeaderTests {
 
+	private volatile Duration left = Duration.ofSeconds(47);
+
 	@Test
 	void eachMemberRefusesOnlyTheAttemptsThatCannotSucceed() {
 		try (ClusterNode first = start(List.of());
@@ -35,11 +37,9 @@ class FormerLeaderTests {
 				.withMessageContaining("the former leader's lease ends in");
 			assertRefused(first, "the former leader's lease ends in 4");
 			assertRefused(second, "the former leader's lease ends in 4");
-			first.cluster().takeOver().join();
+			this.left = Duration.ZERO;
 			TestNodes.await("the leader waits",
-					() -> Optional.ofNullable(KeyDelay.of(second.cluster()))
-						.filter((delay) -> delay.leaseLeft() <= 0)
-						.isPresent());
+					() -> second.cluster().state().leader() != null && KeyDelay.of(second.cluster()) != null);
 			assertRefused(second, "the leases of former owners end in");
 			assertThat(patient).isNotDone();
 		}
@@ -47,13 +47,13 @@ class FormerLeaderTests {
 
 	private static void assertRefused(ClusterNode node, String cause) {
 		long begun = System.nanoTime();
-		assertThatThrownBy(() -> node.locks().acquire("stock", Duration.ofSeconds(4)))
+		assertThatThrownBy(() -> node.locks().acquire("stock", Duration.ofSeconds(3)))
 			.hasMessageStartingWith("Lock 'stock' was not acquired, because " + cause);
 		assertThat(Duration.ofNanos(System.nanoTime() - begun)).isBetween(Duration.ofMillis(100),
-				Duration.ofSeconds(3));
+				Duration.ofSeconds(2));
 	}
 
-	private static ClusterNode start(List<NodeAddress> others) {
+	private ClusterNode start(List<NodeAddress> others) {
 		return ClusterNode
 			.builder(ClusterSettings.builder()
 				.name("crashed")
@@ -66,17 +66,17 @@ class FormerLeaderTests {
 			.start();
 	}
 
-	private static final class TakenStore implements DeputyLeaseStore {
+	private final class TakenStore implements DeputyLeaseStore {
 
 		@Override
 		public Optional<Reading> read(String name) {
 			return Optional.of(new Reading("7", "former leader", 1, 7, List.of("former deputy"),
-					Duration.ofSeconds(-10), Duration.ofSeconds(47), 1000, false));
+					Duration.ofSeconds(-10), FormerLeaderTests.this.left, 1000, false));
 		}
 
 		@Override
 		public OptionalLong take(String name, String revision, Entry entry) {
-			return OptionalLong.empty();
+			return OptionalLong.of(2);
 		}
 
 		@Override
@@ -86,7 +86,7 @@ class FormerLeaderTests {
 
 		@Override
 		public boolean renew(String name, long token, Entry entry) {
-			return false;
+			return true;
 		}
 
 		@Override

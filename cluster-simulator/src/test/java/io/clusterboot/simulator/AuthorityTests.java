@@ -150,6 +150,36 @@ class AuthorityTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "DATABASE", "KUBERNETES" })
+	void afterACrashOfAllMembersTheNewOnesKnowWhenTheWaitEnds(Topology topology) {
+		forSeeds(topology, 3, () -> {
+			this.cluster.nodes().forEach(SimulatedNode::crash);
+			this.cluster.nodes().forEach(SimulatedNode::start);
+			await("formed", 10_000, () -> this.cluster.node(0).state().clusterId() != null);
+			await("known", 7000, () -> this.ownership.refuses(50_000));
+			await("over", 70_000, () -> !this.ownership.refuses(0));
+			await("owned", 2000, () -> ownsAll(this.cluster.nodes()));
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "DATABASE", "KUBERNETES" })
+	void aNodeOutsideRulesNothingOutWhileALeaderOrADeputyLives(Topology topology) {
+		forSeeds(topology, 4, () -> {
+			SimulatedNode outsider = others(leader()).get(0);
+			outsider.crash();
+			inject(Failure.REFUSAL, outsider);
+			outsider.start();
+			this.cluster.runFor(20_000);
+			this.cluster.nodes().forEach((node) -> node.loseWitness(this.cluster.now() + 10_000));
+			this.cluster.runFor(20_000);
+			leader().crash();
+			this.cluster.runFor(15_000);
+			assertThat(this.ownership.refuses(0)).isFalse();
+		});
+	}
+
 	@Test
 	void oneSeedNodeOfThreeGetsALeaderButNoKeysUntilAnOperatorTakesOver() {
 		forSeeds(Topology.THREE_SEEDS, 5, () -> {
@@ -268,6 +298,7 @@ class AuthorityTests {
 		for (long seed = 0; seed < SEEDS; seed++) {
 			start(seed, topology, size, UnaryOperator.identity());
 			assertThatCode(test::run).as("seed %s", seed).doesNotThrowAnyException();
+			assertThat(this.ownership.earlyGrants()).as("grants that a node had ruled out, seed %s", seed).isZero();
 		}
 	}
 

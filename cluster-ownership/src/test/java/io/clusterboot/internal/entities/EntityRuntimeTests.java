@@ -20,6 +20,7 @@ import io.clusterboot.internal.entities.v1.EntityRequest;
 import io.clusterboot.internal.entities.v1.EntityResponse;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.InternalHandlers;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -100,6 +101,18 @@ class EntityRuntimeTests {
 			deadlock.release();
 		}
 		sick.ownership.locks().acquire("stock", Duration.ofSeconds(10)).close();
+	}
+
+	@Test
+	void aCallFailsAtOnceOnlyIfKeysCertainlyWaitForLonger() {
+		Node host = this.nodes.startHost();
+		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 60_000, true));
+		assertThatThrownBy(() -> host.call("a", (probe) -> ""))
+			.hasMessageContaining("was not called: the leases of former owners end in");
+		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 60_000, false));
+		assertThat(host.call("a", (probe) -> "uncertain")).isEqualTo("uncertain");
+		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 2000, true));
+		assertThat(host.call("a", (probe) -> "short")).isEqualTo("short");
 	}
 
 	@Test

@@ -49,6 +49,9 @@ final class SimulatedLeases {
 		Consumer<LeaseResult> answer = (result) -> {
 			if (node.process() == process) {
 				node.arrive(new Input.LeaseAnswered(request, result));
+				if (result instanceof LeaseResult.Read read && read.reading() != null) {
+					node.readings.accept(read.reading());
+				}
 			}
 		};
 		if (request instanceof Output.ReadLease && SimulatedStore.of(node) == SimulatedStore.PLAIN) {

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
@@ -58,6 +59,9 @@ public final class SimulatedNode {
 	private Consumer<Runnable> beforeLeaving = Runnable::run;
 
 	private BooleanSupplier keysFree = () -> false;
+
+	Consumer<DeputyLeaseStore.Reading> readings = (reading) -> {
+	};
 
 	/** The releases that wait until the process has seen the end of its term. */
 	private final List<Output.ReturnLease> returns = new ArrayList<>();
@@ -236,6 +240,11 @@ public final class SimulatedNode {
 	 */
 	public void setKeysFree(BooleanSupplier keysFree) {
 		this.keysFree = keysFree;
+	}
+
+	/** Sets the listener for what this node reads at the witness. */
+	public void onLeaseRead(Consumer<DeputyLeaseStore.Reading> readings) {
+		this.readings = readings;
 	}
 
 	/**

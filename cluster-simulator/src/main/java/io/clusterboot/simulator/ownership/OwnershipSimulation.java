@@ -11,6 +11,7 @@ import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ownership.Message;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulatedStore;
@@ -52,6 +53,13 @@ public final class OwnershipSimulation implements SimulationListener {
 	private boolean clocksJumped;
 
 	private long processCount;
+
+	/** The last certain delay, and the virtual time at which it was stated. */
+	private @Nullable KeyDelay delay;
+
+	private long delayAt;
+
+	private int earlyGrants;
 
 	private final Exceptions exceptions = new Exceptions();
 
@@ -126,6 +134,23 @@ public final class OwnershipSimulation implements SimulationListener {
 	public void releaseAll() {
 		this.processes.values().forEach((process) -> process.stopWork(() -> {
 		}));
+	}
+
+	void onDelay(@Nullable KeyDelay delay) {
+		if (delay != null && delay.certain() && !refuses(delay.left())) {
+			this.delay = delay;
+			this.delayAt = this.cluster.now();
+		}
+	}
+
+	/** Returns whether a node has stated that no key is granted within some ms. */
+	public boolean refuses(long millis) {
+		return this.delay != null && this.delay.outlasts(this.cluster.now() - this.delayAt + millis);
+	}
+
+	/** Returns how many grants have contradicted such a statement. */
+	public int earlyGrants() {
+		return this.earlyGrants;
 	}
 
 	boolean isSteady() {
@@ -219,6 +244,7 @@ public final class OwnershipSimulation implements SimulationListener {
 
 	/** Invariants 22 and 23: the work of other owners has ended, and tokens grow. */
 	void onGranted(SimulatedProcess process, String key, long token) {
+		this.earlyGrants += refuses(0) ? 1 : 0;
 		ClusterId clusterId = process.node().state().clusterId();
 		// only a witness with deputies records a bound for tokens
 		boolean bounded = process.node().settings().seedNodes().isEmpty() && this.processes.keySet()

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.ownership.AbandonedLease;
 import io.clusterboot.internal.ownership.ClaimKind;
 import io.clusterboot.internal.ownership.Coordinator;
 import io.clusterboot.internal.ownership.Message;
@@ -73,6 +74,9 @@ final class SimulatedProcess {
 		this.session = new Session(id, () -> startedAt, this::perform);
 		this.coordinator = new Coordinator(this::send, node::onTokensUsed);
 		node.setKeysFree(this.coordinator::areKeysFree);
+		AbandonedLease lease = new AbandonedLease();
+		node.onLeaseRead((reading) -> input(
+				() -> simulation.onDelay(lease.onReading(reading, node.state(), node.monotonicTime()))));
 		// half of the processes are told to leave by others, and notice it too late
 		node.setBeforeLeaving(random.nextBoolean() ? Runnable::run : this::stopWork);
 		OwnershipSimulation.SINGLETONS.forEach((key) -> claim(ClaimKind.SINGLETON, key));
@@ -199,6 +203,9 @@ final class SimulatedProcess {
 	private void tick() {
 		this.session.tick(this.node.monotonicTime());
 		this.coordinator.tick(this.node.monotonicTime());
+		if (this.simulation.isSteady() && leads()) {
+			this.simulation.onDelay(this.coordinator.delay(this.node.state(), this.node.monotonicTime()));
+		}
 	}
 
 	private void wake() {
