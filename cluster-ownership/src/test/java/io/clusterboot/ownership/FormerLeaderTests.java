@@ -35,6 +35,11 @@ class FormerLeaderTests {
 			assertThat(early).failsWithin(Duration.ofSeconds(20))
 				.withThrowableThat()
 				.withMessageContaining("the former leader's lease ends in");
+			TestNodes.await("both know of one candidate", () -> {
+				KeyDelay one = KeyDelay.of(first.cluster());
+				KeyDelay other = KeyDelay.of(second.cluster());
+				return one != null && other != null && one.source().equals(other.source());
+			});
 			assertRefused(first, "the former leader's lease ends in 4");
 			assertRefused(second, "the former leader's lease ends in 4");
 			this.left = Duration.ZERO;

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
@@ -381,8 +382,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		return this.authority.get().keyTerm();
 	}
 
-	/** Sets the listener for what this node reads at the witness. It must not block. */
-	public void onLeaseRead(Consumer<DeputyLeaseStore.Reading> listener) {
+	/**
+	 * Sets the listener for what this node reads at the witness, and for the ms that each
+	 * request took. It must not block.
+	 */
+	public void onLeaseRead(ObjLongConsumer<DeputyLeaseStore.Reading> listener) {
 		this.leases.onRead(listener);
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
@@ -38,7 +39,7 @@ final class Leases {
 
 	private volatile BooleanSupplier keysFree = () -> false;
 
-	private volatile Consumer<DeputyLeaseStore.Reading> readings = (reading) -> {
+	private volatile ObjLongConsumer<DeputyLeaseStore.Reading> readings = (reading, took) -> {
 	};
 
 	/** Completes with the answer to the last request that takes the lease. */
@@ -55,13 +56,14 @@ final class Leases {
 		this.keysFree = keysFree;
 	}
 
-	void onRead(Consumer<DeputyLeaseStore.Reading> readings) {
+	void onRead(ObjLongConsumer<DeputyLeaseStore.Reading> readings) {
 		this.readings = readings;
 	}
 
 	void ask(Output.LeaseRequest request) {
 		CompletableFuture<LeaseResult> answer = new CompletableFuture<>();
 		Thread thread = thread(() -> ask(request, answer), "cluster-lease-" + request.number());
+		long sentAt = System.nanoTime();
 		long timeout = request.timeout().toMillis();
 		CompletableFuture<?> answered = answer
 			.completeOnTimeout(new LeaseResult.Failed("no answer within " + timeout + " ms"), timeout,
@@ -70,7 +72,7 @@ final class Leases {
 				thread.interrupt();
 				this.answers.accept(new Input.LeaseAnswered(request, result));
 				if (result instanceof LeaseResult.Read read && read.reading() != null) {
-					this.readings.accept(read.reading());
+					this.readings.accept(read.reading(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentAt));
 				}
 			});
 		this.taking = (request instanceof Output.TakeLease) ? answered : this.taking;

@@ -25,7 +25,7 @@ public final class AbandonedLease {
 	private long readAt = Validity.NEVER;
 
 	/** Returns the wait that a reading shows; null if a leader may come earlier. */
-	public @Nullable KeyDelay onReading(Reading reading, ClusterState state, long now) {
+	public @Nullable KeyDelay onReading(Reading reading, long took, ClusterState state, long now) {
 		if (!reading.revision().equals(this.revision) || now - this.readAt > MAX_PAUSE_MS) {
 			this.revision = reading.revision();
 			this.unchangedSince = now;
@@ -39,7 +39,8 @@ public final class AbandonedLease {
 			.stream()
 			.map((member) -> member.id().toString())
 			.noneMatch((member) -> member.equals(reading.holder()) || reading.deputies().contains(member));
-		long left = reading.longLeft().toMillis();
+		// the reading may be as old as its request
+		long left = reading.longLeft().toMillis() - took;
 		return (silent && outside && !reading.holder().isEmpty() && state.leader() == null)
 				? new KeyDelay(state.self(), now, left, left + Lease.END, true) : null;
 	}

@@ -56,8 +56,8 @@ final class DelayNotices {
 		cluster.onLeaseRead(this::onReading);
 	}
 
-	private synchronized void onReading(Reading reading) {
-		KeyDelay delay = this.lease.onReading(reading, this.cluster.state(), this.cluster.now());
+	private synchronized void onReading(Reading reading, long took) {
+		KeyDelay delay = this.lease.onReading(reading, took, this.cluster.state(), this.cluster.now());
 		if (delay != null) {
 			this.unsent.set(delay);
 			this.alarm.setForNow();

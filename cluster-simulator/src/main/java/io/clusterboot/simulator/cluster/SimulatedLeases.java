@@ -46,11 +46,12 @@ final class SimulatedLeases {
 	/** Answers a request after a delay, unless the process has terminated. */
 	void ask(SimulatedNode node, Output.LeaseRequest request, SplittableRandom random) {
 		long process = node.process();
+		long sentAt = this.cluster.now();
 		Consumer<LeaseResult> answer = (result) -> {
 			if (node.process() == process) {
 				node.arrive(new Input.LeaseAnswered(request, result));
 				if (result instanceof LeaseResult.Read read && read.reading() != null) {
-					node.readings.accept(read.reading());
+					node.readings.accept(read.reading(), this.cluster.now() - sentAt);
 				}
 			}
 		};

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.DeputyLeaseStore;
@@ -60,7 +61,7 @@ public final class SimulatedNode {
 
 	private BooleanSupplier keysFree = () -> false;
 
-	Consumer<DeputyLeaseStore.Reading> readings = (reading) -> {
+	ObjLongConsumer<DeputyLeaseStore.Reading> readings = (reading, took) -> {
 	};
 
 	/** The releases that wait until the process has seen the end of its term. */
@@ -243,7 +244,7 @@ public final class SimulatedNode {
 	}
 
 	/** Sets the listener for what this node reads at the witness. */
-	public void onLeaseRead(Consumer<DeputyLeaseStore.Reading> readings) {
+	public void onLeaseRead(ObjLongConsumer<DeputyLeaseStore.Reading> readings) {
 		this.readings = readings;
 	}
 

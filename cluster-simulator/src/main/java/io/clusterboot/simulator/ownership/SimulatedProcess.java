@@ -75,8 +75,8 @@ final class SimulatedProcess {
 		this.coordinator = new Coordinator(this::send, node::onTokensUsed);
 		node.setKeysFree(this.coordinator::areKeysFree);
 		AbandonedLease lease = new AbandonedLease();
-		node.onLeaseRead((reading) -> input(
-				() -> simulation.onDelay(lease.onReading(reading, node.state(), node.monotonicTime()))));
+		node.onLeaseRead((reading, took) -> input(
+				() -> simulation.onDelay(lease.onReading(reading, took, node.state(), node.monotonicTime()))));
 		// half of the processes are told to leave by others, and notice it too late
 		node.setBeforeLeaving(random.nextBoolean() ? Runnable::run : this::stopWork);
 		OwnershipSimulation.SINGLETONS.forEach((key) -> claim(ClaimKind.SINGLETON, key));
