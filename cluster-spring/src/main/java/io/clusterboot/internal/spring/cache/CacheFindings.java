@@ -31,7 +31,7 @@ record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 		String causes = causes(this.beans.getBean(Cluster.class));
 		if (lagMs >= boundMs) {
 			return List.of(new Finding("clearing", lag + ", so it is cleared every " + boundMs + " ms. "
-					+ (causes.isEmpty() ? "A member is slow, or this one cannot connect to it" : causes)));
+					+ (causes.isEmpty() ? "Another node is slow, uncallable or outside the group" : causes)));
 		}
 		return List.of(causes.isEmpty() ? new Finding("coherent", lag) : new Finding("behind", lag + ". " + causes));
 	}
