@@ -26,10 +26,12 @@ class FormerLeaderTests {
 
 	private volatile Duration left = Duration.ofSeconds(47);
 
+	private volatile List<NodeAddress> addresses = List.of();
+
 	@Test
 	void eachMemberRefusesOnlyTheAttemptsThatCannotSucceed() {
-		try (ClusterNode first = start(List.of());
-				ClusterNode second = start(List.of(first.cluster().self().address()))) {
+		try (ClusterNode first = start(); ClusterNode second = start()) {
+			this.addresses = List.of(first.cluster().self().address(), second.cluster().self().address());
 			CompletableFuture<?> patient = second.locks().acquireAsync("patient", Duration.ofMinutes(2));
 			CompletableFuture<?> early = second.locks().acquireAsync("early", Duration.ofSeconds(40));
 			assertThat(early).failsWithin(Duration.ofSeconds(20))
@@ -58,14 +60,15 @@ class FormerLeaderTests {
 				Duration.ofSeconds(2));
 	}
 
-	private ClusterNode start(List<NodeAddress> others) {
+	private ClusterNode start() {
 		return ClusterNode
 			.builder(ClusterSettings.builder()
 				.name("crashed")
 				.address(new NodeAddress("127.0.0.1", 0))
-				.contactPoints(List.of(() -> others))
+				.contactPoints(List.of(() -> this.addresses))
 				.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build())
 				.shutdownTimeout(Duration.ZERO)
+				.formationTimeout(Duration.ofSeconds(1))
 				.build())
 			.leaseStore(new TakenStore())
 			.start();
