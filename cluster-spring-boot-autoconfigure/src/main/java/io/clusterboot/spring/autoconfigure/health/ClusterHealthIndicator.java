@@ -8,6 +8,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.KeyWait;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
@@ -59,9 +60,13 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 			builder.outOfService();
 		}
 		builder.withDetail("problems", problems);
+		KeyDelay delay = KeyDelay.of(this.cluster);
 		builder.withDetail("primary", state.isPrimary());
 		if (member && objection.isPresent()) {
 			builder.withDetail("reason", objection.get());
+		}
+		else if (delay != null) {
+			builder.withDetail("reason", "Jobs and locks wait: " + delay.describe());
 		}
 		else if (!member || !state.isPrimary()) {
 			builder.withDetail("reason", member ? reasonNotPrimary(state.group()) : reasonOutOfService(status, state));

@@ -17,7 +17,7 @@ import io.clusterboot.ownership.KeyOwner;
  */
 final class Singleton implements KeyOwner {
 
-	private static final String LEASE_EXPIRED = "the lease of its member has expired";
+	private static final String LEASE_EXPIRED = "the lease of its member has expired or was ended by the command down";
 
 	private static final String TIMED_OUT = "its application stops, and clusterboot.shutdown-timeout has passed";
 
