@@ -1,15 +1,18 @@
 package io.clusterboot.internal.assembly;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.ownership.OwnershipReadiness;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.messaging.MessageObserver;
@@ -74,6 +77,11 @@ public final class OwnershipServices implements AutoCloseable {
 
 	public DefaultOwnership ownership() {
 		return this.ownership;
+	}
+
+	/** Begins to find out when locks and entities work. Call it before the node joins. */
+	public OwnershipReadiness createReadiness(List<NodeAddress> seedNodes) {
+		return new OwnershipReadiness(this.runtime, seedNodes, this.cluster::now);
 	}
 
 	public DefaultClusterLocks locks() {

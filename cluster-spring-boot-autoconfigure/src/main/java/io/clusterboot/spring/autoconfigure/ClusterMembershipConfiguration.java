@@ -7,9 +7,11 @@ import java.util.function.IntConsumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -33,8 +35,10 @@ import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -50,6 +54,7 @@ import org.springframework.core.env.Environment;
  * leaves in the same way.
  */
 @Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ClusterReadinessProperties.class)
 class ClusterMembershipConfiguration {
 
 	@Bean
@@ -126,6 +131,21 @@ class ClusterMembershipConfiguration {
 		ReadinessGate gate = new ReadinessGate();
 		gate.add(() -> SplitWatch.of(cluster.getObject()).notReadyBecause());
 		return gate;
+	}
+
+	/** Has no condition, which an AOT build would evaluate too early. */
+	@Bean
+	SmartInitializingSingleton clusterOwnershipReadiness(ClusterReadinessProperties properties,
+			ObjectProvider<ReadinessGate> gate, ObjectProvider<OwnershipServices> services, ClusterSettings settings) {
+		return () -> {
+			if (properties.ownership()) {
+				if (gate.getIfAvailable() == null || services.getIfAvailable() == null) {
+					throw new InvalidSettingException("clusterboot.readiness.ownership",
+							"it has no effect without messaging, or with an ApplicationAvailability bean of the application");
+				}
+				gate.getObject().add(services.getObject().createReadiness(settings.seedNodes())::objection);
+			}
+		};
 	}
 
 	@Bean

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
+import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
@@ -153,8 +154,8 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private record OtherProperties(boolean standby, ClusterMessagingProperties messaging, Switch discovery,
 			Switch integration, Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
 			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterCacheProperties cache,
-			ClusterWebSocketProperties websocket, ClusterEntityProperties entities,
-			ClusterWatchdogProperties watchdog) {
+			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
+			ClusterReadinessProperties readiness) {
 
 		private record Switch(boolean enabled) {
 

@@ -14,12 +14,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.health.ClusterHealthIndicator;
 import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
@@ -37,6 +40,9 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -107,6 +113,30 @@ class ClusterLocksAutoConfigurationTests {
 				"--spring.main.lazy-initialization=true");
 		waits.add(awaitsFirstLeader(member));
 		assertThat(waits).containsExactly(true, false);
+	}
+
+	@Test
+	void onRequestAnApplicationBecomesReadyOnlyWhenItGetsLocks() throws IOException {
+		int port = freePort();
+		String seeds = "--clusterboot.seed-nodes=127.0.0.1:" + port;
+		ApplicationAvailability member = start(NOTHING, NOTHING, "--clusterboot.port=0", seeds,
+				"--clusterboot.readiness.ownership=true", "--spring.main.lazy-initialization=true")
+			.getBean(ApplicationAvailability.class);
+		assertThat(member.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+		ClusterRuntime seed = start(NOTHING, NOTHING, "--clusterboot.port=" + port, seeds)
+			.getBean(ClusterRuntime.class);
+		await().until(() -> member.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+		seed.setKeyDelay(new KeyDelay(seed.state().leader(), seed.now(), 0, 7000, true));
+		assertThat(new ClusterHealthIndicator(seed).health().getDetails().get("reason")).asString()
+			.startsWith("Jobs and locks wait: the leases of former owners end in");
+	}
+
+	@Test
+	void thatReadinessFailsTheStartIfItCannotTakeEffect() {
+		new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withBean(ApplicationAvailabilityBean.class)
+			.withPropertyValues("clusterboot.port=0", "clusterboot.readiness.ownership=true")
+			.run((context) -> assertThat(context).getFailure().isInstanceOf(InvalidSettingException.class));
 	}
 
 	@Test
