@@ -54,8 +54,6 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 
 	private final AtomicBoolean warnedOfUnreadableRow = new AtomicBoolean();
 
-	private final AtomicBoolean warnedOfRival = new AtomicBoolean();
-
 	private @Nullable Registration registration;
 
 	private List<Entry> entries = List.of();
@@ -131,7 +129,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 		this.renewalDue = false;
 		this.renewedAt = now;
 		if (this.registration == null) {
-			this.registration = new Registration(cluster, self, now);
+			this.registration = new Registration(cluster, self);
 		}
 		if (this.availableSince == null) {
 			this.availableSince = this.nanoTime.getAsLong();
@@ -185,13 +183,6 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 							row.address(), row.format(), NodeTable.FORMAT);
 				}
 			}
-			else if (address.equals(own.address())) {
-				if (isOfRival(row, own) && !this.warnedOfRival.getAndSet(true)) {
-					Loggers.NETWORK.warn("Another running node has the address of this node in clusterboot_node: {}. "
-							+ "They cannot reach each other. Set clusterboot.host and clusterboot.port "
-							+ "to the address at which other machines reach each node", address);
-				}
-			}
 			else if (!row.left().isNegative() || (expired < EXPIRED_CONTACT_POINTS && !addresses.contains(address))) {
 				addresses.add(address);
 				expired += row.left().isNegative() ? 1 : 0;
@@ -212,12 +203,6 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 		catch (InvalidAddressException ex) {
 			return null;
 		}
-	}
-
-	/** The last write of a predecessor may arrive shortly after this node has started. */
-	private boolean isOfRival(Row row, Registration own) {
-		Duration age = VALIDITY.minus(row.left());
-		return !this.id.equals(row.id()) && age.plus(RENEWAL).compareTo(since(own.startedAt())) < 0;
 	}
 
 	@Override
@@ -279,7 +264,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	private record Failure(IllegalStateException exception, long at, Duration pause) {
 	}
 
-	private record Registration(String cluster, NodeAddress address, long startedAt) {
+	private record Registration(String cluster, NodeAddress address) {
 	}
 
 }

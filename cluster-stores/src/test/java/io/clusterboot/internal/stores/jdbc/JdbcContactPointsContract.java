@@ -118,7 +118,7 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	}
 
 	@Test
-	void aLateRenewalAndDeleteOfAPredecessorLeaveTheRowOfItsSuccessor(CapturedOutput output) {
+	void aLateRenewalAndDeleteOfAPredecessorLeaveTheRowOfItsSuccessor() {
 		JdbcContactPoints predecessor = start(AT_A);
 		pass(RENEWAL);
 		JdbcContactPoints successor = start(AT_A);
@@ -130,18 +130,19 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 		assertThat(rows()).containsExactly(AT_A.toString());
 		successor.deregister();
 		assertThat(rows()).isEmpty();
-		assertThat(output).doesNotContain("Another running node");
 	}
 
 	@Test
-	void warnsOfARunningNodeWithTheSameAddress(CapturedOutput output) {
+	void showsTheRowsOfOtherProcessesAlsoAtItsOwnAddress() {
 		JdbcContactPoints one = start(AT_A);
 		JdbcContactPoints other = start(AT_A);
 		pass(RENEWAL.multipliedBy(2));
 		other.register("shop", AT_A);
 		one.findContactPoints();
-		one.findContactPoints();
-		assertThat(output).containsOnlyOnce("Another running node has the address of this node");
+		assertThat(one.entries()).singleElement()
+			.matches((entry) -> entry.id().equals(other.id()) && entry.valid() && entry.age().compareTo(RENEWAL) < 0);
+		assertThat(one.contains("shop", other.id())).isTrue();
+		assertThat(one.contains("other", other.id())).isFalse();
 	}
 
 	@Test
