@@ -38,9 +38,6 @@ final class ContactPointLookup {
 
 	private static final long INTERVAL_MS = 1000;
 
-	/** Limits the lookups of a large cluster to fifty a second. */
-	private static final long INTERVAL_PER_MEMBER_MS = 20;
-
 	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
@@ -143,13 +140,13 @@ final class ContactPointLookup {
 		if (this.database != null) {
 			register(this.database, cluster, self, problems);
 		}
-		if (this.witness != null && this.registered && !state.isPrimary()) {
+		if (this.witness != null && problems.isEmpty() && !state.isPrimary()) {
 			readLease(this.witness, cluster);
 		}
 		// Measured on the clock, because a registry that is away may block each tick.
 		long now = this.clock.getAsLong();
-		long interval = Math.max(this.split.lookupIntervalMs(), INTERVAL_PER_MEMBER_MS * state.members().size());
-		if (!member || now - this.lookedUpAt >= interval) {
+
+		if (!member || now - this.lookedUpAt >= this.split.lookupIntervalMs()) {
 			this.lookedUpAt = now;
 			this.inputs.accept(new Input.ContactPointsFound(lookUp(state, problems), problems));
 		}
@@ -222,7 +219,8 @@ final class ContactPointLookup {
 				problems.add(problem(provider, ex));
 			}
 		}
-		this.split.onLookup(this.listed.values().stream().flatMap(Collection::stream).toList(), rows, this.lookedUpAt);
+		this.split.onLookup(this.listed.values().stream().flatMap(Collection::stream).toList(), rows, this.lookedUpAt,
+				problems.isEmpty());
 		if (state.isPrimary() && !state.self().equals(state.leader())) {
 			// It suffices that the leader checks the other addresses of members again.
 			addresses.removeIf(this.split::isInside);

@@ -276,9 +276,16 @@ final class DatabaseGate {
 	 */
 	synchronized void onEntries(List<Entry> entries, List<Member> members) {
 		this.proof.onEntries(entries);
+		// Only a row leads to this cluster, so a member of an older version must have
+		// one.
+		boolean onlyRows = this.settings.seedNodes().isEmpty()
+				&& this.settings.contactPoints().equals(Collections.singletonList(this.database));
 		for (Member member : members) {
 			String id = member.metadata().get(FLAG);
-			if (id != null && !this.proof.hasFound(id) && member.reachable() && member.status() == MemberStatus.UP) {
+			boolean missing = (id != null) ? !this.proof.hasFound(id)
+					: onlyRows && !this.proof.hadRow(member.address()) && !member.address().equals(self())
+							&& !this.state.get().group().wanted().containsKey(member.address());
+			if (missing && member.reachable() && member.status() == MemberStatus.UP) {
 				onForeign(member.address());
 			}
 		}

@@ -73,6 +73,10 @@ final class DatabaseProof {
 		this.found.merge(id, exists, Boolean::logicalOr);
 	}
 
+	boolean hadRow(NodeAddress address) {
+		return this.writers.containsKey(address);
+	}
+
 	boolean hasFound(String id) {
 		return this.found.getOrDefault(id, false);
 	}

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * split. A node counts for the caches as soon as it <em>may</em> run. It causes an alarm
  * only when a start or a stop no longer explains it.
  * <p>
- * A row is the best evidence, and counts until it expires. A listed address counts while
- * it is silent. Nothing tells a crash from a cut for any other node, so that counts for a
- * limited time. Times are monotonic ms. Not thread-safe.
+ * A row is the best evidence, and counts until it expires. Nothing tells a crash from a
+ * cut for any other node, so that counts for a limited time. Times are monotonic ms. Not
+ * thread-safe.
  */
 final class Outsiders {
 
@@ -41,6 +41,9 @@ final class Outsiders {
 
 	/** How long a node counts without a sign of life. */
 	static final long DOUBT_MS = 300_000;
+
+	/** The same for a listed address that is silent, as sources drop lost machines. */
+	static final long LISTED_DOUBT_MS = 3_600_000;
 
 	/** Less than the time between two renewals of a row. */
 	private static final long SIGNS_SPAN_MS = 8000;
@@ -131,7 +134,9 @@ final class Outsiders {
 			case REFUSED, RESET, CLOSED, PROTOCOL -> Answer.REFUSES;
 		};
 		if (node.answer == Answer.DISTRUSTS && node.rowId == null) {
-			node.origin = Origin.NEW;
+			if (node.origin == Origin.EXCUSED) {
+				node.restart(Origin.NEW, now);
+			}
 			node.onSign(now);
 		}
 	}
@@ -179,9 +184,13 @@ final class Outsiders {
 	}
 
 	private Verdict judge(NodeAddress address, Outsider node, boolean named, boolean listed, long now) {
-		boolean recent = now - Math.max(node.since, node.lastSign) < DOUBT_MS;
+		boolean silent = node.answer == Answer.SILENT;
+		boolean recent = now - Math.max(node.since, node.lastSign) < ((listed && silent && !this.readable)
+				? LISTED_DOUBT_MS : DOUBT_MS);
 		if (node.origin == Origin.EXCUSED) {
-			return Verdict.ENDED;
+			// Its successor may have started behind a closed port.
+			return (named && silent && recent && node.rowId == null && now - node.since > MERGE_MS) ? Verdict.POSSIBLE
+					: Verdict.ENDED;
 		}
 		if (!named) {
 			// A former member for which there is no source.
@@ -189,15 +198,15 @@ final class Outsiders {
 					: Verdict.ENDED;
 		}
 		boolean byRow = node.rowId != null && this.readable;
-		boolean runs = byRow
-				? this.rows.containsKey(address) || (now - node.lastSign < MERGE_MS && node.answer == Answer.RUNNING)
-				: (recent || (listed && node.answer == Answer.SILENT)) && !(node.answer == Answer.REFUSES
-						&& address.isLoopback() && !address.equals(this.leaseHolder));
+		boolean runs = byRow ? this.rows
+			.containsKey(address) || (now - node.lastSign < MERGE_MS && node.answer == Answer.RUNNING) : recent
+					&& !(node.answer == Answer.REFUSES && address.isLoopback() && !address.equals(this.leaseHolder));
 		if (!runs) {
 			return Verdict.ENDED;
 		}
 		boolean proven = node.lastSign > node.since && node.lastSign - node.firstSign >= SIGNS_SPAN_MS;
-		boolean overdue = node.verdict != Verdict.ENDED && now - node.outsideSince >= START_MS;
+		boolean overdue = node.verdict != Verdict.ENDED
+				&& now - Math.max(node.outsideSince, node.excusedUntil) >= START_MS;
 		return (overdue || (now - node.since >= MERGE_MS && (proven || (node.origin == Origin.LOST && !byRow))))
 				? Verdict.SPLIT : Verdict.POSSIBLE;
 	}
@@ -237,15 +246,19 @@ final class Outsiders {
 	/** Describes the nodes that seem to run, and that a new node has to meet. */
 	List<String> unmet(long now) {
 		return describe((address, node) -> {
-			Entry row = this.rows.get(address);
-			boolean writes = address.equals(this.leaseHolder) || (row != null && row.age().toMillis() < RENEWED_MS);
+			boolean writes = address.equals(this.leaseHolder) || renewsRow(address);
 			return node.verdict != Verdict.ENDED && switch (node.answer) {
 				case STARTING -> false;
-				case DISTRUSTS -> writes || row == null;
+				case DISTRUSTS -> writes || !this.rows.containsKey(address);
 				case NONE -> writes || now - node.since < Bootstrap.CALL_TIMEOUT_MS;
 				case RUNNING, SILENT, REFUSES -> writes;
 			};
 		});
+	}
+
+	boolean renewsRow(NodeAddress address) {
+		Entry row = this.rows.get(address);
+		return row != null && row.age().toMillis() < RENEWED_MS;
 	}
 
 	private List<String> describe(BiPredicate<NodeAddress, Outsider> filter) {
@@ -291,6 +304,8 @@ final class Outsiders {
 
 		private long outsideSince;
 
+		private long excusedUntil = Validity.NEVER;
+
 		private long firstSign = Long.MAX_VALUE;
 
 		private long lastSign = Validity.NEVER;
@@ -311,6 +326,7 @@ final class Outsiders {
 		}
 
 		void restart(Origin origin, long now) {
+			this.excusedUntil = (this.origin == Origin.EXCUSED) ? now : this.excusedUntil;
 			this.origin = origin;
 			this.since = now;
 			this.firstSign = Long.MAX_VALUE;

@@ -33,8 +33,11 @@ public final class SplitWatch {
 	/** A holder renews its lease at least twice in this time. */
 	private static final long LEASE_SILENCE_MS = 5000;
 
-	/** How long the readiness waits for the first lookup. */
-	private static final long FIRST_LOOKUP_MS = 5000;
+	/** How long the readiness waits for the first lookup that succeeds. */
+	private static final long FIRST_LOOKUP_MS = 10_000;
+
+	/** Limits the lookups of a large cluster to fifty a second. */
+	private static final long INTERVAL_PER_MEMBER_MS = 20;
 
 	private static final long LOOKUP_INTERVAL_MS = 5000;
 
@@ -42,6 +45,8 @@ public final class SplitWatch {
 	private static final long LOOKUP_MS = 500;
 
 	private static final long REPORT_PAUSE_MS = 60_000;
+
+	private static final String SHARED = " is the address of this node and of another one";
 
 	private static final int MAX_NAMED = 5;
 
@@ -67,6 +72,8 @@ public final class SplitWatch {
 	private @Nullable Entry rival;
 
 	private long rivalLosses;
+
+	private long lastView;
 
 	private @Nullable String leaseRevision;
 
@@ -101,7 +108,8 @@ public final class SplitWatch {
 				|| removal.previousStatus() == MemberStatus.EXITING)) {
 			this.outsiders.onLeft(removal.member().address(), this.clock.getAsLong());
 		}
-		if (!(event instanceof LoadChangedEvent)) {
+		if (!(event instanceof LoadChangedEvent) && event.state().view() != this.lastView) {
+			this.lastView = event.state().view();
 			update();
 		}
 	}
@@ -118,8 +126,9 @@ public final class SplitWatch {
 	 * Takes the result of a lookup.
 	 * @param rows those of the other processes; null if they cannot be read
 	 */
-	synchronized void onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt) {
-		this.lookedUp = true;
+	synchronized void onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt,
+			boolean complete) {
+		this.lookedUp |= complete;
 		this.outsiders.onListed(listed);
 		if (rows == null) {
 			this.outsiders.onRowsUnreadable();
@@ -165,7 +174,7 @@ public final class SplitWatch {
 	}
 
 	synchronized long lookupIntervalMs() {
-		return this.lookupIntervalMs;
+		return Math.max(this.lookupIntervalMs, INTERVAL_PER_MEMBER_MS * this.state.get().members().size());
 	}
 
 	/** Makes the node look up contact points often enough for a bound of staleness. */
@@ -177,7 +186,7 @@ public final class SplitWatch {
 	public synchronized Duration outsiderAge() {
 		long now = update();
 		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now);
-		return Duration.ofMillis(now - asOf + (this.looksUp ? this.lookupIntervalMs + LOOKUP_MS : 0));
+		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
 	}
 
 	/** Returns a number that rises when a node has ended outside this group. */
@@ -194,7 +203,11 @@ public final class SplitWatch {
 		if (this.looksUp && !this.lookedUp && now - this.startedAt < FIRST_LOOKUP_MS) {
 			return Optional.of("The lookup of contact points has not finished");
 		}
-		List<String> unmet = this.outsiders.unmet(now);
+		List<String> unmet = new ArrayList<>(this.outsiders.unmet(now));
+		NodeAddress self = this.state.get().self().address();
+		if (this.outsiders.renewsRow(self)) {
+			unmet.add(self + SHARED);
+		}
 		return unmet.isEmpty() ? Optional.empty()
 				: Optional.of("This node is not ready until it has joined the running nodes: " + enumerate(unmet));
 	}
@@ -208,7 +221,7 @@ public final class SplitWatch {
 	private Optional<String> describe() {
 		List<String> nodes = new ArrayList<>(this.outsiders.split());
 		if (this.rival != null) {
-			nodes.add(this.rival.address() + " is the address of this node and of another one");
+			nodes.add(this.rival.address() + SHARED);
 		}
 		return nodes.isEmpty() ? Optional.empty() : Optional.of("The cluster is split: " + enumerate(nodes)
 				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret");

@@ -15,6 +15,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Rejection;
@@ -24,6 +25,7 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.settings.QuorumSettings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -119,6 +121,20 @@ class DatabaseGateTests {
 			assertThat(((Input.CallAnswered) this.production.call(released)).response())
 				.isInstanceOf((version == 8) ? Response.Starting.class : Response.Rejected.class);
 		}
+	}
+
+	@Test
+	void aMemberOfTheReleaseWithoutARowIsAProblemIfOnlyRowsLeadToTheCluster() {
+		Table table = new Table("own", this.rows);
+		ClusterSettings settings = ClusterSettings.builder()
+			.contactPoints(List.of(table))
+			.quorum(QuorumSettings.builder().mode(QuorumMode.WITNESS).build())
+			.build();
+		DatabaseGate gate = new DatabaseGate(settings, table, () -> this.production.state, () -> 0, null, null, null);
+		Member with = Member.builder(new NodeId(new NodeAddress("with", 1), 1)).build();
+		Member without = Member.builder(new NodeId(new NodeAddress("without", 1), 1)).build();
+		gate.onEntries(List.of(new Entry("r", with.address(), 1, Duration.ZERO, true)), List.of(with, without));
+		assertThat(gate.problems().toString()).contains("another database: without:1.");
 	}
 
 	private Set<String> copy() {

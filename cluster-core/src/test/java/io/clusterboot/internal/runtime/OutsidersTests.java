@@ -133,9 +133,14 @@ class OutsidersTests {
 		pass(TOGETHER, 0);
 		this.outsiders.onLeft(OTHER, this.now);
 		fail(Disconnect.UNREACHABLE);
-		pass(VOTER_MISSING, Outsiders.START_MS);
+		pass(VOTER_MISSING, Outsiders.MERGE_MS);
 		assertWhole();
+		pass(VOTER_MISSING, 1);
+		pass(VOTER_MISSING, Outsiders.START_MS);
+		assertDoubt();
 		fail(Disconnect.OTHER_SECRET);
+		pass(VOTER_MISSING, 0);
+		assertDoubt();
 		pass(VOTER_MISSING, Outsiders.MERGE_MS);
 		fail(Disconnect.OTHER_SECRET);
 		pass(VOTER_MISSING, 0);
@@ -144,15 +149,14 @@ class OutsidersTests {
 	}
 
 	@Test
-	void aListedPodHasTimeToStartAndCountsWhileItIsSilent() {
+	void aListedPodHasTimeToStartAndCountsForAnHourIfItIsSilent() {
 		this.outsiders.onListed(List.of(OTHER));
 		fail(Disconnect.UNREACHABLE);
 		pass(ALONE, Outsiders.START_MS - 1);
 		assertDoubt();
 		pass(ALONE, 10 * Outsiders.DOUBT_MS);
 		assertThat(this.outsiders.split()).hasSize(1);
-		fail(Disconnect.REFUSED);
-		pass(ALONE, 0);
+		pass(ALONE, 2 * Outsiders.DOUBT_MS);
 		assertWhole();
 	}
 

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -126,7 +127,7 @@ class ClusterMembershipConfiguration {
 
 	/** Does not depend on the cluster, because listeners are created early. */
 	@Bean
-	@ConditionalOnMissingBean(ApplicationAvailability.class)
+	@ConditionalOnMissingBean(value = ApplicationAvailability.class, search = SearchStrategy.CURRENT)
 	ReadinessGate applicationAvailability(ObjectProvider<Cluster> cluster) {
 		ReadinessGate gate = new ReadinessGate();
 		gate.add(() -> SplitWatch.of(cluster.getObject()).notReadyBecause());

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 import javax.sql.DataSource;
@@ -16,14 +17,20 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
+import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.runtime.SplitWatch;
+import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,12 +46,18 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -111,6 +124,70 @@ class ContactPointsInDatabaseTests {
 			});
 		});
 		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void aNewNodeIsNotReadyWhileARowOutsideIsRenewed() {
+		this.withDatabase.run((context) -> assertThat(tables()).contains("CLUSTERBOOT_NODE"));
+		this.runner.withBean(DataSource.class, () -> this.database)
+			.withPropertyValues("clusterboot.name=shop", "clusterboot.formation-timeout=1m")
+			.withInitializer((context) -> insertRowOutside())
+			.run((context) -> {
+				ReadinessGate availability = context.getBean(ReadinessGate.class);
+				AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+				await().untilAsserted(
+						() -> assertThat(availability.objection().orElse("")).contains("127.0.0.1:1 does not answer"));
+				assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+				this.jdbc.update("DELETE FROM clusterboot_node WHERE node_id = 'outside'");
+				await().until(() -> availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+				availability.add(() -> Optional.of("too late"));
+				assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+			});
+	}
+
+	@Test
+	@Tag("slow")
+	void cachesAreClearedAfterANodeHasEndedOutsideBetweenTwoReads() {
+		this.runner.withBean(DataSource.class, () -> this.database)
+			.withConfiguration(AutoConfigurations.of(ClusterMessagingAutoConfiguration.class,
+					ClusterTopicsAutoConfiguration.class, ClusterCacheAutoConfiguration.class))
+			.withBean(CacheManager.class, ConcurrentMapCacheManager::new)
+			.withUserConfiguration(Caching.class)
+			.withPropertyValues("clusterboot.name=shop", "clusterboot.cache.names=prices",
+					"clusterboot.cache.max-staleness=3s")
+			.run((context) -> {
+				await().atMost(TIMEOUT).until(context.getBean(Cluster.class)::isLeader);
+				Cache cache = context.getBean(CacheManager.class).getCache("prices");
+				assertThat(cache.get("tea", () -> "old")).isEqualTo("old");
+				insertRowOutside();
+				SplitWatch split = SplitWatch.of(context.getBean(Cluster.class));
+				await().until(() -> split.outsiderAge().toSeconds() >= 2);
+				this.jdbc.update("DELETE FROM clusterboot_node WHERE node_id = 'outside'");
+				await().until(() -> split.losses() == 1);
+				await().until(() -> cache.get("tea") == null);
+			});
+	}
+
+	@Test
+	void aNodeWhoseWitnessIsAnotherDatabaseDoesNotJoinItsSeedNode() {
+		ApplicationContextRunner node = this.runner.withPropertyValues("clusterboot.contact-points.jdbc=false",
+				"clusterboot.quorum.mode=witness");
+		this.runner.withBean(DataSource.class, () -> this.database)
+			.run((seed) -> node
+				.withBean(DataSource.class,
+						() -> new DriverManagerDataSource(this.url + "-other;DB_CLOSE_DELAY=-1", "sa", ""))
+				.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:1," + address(seed))
+				.run((other) -> {
+					await().untilAsserted(() -> assertThat(List.of(seed, other))
+						.allSatisfy((side) -> assertThat(Problems.of(side.getBean(Cluster.class)).current().toString())
+							.contains("uses another database")));
+					assertThat(other.getBean(Cluster.class).state().members()).isEmpty();
+				}));
+	}
+
+	private void insertRowOutside() {
+		this.jdbc.update("INSERT INTO clusterboot_node VALUES ('shop', 'outside', 1, '127.0.0.1:1', ?)",
+				(System.currentTimeMillis() + 30_000) * 1000);
 	}
 
 	@Test
@@ -293,6 +370,12 @@ class ContactPointsInDatabaseTests {
 	private List<String> tables() {
 		return this.jdbc.queryForList("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'",
 				String.class);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableCaching
+	static class Caching {
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
