@@ -129,9 +129,10 @@ final class Outsiders {
 		Outsider node = track(resolve(address), now);
 		node.detail = "does not answer (" + detail + ")";
 		node.answer = switch (reason) {
-			case OTHER_SECRET, SECURITY -> Answer.DISTRUSTS;
+			case OTHER_SECRET -> Answer.DISTRUSTS;
 			case UNREACHABLE -> Answer.SILENT;
-			case REFUSED, RESET, CLOSED, PROTOCOL -> Answer.REFUSES;
+			// These may come from a sidecar in front of a process that does not run.
+			case REFUSED, RESET, CLOSED, PROTOCOL, SECURITY -> Answer.REFUSES;
 		};
 		if (node.answer == Answer.DISTRUSTS && node.rowId == null) {
 			if (node.origin == Origin.EXCUSED) {

@@ -214,7 +214,10 @@ public final class SplitWatch {
 
 	synchronized List<Problem> problems() {
 		update();
-		return this.running ? describe().map((text) -> new Problem(Problem.Type.SPLIT, text)).stream().toList()
+		return this.running
+				? describe().map((nodes) -> new Problem(Problem.Type.SPLIT, "The cluster is split: " + nodes))
+					.stream()
+					.toList()
 				: List.of();
 	}
 
@@ -223,7 +226,7 @@ public final class SplitWatch {
 		if (this.rival != null) {
 			nodes.add(this.rival.address() + SHARED);
 		}
-		return nodes.isEmpty() ? Optional.empty() : Optional.of("The cluster is split: " + enumerate(nodes)
+		return nodes.isEmpty() ? Optional.empty() : Optional.of(enumerate(nodes)
 				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret");
 	}
 
@@ -247,7 +250,7 @@ public final class SplitWatch {
 		Optional<String> split = describe();
 		if (split.isPresent() && now - this.reportedAt >= REPORT_PAUSE_MS) {
 			this.reportedAt = now;
-			Loggers.MEMBERSHIP.warn("{}", split.get());
+			Loggers.MEMBERSHIP.warn("The cluster is split: {}", split.get());
 		}
 		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
 			this.reportedAt = Validity.NEVER;

@@ -57,7 +57,9 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 		if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
 			boolean otherSecret = TlsFailures.showsOtherSecret(status.getCause(), this.connection.usesSecret());
-			fail(otherSecret ? Disconnect.OTHER_SECRET : failure.reason(), failure.detail());
+			// The text of gRPC for a timeout lists its internals, and differs each time.
+			fail(otherSecret ? Disconnect.OTHER_SECRET : failure.reason(),
+					(status.getCode() == Status.Code.DEADLINE_EXCEEDED) ? "timed out" : failure.detail());
 		}
 		else if (this.response == null) {
 			fail(Disconnect.PROTOCOL, "a response without content");
