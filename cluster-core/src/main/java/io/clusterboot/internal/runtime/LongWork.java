@@ -38,12 +38,11 @@ final class LongWork {
 	/** Returns the problems of the work that runs at a time in ns, the worst first. */
 	List<Problem> check(List<WatchedWork> running, WatchdogSettings settings, long now) {
 		// a lock may be held for as long as the job around it usually runs
-		Set<Thread> excused = new HashSet<>();
+		Set<@Nullable Thread> excused = new HashSet<>();
 		for (WatchedWork work : running) {
-			Thread thread = work.thread();
-			if (thread != null && exceeds(work, settings.warnAfter()) && work.excusesLocks()
+			if (work.excusesLocks() && exceeds(work, settings.warnAfter())
 					&& !exceeds(work, work.slowAfter(settings))) {
-				excused.add(thread);
+				excused.add(work.thread());
 			}
 		}
 		Map<WatchedWork, Finding> found = new HashMap<>();

@@ -44,6 +44,9 @@ public final class Watchdog implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	/** The clock of the grace period, which stands still in a pause of the process. */
+	private long checks;
+
 	/**
 	 * Returns the watchdog of a node; one that never runs for another kind of cluster.
 	 */
@@ -106,7 +109,7 @@ public final class Watchdog implements AutoCloseable {
 			if (!last) {
 				this.workProblems = this.longWork.check(
 						this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList(), this.settings,
-						System.nanoTime());
+						this.checks++ * INTERVAL_NANOS);
 			}
 		}
 		finally {

@@ -3,6 +3,9 @@ package io.clusterboot.internal.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,25 @@ class LongWorkTests {
 		assertThat(problems).hasSize(11);
 		assertThat(problems.get(0).message()).startsWith("Work is stuck: lock 777");
 		assertThat(problems.get(10).message()).contains("24990 more");
+	}
+
+	@Test
+	void aPauseOfTheProcessDoesNotUseUpTheGracePeriod() throws InterruptedException {
+		Work work = new Work("job", 60, null);
+		work.lost = true;
+		BlockingQueue<List<Problem>> checks = new LinkedBlockingQueue<>();
+		try (Watchdog watchdog = new Watchdog()) {
+			watchdog.watchWork(this.running::stream);
+			watchdog.configure(new WatchdogSettings(Duration.ofMinutes(1), null, null, null, Duration.ofMillis(300)),
+					(problems) -> {
+						checks.add(problems);
+						LockSupport.parkNanos(100_000_000);
+					});
+			watchdog.start();
+			assertThat(checks.take()).isEmpty();
+			assertThat(checks.take()).isEmpty();
+			assertThat(checks.take()).extracting(Problem::type).containsExactly(Problem.Type.STUCK_WORK);
+		}
 	}
 
 	private List<Problem> at(long seconds) {
