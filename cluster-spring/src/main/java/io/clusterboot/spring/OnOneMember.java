@@ -50,7 +50,8 @@ public @interface OnOneMember {
 
 	/**
 	 * The time after which a scheduled run is interrupted, such as {@code 2h}. Until then
-	 * it is not reported as slow. It may contain placeholders.
+	 * it is not reported as slow. Reactive work is not cancelled. It may contain
+	 * placeholders.
 	 * @return the time; by default {@code clusterboot.watchdog.max-run-time}
 	 */
 	String maxRunTime() default "";

@@ -123,7 +123,7 @@ public final class LockClaim implements ClaimListener {
 				case UNPROVEN -> LockRefusal.UNPROVEN;
 			};
 		}
-		if (this.runtime.isDowned(ClaimKind.LOCK, this.name.text())) {
+		if (isDowned()) {
 			return LockRefusal.DOWNED;
 		}
 		// without a lease, the answer of the leader is outdated
@@ -218,6 +218,10 @@ public final class LockClaim implements ClaimListener {
 			interruptWork();
 		}
 		this.onChange.run();
+	}
+
+	boolean isDowned() {
+		return this.runtime.isDowned(ClaimKind.LOCK, this.name.text());
 	}
 
 	boolean mustEnd() {

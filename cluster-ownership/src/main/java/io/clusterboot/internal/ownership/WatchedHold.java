@@ -73,10 +73,10 @@ public final class WatchedHold implements WatchedWork {
 		return (this.longestTime != null) ? this.longestTime : settings.maxHoldTime();
 	}
 
-	/** Without a live thread, an open handle does not show that work continues. */
+	/** An open handle may be a leak, which blocks nothing after an expired lease. */
 	@Override
 	public boolean hasLostKey() {
-		return this.claim.isLost() && this.thread != null && this.thread.isAlive();
+		return this.claim.isLost() && this.claim.isDowned() && this.thread != null && this.thread.isAlive();
 	}
 
 	@Override

@@ -34,6 +34,7 @@ import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoCon
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.awaitility.Awaitility;
@@ -72,7 +73,8 @@ class ClusterWatchdogTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
-				ClusterEntitiesAutoConfiguration.class, ApplicationAvailabilityAutoConfiguration.class))
+				ClusterEntitiesAutoConfiguration.class, ClusterShedLockAutoConfiguration.class,
+				ApplicationAvailabilityAutoConfiguration.class))
 		.withPropertyValues("clusterboot.host=127.0.0.1", "clusterboot.port=0", "clusterboot.watchdog.warn-after=1ms",
 				"clusterboot.watchdog.grace-period=1ms")
 		.withBean(Blockade.class, () -> this.blockade);
@@ -104,10 +106,11 @@ class ClusterWatchdogTests {
 				await(() -> job(context).state() == JobStatus.State.RUNNING);
 				try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", TIMEOUT)) {
 					context.getBean(OwnershipServices.class).close();
-					for (String work : List.of("job 'poll'", "the stop of singleton 'poll'",
-							"the holder of lock '" + lock.name())) {
+					for (String work : List.of("job 'poll'", "the stop of singleton 'poll'")) {
 						await(() -> problems(context).contains("Work is stuck: " + work));
 					}
+					// its thread may only have forgotten to close it
+					assertThat(problems(context)).contains("Work is slow: the holder of lock '" + lock.name());
 				}
 				this.blockade.open.complete(null);
 				await(() -> problems(context).equals("[]"));
@@ -115,12 +118,36 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
-	void aReactiveJobIsCancelledAfterItsOwnLongestTime() {
-		this.runner.withUserConfiguration(ReactiveJob.class).withPropertyValues("limit=1ms").run((context) -> {
-			await(() -> JobProblem.FAILED.affects(job(context)));
-			assertThat(this.blockade.open).isDone();
-			assertThat(job(context).runs()).singleElement().asString().contains("longest time");
+	void aHolderThatOutlastsTheCommandDownIsStuck() {
+		this.runner.run((context) -> {
+			Cluster cluster = context.getBean(Cluster.class);
+			try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", TIMEOUT)) {
+				assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> {
+					cluster.down(cluster.self().address()).join();
+					Thread.sleep(TIMEOUT.toMillis());
+				});
+				await(() -> problems(context).contains("Work is stuck: the holder of lock '" + lock.name()));
+			}
 		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anOverdueReactiveRunLastsUntilItEndsOrLosesItsKey(boolean lost) {
+		this.runner.withUserConfiguration(ReactiveJob.class)
+			.withPropertyValues("limit=1ms", "clusterboot.shutdown-timeout=100ms")
+			.run((context) -> {
+				await(() -> problems(context).contains("Work is stuck"));
+				assertThat(this.blockade.open).isNotCancelled();
+				if (lost) {
+					context.getBean(OwnershipServices.class).close();
+					await(this.blockade.open::isCancelled);
+					return;
+				}
+				this.blockade.open.complete(null);
+				await(() -> JobProblem.FAILED.affects(job(context)));
+				assertThat(job(context).runs()).singleElement().asString().contains("longest time");
+			});
 	}
 
 	@Test
@@ -168,17 +195,20 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
-	void shedLockIsSlowAfterHalfOfItsTimeAndIsNotInterrupted() {
-		this.runner.withPropertyValues("clusterboot.watchdog.max-hold-time=500ms").run((context) -> {
-			DefaultClusterLocks locks = context.getBean(DefaultClusterLocks.class);
-			locks.acquire("first", TIMEOUT).close();
-			SimpleLock lock = new ClusterLockProvider(locks, () -> false)
-				.lock(new LockConfiguration(Instant.now(), "job", Duration.ofSeconds(2), Duration.ZERO))
-				.orElseThrow();
-			await(() -> problems(context).contains("shedlock:job"));
-			assertThat(problems(context)).contains("Work is slow", "busy for 1 s");
-			lock.unlock();
-		});
+	void shedLockIsSlowAfterHalfOfItsTimeAndIsNotInterrupted(CapturedOutput output) {
+		this.runner
+			.withPropertyValues("clusterboot.watchdog.max-hold-time=800ms", "clusterboot.watchdog.warn-after=700ms")
+			.run((context) -> {
+				DefaultClusterLocks locks = context.getBean(DefaultClusterLocks.class);
+				locks.acquire("first", TIMEOUT).close();
+				SimpleLock lock = context.getBean(ClusterLockProvider.class)
+					.lock(new LockConfiguration(Instant.now(), "job", Duration.ofSeconds(2), Duration.ZERO))
+					.orElseThrow();
+				await(() -> problems(context).contains("shedlock:job"));
+				assertThat(problems(context)).contains("Work is slow", "busy for 1 s");
+				assertThat(output).contains("do not apply to ShedLock");
+				lock.unlock();
+			});
 	}
 
 	@ParameterizedTest
@@ -291,7 +321,7 @@ class ClusterWatchdogTests {
 		@OnOneMember(maxRunTime = "${limit}", afterCrash = AfterCrash.REPEAT)
 		@Scheduled(fixedDelayString = "1h")
 		Mono<Void> poll() {
-			return Mono.<Void>never().doOnCancel(() -> this.blockade.open.complete(null));
+			return Mono.fromFuture(this.blockade.open);
 		}
 
 	}

@@ -1,8 +1,10 @@
 package io.clusterboot.spring.autoconfigure.shedlock;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
+import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 
@@ -24,7 +26,12 @@ public final class ClusterShedLockAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(LockProvider.class)
-	ClusterLockProvider clusterLockProvider(DefaultClusterLocks locks, OwnershipServices services) {
+	ClusterLockProvider clusterLockProvider(DefaultClusterLocks locks, OwnershipServices services,
+			ClusterWatchdogProperties watchdog) {
+		if (watchdog.maxRunTime() != null || watchdog.maxHoldTime() != null) {
+			Loggers.OWNERSHIP.info("The longest times of clusterboot.watchdog do not apply to ShedLock. "
+					+ "Its lockAtMostFor releases a lock, and interrupts nothing");
+		}
 		return new ClusterLockProvider(locks, services.ownership()::isStandby);
 	}
 

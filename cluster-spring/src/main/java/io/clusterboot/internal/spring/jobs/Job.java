@@ -336,7 +336,8 @@ final class Job {
 
 	/** The scheduler handles an exception, as it does for any other task. */
 	private void work(Run run) {
-		WatchedRun watched = new WatchedRun(run.job, run.timetable, this.reports, () -> hasLostKey(run));
+		WatchedRun watched = new WatchedRun(run.job, run.timetable, this.reports, run::hasLostKey);
+		run.watched = watched;
 		Throwable failure = null;
 		try {
 			this.reports.watchedRuns().add(watched);
@@ -353,10 +354,6 @@ final class Job {
 				run.tenure.save();
 			}
 		}
-	}
-
-	private synchronized boolean hasLostKey(Run run) {
-		return run.interruption != null && !run.tenure.isValid();
 	}
 
 	/** Returns whether the next owner needs to know of it. */
@@ -395,7 +392,7 @@ final class Job {
 	private record Due(Timetable timetable, Instant time, boolean manual) {
 	}
 
-	private static final class Run implements JobRun {
+	static final class Run implements JobRun {
 
 		private final String job;
 
@@ -416,7 +413,9 @@ final class Job {
 		private boolean working;
 
 		/** Why the run had to end early; null if it did not. */
-		private @Nullable String interruption;
+		private volatile @Nullable String interruption;
+
+		private @Nullable WatchedRun watched;
 
 		private Run(String job, Tenure tenure, Timetable timetable, Instant due, Timetable.@Nullable Start start) {
 			this.job = job;
@@ -424,6 +423,15 @@ final class Job {
 			this.timetable = timetable;
 			this.due = due;
 			this.start = start;
+		}
+
+		private boolean hasLostKey() {
+			return this.interruption != null && !isOwner();
+		}
+
+		/** Whether its longest time is the only reason for an interrupt. */
+		boolean isOnlyOverdue() {
+			return this.interruption == null && this.watched != null && this.watched.isOverdue();
 		}
 
 		@Override

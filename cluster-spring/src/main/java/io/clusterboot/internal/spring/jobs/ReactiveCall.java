@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.internal.spring.run.CurrentRun;
 import io.clusterboot.spring.JobRun;
 import io.micrometer.observation.Observation;
 import org.reactivestreams.Publisher;
@@ -64,6 +65,11 @@ final class ReactiveCall implements Subscriber<Object> {
 			ReflectionUtils.rethrowRuntimeException(Objects.requireNonNullElse(ex.getCause(), ex));
 		}
 		catch (InterruptedException ex) {
+			if (CurrentRun.find(Job.Run.class).filter(Job.Run::isOnlyOverdue).isPresent()) {
+				// cancelled work could continue during the next run, with the same token
+				await();
+				return;
+			}
 			this.subscription.thenAccept(Subscription::cancel);
 			this.end.exceptionally((failure) -> null)
 				.completeOnTimeout(null, CANCELLATION_MS, TimeUnit.MILLISECONDS)

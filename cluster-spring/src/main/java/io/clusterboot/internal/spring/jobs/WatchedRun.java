@@ -42,7 +42,11 @@ final class WatchedRun implements WatchedWork {
 	/** Returns why the run has failed, given what it has thrown; null if it has not. */
 	synchronized @Nullable Throwable end(@Nullable Throwable thrown) {
 		this.ended = true;
-		return this.overdue ? new TimeoutException("The run was interrupted after its longest time") : thrown;
+		return this.overdue ? new TimeoutException("The run has exceeded its longest time") : thrown;
+	}
+
+	synchronized boolean isOverdue() {
+		return this.overdue;
 	}
 
 	@Override
