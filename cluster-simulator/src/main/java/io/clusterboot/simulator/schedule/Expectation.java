@@ -9,10 +9,12 @@ import java.util.Map;
 public sealed interface Expectation permits StateExpectation, IntervalExpectation {
 
 	/**
-	 * Returns the name of the expectation in a schedule.
+	 * Returns the name of the expectation in a schedule, by default that of its record.
 	 * @return the field that holds the value
 	 */
-	String kind();
+	default String kind() {
+		return FieldReader.nameOf(getClass());
+	}
 
 	/**
 	 * Returns the expected value.

@@ -1,12 +1,8 @@
 package io.clusterboot.simulator.schedule;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 import io.clusterboot.Evidence;
@@ -89,16 +85,7 @@ final class ExpectationFormat {
 	}
 
 	static TimedExpectation read(FieldReader entry) {
-		List<String> kinds = new ArrayList<>(KINDS.keySet());
-		kinds.retainAll(entry.names());
-		if (kinds.isEmpty()) {
-			throw new InvalidScheduleException(entry.line(),
-					"no expectation found in " + entry.names() + ", supported are " + new TreeSet<>(KINDS.keySet()));
-		}
-		if (kinds.size() > 1) {
-			throw new InvalidScheduleException(entry.line(), "an item must hold one expectation, not " + kinds);
-		}
-		Expectation expectation = Objects.requireNonNull(KINDS.get(kinds.get(0))).apply(entry);
+		Expectation expectation = entry.oneOf("expectation", KINDS);
 		TimedExpectation expected;
 		if (expectation instanceof StateExpectation) {
 			expected = new TimedExpectation(expectation, entry.read("at", ExpectationFormat::moment, null),

@@ -14,10 +14,12 @@ public sealed interface Fault permits NodeFault, NetworkFault {
 	Selector nodes();
 
 	/**
-	 * Returns the name of the fault in a schedule.
+	 * Returns the name of the fault in a schedule, by default that of its record.
 	 * @return the field that holds the selector, such as {@code crash}
 	 */
-	String kind();
+	default String kind() {
+		return FieldReader.nameOf(getClass());
+	}
 
 	/**
 	 * Returns the other fields.

@@ -1,12 +1,8 @@
 package io.clusterboot.simulator.schedule;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 import io.clusterboot.simulator.schedule.NetworkFault.Traffic;
@@ -85,16 +81,7 @@ final class FaultFormat {
 	}
 
 	static TimedFault read(FieldReader entry) {
-		List<String> kinds = new ArrayList<>(KINDS.keySet());
-		kinds.retainAll(entry.names());
-		if (kinds.isEmpty()) {
-			throw new InvalidScheduleException(entry.line(),
-					"no fault found in " + entry.names() + ", supported are " + new TreeSet<>(KINDS.keySet()));
-		}
-		if (kinds.size() > 1) {
-			throw new InvalidScheduleException(entry.line(), "an item must hold one fault, not " + kinds);
-		}
-		Fault fault = Objects.requireNonNull(KINDS.get(kinds.get(0))).apply(entry);
+		Fault fault = entry.oneOf("fault", KINDS);
 		TimedFault timed = new TimedFault(fault, entry.nonNegativeMillis("at"), entry.nonNegativeMillis("for", 0),
 				entry.nonNegativeMillis("every", 0), entry.number("times", 0));
 		entry.rejectUnknownFields();

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -83,6 +84,19 @@ final class FieldReader {
 			return defaultValue;
 		}
 		return converted(name, value, conversion);
+	}
+
+	/** Reads an item whose kind is the name of exactly one of its fields. */
+	<T> T oneOf(String what, Map<String, Function<FieldReader, T>> readers) {
+		List<String> kinds = readers.keySet().stream().filter(names()::contains).toList();
+		if (kinds.isEmpty()) {
+			throw new InvalidScheduleException(line(),
+					"no " + what + " found in " + names() + ", supported are " + new TreeSet<>(readers.keySet()));
+		}
+		if (kinds.size() > 1) {
+			throw new InvalidScheduleException(line(), "an item must hold one " + what + ", not " + kinds);
+		}
+		return Objects.requireNonNull(readers.get(kinds.get(0))).apply(this);
 	}
 
 	private static <T> T converted(String name, YamlNode value, Function<String, T> conversion) {
@@ -229,6 +243,11 @@ final class FieldReader {
 	/** Ignores case, dashes and underscores, like the relaxed binding of Spring Boot. */
 	static String canonical(String name) {
 		return name.trim().toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+	}
+
+	/** Returns the field for a type: {@code clock-jump} for {@code ClockJump}. */
+	static String nameOf(Class<?> type) {
+		return type.getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
 	}
 
 	private static long notNegative(long millis, String text) {

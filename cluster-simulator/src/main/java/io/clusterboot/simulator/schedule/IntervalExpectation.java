@@ -71,11 +71,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 */
 	record NeverUnreachable(Selector of, Selector seenBy) implements NodeExpectation {
 		@Override
-		public String kind() {
-			return "never-unreachable";
-		}
-
-		@Override
 		public Map<String, Object> details() {
 			return this.seenBy.equals(Selector.ALL) ? Map.of() : Map.of("seen-by", this.seenBy.text());
 		}
@@ -87,10 +82,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record NeverDowned(Selector of) implements NodeExpectation {
-		@Override
-		public String kind() {
-			return "never-downed";
-		}
 	}
 
 	/**
@@ -99,10 +90,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record Downed(Selector of) implements NodeExpectation {
-		@Override
-		public String kind() {
-			return "downed";
-		}
 	}
 
 	/**
@@ -112,10 +99,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record MaxDownings(int max, Selector of) implements CountLimit {
-		@Override
-		public String kind() {
-			return "max-downings";
-		}
 	}
 
 	/**
@@ -125,10 +108,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record MaxRejoins(int max, Selector of) implements CountLimit {
-		@Override
-		public String kind() {
-			return "max-rejoins";
-		}
 	}
 
 	/**
@@ -137,10 +116,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record NeverReportsUnreachable(Selector of) implements NodeExpectation {
-		@Override
-		public String kind() {
-			return "never-reports-unreachable";
-		}
 	}
 
 	/**
@@ -151,10 +126,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param of the nodes
 	 */
 	record MaxDetectionSteps(int max, Selector of) implements CountLimit {
-		@Override
-		public String kind() {
-			return "max-detection-steps";
-		}
 	}
 
 	/**
@@ -164,10 +135,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param maxMillis the longest time in ms
 	 */
 	record MaxOutOfService(long maxMillis) implements DurationLimit {
-		@Override
-		public String kind() {
-			return "max-out-of-service";
-		}
 	}
 
 	/**
@@ -176,10 +143,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param maxMillis the longest time in ms
 	 */
 	record MaxLeaderless(long maxMillis) implements DurationLimit {
-		@Override
-		public String kind() {
-			return "max-leaderless";
-		}
 	}
 
 	/**
@@ -188,11 +151,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param maxBytes the highest number of bytes
 	 */
 	record MaxQueue(long maxBytes) implements IntervalExpectation {
-		@Override
-		public String kind() {
-			return "max-queue";
-		}
-
 		@Override
 		public Object value() {
 			return this.maxBytes;
@@ -207,11 +165,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 */
 	record MaxDistinctSizes(int max) implements IntervalExpectation {
 		@Override
-		public String kind() {
-			return "max-distinct-sizes";
-		}
-
-		@Override
 		public Object value() {
 			return this.max;
 		}
@@ -224,11 +177,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 */
 	record MaxFalsePositives(int max) implements IntervalExpectation {
 		@Override
-		public String kind() {
-			return "max-false-positives";
-		}
-
-		@Override
 		public Object value() {
 			return this.max;
 		}
@@ -240,10 +188,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param maxMillis the longest time in ms
 	 */
 	record MaxAgreementTime(long maxMillis) implements DurationLimit {
-		@Override
-		public String kind() {
-			return "max-agreement-time";
-		}
 	}
 
 	/**
@@ -252,10 +196,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param maxMillis the longest time in ms
 	 */
 	record MaxDetectionTime(long maxMillis) implements DurationLimit {
-		@Override
-		public String kind() {
-			return "max-detection-time";
-		}
 	}
 
 }

@@ -92,11 +92,6 @@ public sealed interface NetworkFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "cut";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.refuses ? this.traffic.details("refuses", "true") : this.traffic.details();
 		}
@@ -113,11 +108,6 @@ public sealed interface NetworkFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new Loss(this.traffic.on(other), this.rate);
-		}
-
-		@Override
-		public String kind() {
-			return "loss";
 		}
 
 		@Override
@@ -138,11 +128,6 @@ public sealed interface NetworkFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new Delay(this.traffic.on(other), this.minMillis, this.maxMillis);
-		}
-
-		@Override
-		public String kind() {
-			return "delay";
 		}
 
 		@Override
@@ -167,11 +152,6 @@ public sealed interface NetworkFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "resets";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.traffic.details("mean", Quantities.duration(this.everyMillis));
 		}
@@ -193,11 +173,6 @@ public sealed interface NetworkFault extends Fault {
 		@Override
 		public Traffic traffic() {
 			return new Traffic(this.nodes, Selector.OTHERS, Direction.IN);
-		}
-
-		@Override
-		public String kind() {
-			return "slow-receiver";
 		}
 
 		@Override

@@ -36,11 +36,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "start";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.spread.details();
 		}
@@ -57,11 +52,6 @@ public sealed interface NodeFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new Crash(other, this.spread);
-		}
-
-		@Override
-		public String kind() {
-			return "crash";
 		}
 
 		@Override
@@ -107,11 +97,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "restart";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			Map<String, String> details = new LinkedHashMap<>();
 			details.put("after", Quantities.duration(this.downMillis));
@@ -140,11 +125,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "leave";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.spread.details();
 		}
@@ -165,11 +145,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "down";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return Map.of("by", this.by.text());
 		}
@@ -187,10 +162,6 @@ public sealed interface NodeFault extends Fault {
 			return new TakeOver(other);
 		}
 
-		@Override
-		public String kind() {
-			return "take-over";
-		}
 	}
 
 	/**
@@ -205,11 +176,6 @@ public sealed interface NodeFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new Proxy(other, this.silent);
-		}
-
-		@Override
-		public String kind() {
-			return "proxy";
 		}
 
 		@Override
@@ -236,11 +202,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "pause";
-		}
-
-		@Override
 		public boolean lasts() {
 			return true;
 		}
@@ -257,11 +218,6 @@ public sealed interface NodeFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new Slow(other, this.perInputMillis);
-		}
-
-		@Override
-		public String kind() {
-			return "slow";
 		}
 
 		@Override
@@ -294,11 +250,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "stall";
-		}
-
-		@Override
 		public Map<String, String> details() {
 			Map<String, String> details = new LinkedHashMap<>();
 			details.put("min", Quantities.duration(this.minMillis));
@@ -327,11 +278,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public String kind() {
-			return "witness-away";
-		}
-
-		@Override
 		public boolean lasts() {
 			return true;
 		}
@@ -348,11 +294,6 @@ public sealed interface NodeFault extends Fault {
 		@Override
 		public Fault on(Selector other) {
 			return new ClockJump(other, this.byMillis);
-		}
-
-		@Override
-		public String kind() {
-			return "clock-jump";
 		}
 
 		@Override
@@ -373,10 +314,6 @@ public sealed interface NodeFault extends Fault {
 			return new Replay(other);
 		}
 
-		@Override
-		public String kind() {
-			return "replay";
-		}
 	}
 
 }

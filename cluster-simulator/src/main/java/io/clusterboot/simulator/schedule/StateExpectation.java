@@ -22,22 +22,26 @@ public sealed interface StateExpectation extends Expectation {
 		return null;
 	}
 
+	/** An expectation whose value is the selected nodes. */
+	sealed interface NodeState extends StateExpectation {
+
+		@Override
+		Selector of();
+
+		@Override
+		default Object value() {
+			return of().text();
+		}
+
+	}
+
 	/**
 	 * The nodes run in one cluster and agree that exactly they are its members, all UP
 	 * and reachable.
 	 *
 	 * @param of the nodes
 	 */
-	record Agreed(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "agreed";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Agreed(Selector of) implements NodeState {
 	}
 
 	/**
@@ -62,16 +66,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Members(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "members";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Members(Selector of) implements NodeState {
 	}
 
 	/**
@@ -79,16 +74,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Up(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "up";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Up(Selector of) implements NodeState {
 	}
 
 	/**
@@ -96,16 +82,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Removed(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "removed";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Removed(Selector of) implements NodeState {
 	}
 
 	/**
@@ -113,16 +90,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Stopped(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "stopped";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Stopped(Selector of) implements NodeState {
 	}
 
 	/**
@@ -130,16 +98,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Unreachable(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "unreachable";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Unreachable(Selector of) implements NodeState {
 	}
 
 	/**
@@ -148,16 +107,7 @@ public sealed interface StateExpectation extends Expectation {
 	 * @param of the nodes
 	 * @param evidence the evidence, or null for any
 	 */
-	record Suspected(Selector of, @Nullable Evidence evidence) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "suspected";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Suspected(Selector of, @Nullable Evidence evidence) implements NodeState {
 
 		@Override
 		public Map<String, Object> details() {
@@ -173,11 +123,6 @@ public sealed interface StateExpectation extends Expectation {
 	 */
 	record Clusters(int count) implements StateExpectation {
 		@Override
-		public String kind() {
-			return "clusters";
-		}
-
-		@Override
 		public Object value() {
 			return this.count;
 		}
@@ -189,16 +134,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Primary(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "primary";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Primary(Selector of) implements NodeState {
 	}
 
 	/**
@@ -206,16 +142,7 @@ public sealed interface StateExpectation extends Expectation {
 	 *
 	 * @param of the nodes
 	 */
-	record Owned(Selector of) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "owned";
-		}
-
-		@Override
-		public Object value() {
-			return this.of.text();
-		}
+	record Owned(Selector of) implements NodeState {
 	}
 
 	/**
@@ -232,11 +159,6 @@ public sealed interface StateExpectation extends Expectation {
 		 */
 		public Statuses {
 			statuses = Set.copyOf(statuses);
-		}
-
-		@Override
-		public String kind() {
-			return "statuses";
 		}
 
 		@Override
