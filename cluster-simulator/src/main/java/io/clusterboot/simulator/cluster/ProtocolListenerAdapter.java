@@ -22,17 +22,17 @@ record ProtocolListenerAdapter(SimulatedNode node, SimulationListeners listeners
 
 	@Override
 	public void onTablesChanged(Tables before, Tables after, boolean own) {
-		this.listeners.onTablesChanged(this.node, before, after, own);
+		this.listeners.forEach((listener) -> listener.onTablesChanged(this.node, before, after, own));
 	}
 
 	@Override
 	public void onLeaderActions(ProtocolState protocolState, LeaderActions actions) {
-		this.listeners.onLeaderActions(this.node, protocolState, actions);
+		this.listeners.forEach((listener) -> listener.onLeaderActions(this.node, protocolState, actions));
 	}
 
 	@Override
 	public void onDowning(NodeId self, Set<NodeId> down) {
-		this.listeners.onDowning(this.node, down);
+		this.listeners.forEach((listener) -> listener.onDowning(this.node, down));
 	}
 
 }

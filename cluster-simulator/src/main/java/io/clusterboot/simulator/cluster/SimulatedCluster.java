@@ -232,7 +232,7 @@ public final class SimulatedCluster {
 	 * @param what a description of the disturbance
 	 */
 	public void reportDisturbance(String what) {
-		this.listeners.onDisturbance(what);
+		this.listeners.forEach((listener) -> listener.onDisturbance(what));
 	}
 
 	/**

@@ -236,7 +236,7 @@ public final class SimulatedNetwork {
 		if (this.cluster.listeners().wantsMessages()) {
 			SimulatedNode receiver = receiver(node, output);
 			if (receiver != null) {
-				this.cluster.listeners().onMessageSent(node, receiver, output);
+				this.cluster.listeners().forEach((listener) -> listener.onMessageSent(node, receiver, output));
 			}
 		}
 		if (output instanceof Output.Send send) {

@@ -274,7 +274,7 @@ public final class SimulatedNode {
 		this.process++;
 		this.eventLoop.reset();
 		this.state = null;
-		this.cluster.listeners().onStarted(this);
+		this.cluster.listeners().forEach((listener) -> listener.onStarted(this));
 		long incarnation = IncarnationNumber.at(this.wallClock.at(this.cluster.now()));
 		boolean isTaken = this.node != null && id().incarnation() == incarnation;
 		startIncarnation(isTaken ? incarnation + 1 : incarnation, this.previousIncarnation);
@@ -323,7 +323,7 @@ public final class SimulatedNode {
 	public void crash() {
 		if (this.running) {
 			stop();
-			this.cluster.listeners().onEnded(this, null);
+			this.cluster.listeners().forEach((listener) -> listener.onEnded(this, null));
 		}
 	}
 
@@ -345,7 +345,7 @@ public final class SimulatedNode {
 	public void resume() {
 		if (this.paused) {
 			this.paused = false;
-			this.cluster.listeners().onResumed(this);
+			this.cluster.listeners().forEach((listener) -> listener.onResumed(this));
 			this.eventLoop.plan();
 		}
 	}
@@ -400,7 +400,7 @@ public final class SimulatedNode {
 	public void down(SimulatedNode other) {
 		arrive(new Input.DownMember(1, other.address()));
 		if (other.isRunning()) {
-			this.cluster.listeners().onDownCommand(other, other.id().incarnation());
+			this.cluster.listeners().forEach((listener) -> listener.onDownCommand(other, other.id().incarnation()));
 		}
 	}
 
@@ -463,7 +463,7 @@ public final class SimulatedNode {
 			protocol.receive(new Input.Tick(), now);
 		}
 		protocol.settle(now);
-		this.cluster.listeners().onSettled(this);
+		this.cluster.listeners().forEach((listener) -> listener.onSettled(this));
 		this.returns.forEach((release) -> this.cluster.leases().release(this, release, switch (release.keys()) {
 			case FREE -> true;
 			case UNKNOWN -> false;
@@ -493,7 +493,7 @@ public final class SimulatedNode {
 			ClusterState before = this.state;
 			ClusterState after = protocol.snapshot(++this.view);
 			this.state = after;
-			this.cluster.listeners().onStatePublished(this, before, after);
+			this.cluster.listeners().forEach((listener) -> listener.onStatePublished(this, before, after));
 		}
 	}
 
@@ -502,7 +502,7 @@ public final class SimulatedNode {
 			this.cluster.network().perform(this, network);
 		}
 		else if (output instanceof Output.Notice notice) {
-			this.cluster.listeners().onNotice(this, notice);
+			this.cluster.listeners().forEach((listener) -> listener.onNotice(this, notice));
 		}
 		else if (output instanceof Output.LeaseRequest request) {
 			this.cluster.leases().ask(this, request, this.random);
@@ -523,7 +523,7 @@ public final class SimulatedNode {
 		boolean comesBack = byOthers && this.settings.onRemoved() == OnRemoved.REJOIN;
 		this.cluster.changed();
 		if (comesBack) {
-			this.cluster.listeners().onEnded(this, ended);
+			this.cluster.listeners().forEach((listener) -> listener.onEnded(this, ended));
 			long process = this.process;
 			this.cluster.after(REJOIN_DELAY_MS + this.random.nextInt((int) REJOIN_DELAY_MS), () -> {
 				if (this.running && process == this.process) {
@@ -533,7 +533,7 @@ public final class SimulatedNode {
 		}
 		else {
 			stop();
-			this.cluster.listeners().onEnded(this, ended);
+			this.cluster.listeners().forEach((listener) -> listener.onEnded(this, ended));
 		}
 	}
 
