@@ -1,7 +1,6 @@
 package io.clusterboot.benchmarks.hotpath;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.MemberStatus;
@@ -12,28 +11,14 @@ import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.internal.state.Tables;
 import io.clusterboot.internal.transport.grpc.WireFormat;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Encodes and decodes frames: a probe, which every link carries each second, gossip with
  * one change, and the complete tables.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-public class FrameBenchmark {
+public class FrameBenchmark extends HotPath {
 
 	@Param({ "10", "100", "1000", "10000" })
 	private int members;

@@ -1,31 +1,16 @@
 package io.clusterboot.benchmarks.hotpath;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.detection.PhiAccrual;
 import io.clusterboot.settings.FailureDetectorSettings;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Measures the failure detector of one subject with a full window.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-public class PhiBenchmark {
+public class PhiBenchmark extends HotPath {
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 

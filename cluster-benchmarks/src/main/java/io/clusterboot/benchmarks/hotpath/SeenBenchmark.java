@@ -1,31 +1,15 @@
 package io.clusterboot.benchmarks.hotpath;
 
-import java.util.concurrent.TimeUnit;
-
 import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.SeenSet;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Merges sets of members that have seen the state, which happens for each gossip frame.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-public class SeenBenchmark {
+public class SeenBenchmark extends HotPath {
 
 	private static final Fingerprint STATE = new Fingerprint(1, 2);
 
