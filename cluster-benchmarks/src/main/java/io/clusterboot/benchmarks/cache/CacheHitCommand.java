@@ -1,14 +1,12 @@
 package io.clusterboot.benchmarks.cache;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.statistics.MedianRange;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -18,11 +16,8 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs {@link CacheHitBenchmark} with and without the property in turns, each time in a
@@ -30,12 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command(name = "cache-hit", mixinStandardHelpOptions = true,
 		description = "Compares a hit through @Cacheable with and without clusterboot.cache.names.")
-public final class CacheHitCommand implements Callable<Integer> {
+public final class CacheHitCommand extends BenchmarkCommand {
 
 	private static final double AIM = 1.2;
-
-	@Spec
-	private @Nullable CommandSpec spec;
 
 	@Option(names = "--rounds", defaultValue = "8",
 			description = "The number of JVMs for each variant. Defaults to ${DEFAULT-VALUE}.")
@@ -58,8 +50,8 @@ public final class CacheHitCommand implements Callable<Integer> {
 	@Override
 	public Integer call() throws RunnerException {
 		if (this.rounds < PairedRatio.MIN_ROUNDS || this.seconds < 1 || this.warmup < 0) {
-			throw new ParameterException(Objects.requireNonNull(this.spec).commandLine(), "--rounds must be at least "
-					+ PairedRatio.MIN_ROUNDS + ", --seconds at least 1, and --warmup at least 0");
+			throw new ParameterException(commandLine(), "--rounds must be at least " + PairedRatio.MIN_ROUNDS
+					+ ", --seconds at least 1, and --warmup at least 0");
 		}
 		List<Long> listed = new ArrayList<>();
 		List<Long> unlisted = new ArrayList<>();
@@ -70,7 +62,7 @@ public final class CacheHitCommand implements Callable<Integer> {
 			}
 		}
 		PairedRatio ratio = PairedRatio.of(listed, unlisted);
-		print(new Comparison(MedianRange.of(unlisted), MedianRange.of(listed), ratio, "at most " + AIM,
+		printJson(new Comparison(MedianRange.of(unlisted), MedianRange.of(listed), ratio, "at most " + AIM,
 				ratio.mean() <= AIM));
 		return 0;
 	}
@@ -91,14 +83,8 @@ public final class CacheHitCommand implements Callable<Integer> {
 		RunResult result = new Runner(options).runSingle();
 		long nanos = Math.round(result.getPrimaryResult().getScore());
 		double bytes = Objects.requireNonNull(result.getSecondaryResults().get("gc.alloc.rate.norm")).getScore();
-		print(new Hit(listed, nanos, Math.round(bytes)));
+		printJson(new Hit(listed, nanos, Math.round(bytes)));
 		return nanos;
-	}
-
-	private void print(Object line) {
-		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
-		out.println(JsonMapper.shared().writeValueAsString(line));
-		out.flush();
 	}
 
 	/** The line of the output for one JVM. */

@@ -5,22 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.membership.Measure;
 import io.clusterboot.benchmarks.membership.MeasureOptions;
 import io.clusterboot.benchmarks.membership.MeasuredSystem;
 import io.clusterboot.benchmarks.membership.Profile;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures several systems in alternation, prints a comparison and writes it to the
@@ -28,14 +23,11 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "compare", description = "Measures several systems in alternation and compares them.",
 		mixinStandardHelpOptions = true)
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends BenchmarkCommand {
 
 	private static final String CHARTS = "charts";
 
 	private final Function<CompareCommand, Runner> runners;
-
-	@Spec
-	private @Nullable CommandSpec spec;
 
 	@Option(names = "--systems", split = ",", defaultValue = "clusterboot,pekko,scalecube,jgroups,hazelcast",
 			description = "The systems in the order of their runs. Defaults to ${DEFAULT-VALUE}.")
@@ -98,12 +90,6 @@ public final class CompareCommand implements Callable<Integer> {
 				+ ". Use --resume to continue, or --results for another file");
 	}
 
-	private void require(boolean condition, String message) {
-		if (!condition) {
-			throw new ParameterException(spec().commandLine(), message);
-		}
-	}
-
 	private void measure(ResultsFile file) throws IOException, InterruptedException {
 		Plan plan = new Plan(this.systems, this.nodes, this.profiles, this.options.measures(), this.rounds,
 				this.options.isBusy());
@@ -112,13 +98,13 @@ public final class CompareCommand implements Callable<Integer> {
 			return;
 		}
 		file.append(Session.begin(this.systems, durations(), arguments()));
-		new ComparisonRunner(this.runners.apply(this), file, spec().commandLine().getErr()).measure(runs);
+		new ComparisonRunner(this.runners.apply(this), file, commandLine().getErr()).measure(runs);
 	}
 
 	private void report(ResultsFile.Content content) throws IOException {
 		Results all = new Results(content.lines());
-		spec().commandLine().getOut().print(new Tables(all).all());
-		spec().commandLine().getOut().flush();
+		commandLine().getOut().print(new Tables(all).all());
+		commandLine().getOut().flush();
 		Charts charts = new Charts(all);
 		charts.write(this.docs.resolve(CHARTS));
 		Path document = Files.createDirectories(this.docs).resolve("comparison.md");
@@ -138,13 +124,9 @@ public final class CompareCommand implements Callable<Integer> {
 
 	/** Returns the command line after the name of this command. */
 	private List<String> arguments() {
-		List<String> all = spec().commandLine().getParseResult().originalArgs();
-		int name = all.indexOf(spec().name());
+		List<String> all = commandLine().getParseResult().originalArgs();
+		int name = all.indexOf(commandLine().getCommandName());
 		return List.copyOf(all.subList(name + 1, all.size()));
-	}
-
-	private CommandSpec spec() {
-		return Objects.requireNonNull(this.spec);
 	}
 
 }

@@ -1,31 +1,21 @@
 package io.clusterboot.benchmarks.entities;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import io.clusterboot.internal.entities.EntitySettings;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Measures entities, and prints each result as a line of JSON. */
 @Command(name = "entities", description = "Measures the calls and the memory of entities.",
 		mixinStandardHelpOptions = true, showDefaultValues = true)
-public final class EntitiesCommand implements Callable<Integer> {
-
-	@Spec
-	private @Nullable CommandSpec spec;
+public final class EntitiesCommand extends BenchmarkCommand {
 
 	@Option(names = "--part", split = ",", defaultValue = "rate,locks,growth",
 			description = "Some of ${COMPLETION-CANDIDATES}.")
@@ -66,18 +56,18 @@ public final class EntitiesCommand implements Callable<Integer> {
 		for (Part part : this.parts) {
 			switch (part) {
 				case rate -> measureRates();
-				case locks -> LockMeasure.run(this.repetitions, this::print);
+				case locks -> LockMeasure.run(this.repetitions, this::printJson);
 				case growth -> {
 					for (MeasuredSystem system : own) {
-						GrowthMeasure.run(system, this.repetitions, this.inFlight, this::print);
+						GrowthMeasure.run(system, this.repetitions, this.inFlight, this::printJson);
 					}
 				}
 				case ids -> {
 					for (MeasuredSystem system : own) {
-						print(BoundsMeasure.distinctIds(system, this.calls, this.inFlight));
+						printJson(BoundsMeasure.distinctIds(system, this.calls, this.inFlight));
 					}
 				}
-				case flood -> print(BoundsMeasure.flood(this.calls));
+				case flood -> printJson(BoundsMeasure.flood(this.calls));
 			}
 		}
 		return 0;
@@ -95,25 +85,13 @@ public final class EntitiesCommand implements Callable<Integer> {
 				"--system must contain engine or spring if --part contains growth or ids");
 	}
 
-	private void require(boolean condition, String message) {
-		if (!condition) {
-			throw new ParameterException(Objects.requireNonNull(this.spec).commandLine(), message);
-		}
-	}
-
 	private void measureRates() throws InterruptedException {
 		try (RateMeasure rates = new RateMeasure()) {
 			for (MeasuredSystem system : this.systems) {
 				rates.add(system, this.ids, this.inFlight);
 			}
-			rates.run(this.warmupRounds, this.rounds, Duration.ofMillis(this.millis), this::print);
+			rates.run(this.warmupRounds, this.rounds, Duration.ofMillis(this.millis), this::printJson);
 		}
-	}
-
-	private void print(Record line) {
-		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
-		out.println(JsonMapper.shared().writeValueAsString(line));
-		out.flush();
 	}
 
 	/** What can be measured. */

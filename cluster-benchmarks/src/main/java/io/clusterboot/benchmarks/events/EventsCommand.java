@@ -1,27 +1,20 @@
 package io.clusterboot.benchmarks.events;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures messages from one publisher to four subscriber processes. All systems stay up
@@ -31,14 +24,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "events", mixinStandardHelpOptions = true,
 		description = { "Measures messages from one publisher to four subscriber processes.",
 				"Starts redis-server and nats-server from the PATH. Exits with 1 if a round is invalid." })
-public final class EventsCommand implements Callable<Integer> {
+public final class EventsCommand extends BenchmarkCommand {
 
 	private static final int MAX_SECONDS = 100;
 
 	private static final int MAX_FIXED_RATE = 100_000;
-
-	@Spec
-	private @Nullable CommandSpec spec;
 
 	@Option(names = "--system", split = ",", description = "The systems: ${COMPLETION-CANDIDATES}. Defaults to all.")
 	private Set<EventSystem> systems = EnumSet.allOf(EventSystem.class);
@@ -82,7 +72,7 @@ public final class EventsCommand implements Callable<Integer> {
 				commandLine().getErr().println(server.howToInstall());
 				return ExitCode.USAGE;
 			}
-			print(Map.of("server", server.version()));
+			printJson(Map.of("server", server.version()));
 		}
 		Map<EventSystem, List<Round>> results = measure();
 		printSummaries(results);
@@ -117,7 +107,7 @@ public final class EventsCommand implements Callable<Integer> {
 		for (int round = -this.warmupRounds; round < this.rounds; round++) {
 			for (Deployment deployment : order) {
 				Round figures = deployment.measure((round < 0) ? load.forWarmup() : load);
-				print(new RoundLine(deployment.system(), round < 0, figures));
+				printJson(new RoundLine(deployment.system(), round < 0, figures));
 				if (round >= 0) {
 					results.computeIfAbsent(deployment.system(), (system) -> new ArrayList<>()).add(figures);
 				}
@@ -132,21 +122,11 @@ public final class EventsCommand implements Callable<Integer> {
 		Map<EventSystem, Summary> summaries = new EnumMap<>(EventSystem.class);
 		results
 			.forEach((system, all) -> Summary.of(system, all).ifPresent((summary) -> summaries.put(system, summary)));
-		summaries.values().forEach(this::print);
+		summaries.values().forEach(this::printJson);
 		Summary own = summaries.remove(EventSystem.clusterboot);
 		if (own != null) {
-			summaries.values().forEach((other) -> own.against(other).forEach(this::print));
+			summaries.values().forEach((other) -> own.against(other).forEach(this::printJson));
 		}
-	}
-
-	private void print(Object line) {
-		PrintWriter out = commandLine().getOut();
-		out.println(JsonMapper.shared().writeValueAsString(line));
-		out.flush();
-	}
-
-	private CommandLine commandLine() {
-		return Objects.requireNonNull(this.spec).commandLine();
 	}
 
 	/** The line of the output for one round. */

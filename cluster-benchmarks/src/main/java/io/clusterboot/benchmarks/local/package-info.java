@@ -1,5 +1,6 @@
 /**
- * Processes, ports and members on this machine, which several commands need.
+ * What several commands need: their base class, and processes, ports and members on this
+ * machine.
  */
 @NullMarked
 package io.clusterboot.benchmarks.local;

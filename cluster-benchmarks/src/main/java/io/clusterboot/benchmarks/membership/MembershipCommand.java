@@ -1,21 +1,14 @@
 package io.clusterboot.benchmarks.membership;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
-import org.jspecify.annotations.Nullable;
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures how fast a cluster forms and detects changes of its members, and the resources
@@ -24,12 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "membership",
 		description = "Measures how fast a cluster forms and detects changes of its members, and the resources that it uses.",
 		mixinStandardHelpOptions = true)
-public final class MembershipCommand implements Callable<Integer> {
-
-	private final JsonMapper mapper = JsonMapper.builder().build();
-
-	@Spec
-	private @Nullable CommandSpec spec;
+public final class MembershipCommand extends BenchmarkCommand {
 
 	@Option(names = "--system", required = true, description = "The system: ${COMPLETION-CANDIDATES}.")
 	private MeasuredSystem system = MeasuredSystem.CLUSTERBOOT;
@@ -52,9 +40,7 @@ public final class MembershipCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws Exception {
-		if (this.nodes < 2) {
-			throw new ParameterException(spec().commandLine(), "--nodes must be at least 2, but is " + this.nodes);
-		}
+		require(this.nodes >= 2, "--nodes must be at least 2, but is " + this.nodes);
 		return this.inProcess ? measure() : startProcess();
 	}
 
@@ -63,8 +49,7 @@ public final class MembershipCommand implements Callable<Integer> {
 	 * namespace.
 	 */
 	private int startProcess() throws Exception {
-		List<String> command = MembershipProcess.command(this.system,
-				spec().commandLine().getParseResult().originalArgs());
+		List<String> command = MembershipProcess.command(this.system, commandLine().getParseResult().originalArgs());
 		return new ProcessBuilder(command).inheritIO().start().waitFor();
 	}
 
@@ -87,13 +72,7 @@ public final class MembershipCommand implements Callable<Integer> {
 		if (this.options.isBusy()) {
 			line.put("busy", true);
 		}
-		PrintWriter out = spec().commandLine().getOut();
-		out.println(this.mapper.writeValueAsString(line));
-		out.flush();
-	}
-
-	private CommandSpec spec() {
-		return Objects.requireNonNull(this.spec);
+		printJson(line);
 	}
 
 }

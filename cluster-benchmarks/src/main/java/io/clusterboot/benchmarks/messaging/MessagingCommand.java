@@ -1,21 +1,16 @@
 package io.clusterboot.benchmarks.messaging;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures the rate and the latency of messages between two nodes. Prints one line of
@@ -23,12 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command(name = "messaging", description = "Measures the rate and the latency of messages between two nodes.",
 		mixinStandardHelpOptions = true)
-public final class MessagingCommand implements Callable<Integer> {
-
-	private final JsonMapper mapper = JsonMapper.builder().build();
-
-	@Spec
-	private @Nullable CommandSpec spec;
+public final class MessagingCommand extends BenchmarkCommand {
 
 	@Option(names = "--system", required = true, description = "The system: ${COMPLETION-CANDIDATES}.")
 	private System system = System.clusterboot;
@@ -88,12 +78,7 @@ public final class MessagingCommand implements Callable<Integer> {
 			line.put("p50Micros", latencies.getValueAtPercentile(50) / 1000.0);
 			line.put("p99Micros", latencies.getValueAtPercentile(99) / 1000.0);
 		}
-		out().println(this.mapper.writeValueAsString(line));
-		out().flush();
-	}
-
-	private PrintWriter out() {
-		return Objects.requireNonNull(this.spec).commandLine().getOut();
+		printJson(line);
 	}
 
 	/** The measured systems. */

@@ -2,24 +2,18 @@ package io.clusterboot.benchmarks.messaging;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.ToLongBiFunction;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures this build and another one in one JVM, in short turns, because the speed of a
@@ -28,10 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command(name = "messaging-ratio", description = "Compares the rates of messages with those of another build.",
 		mixinStandardHelpOptions = true)
-public final class MessagingRatioCommand implements Callable<Integer> {
-
-	@Spec
-	private @Nullable CommandSpec spec;
+public final class MessagingRatioCommand extends BenchmarkCommand {
 
 	@Option(names = "--baseline", required = true,
 			description = "The benchmarks.jar or the class path of the other build.")
@@ -54,21 +45,16 @@ public final class MessagingRatioCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws Exception {
-		CommandSpec spec = Objects.requireNonNull(this.spec);
-		if (this.rounds < PairedRatio.MIN_ROUNDS) {
-			throw new ParameterException(spec.commandLine(), "--rounds must be at least " + PairedRatio.MIN_ROUNDS);
-		}
+		require(this.rounds >= PairedRatio.MIN_ROUNDS, "--rounds must be at least " + PairedRatio.MIN_ROUNDS);
 		if (!Files.exists(Path.of(this.baseline.split(File.pathSeparator, -1)[0]))) {
-			throw new ParameterException(spec.commandLine(), "--baseline is no file: " + this.baseline);
+			throw new ParameterException(commandLine(), "--baseline is no file: " + this.baseline);
 		}
-		PrintWriter out = spec.commandLine().getOut();
 		try (Build present = Build.start(System.getProperty("java.class.path"));
 				Build other = Build.start(this.baseline)) {
 			for (String measure : BuildRates.MEASURES) {
 				present.rate(measure, Duration.ofSeconds(this.warmup));
 				other.rate(measure, Duration.ofSeconds(this.warmup));
-				out.println(JsonMapper.shared().writeValueAsString(compare(measure, present, other)));
-				out.flush();
+				printJson(compare(measure, present, other));
 			}
 		}
 		return 0;

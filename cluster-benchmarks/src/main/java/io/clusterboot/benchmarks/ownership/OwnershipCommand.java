@@ -1,23 +1,19 @@
 package io.clusterboot.benchmarks.ownership;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures locks, and how fast a singleton continues at another member. Prints one line
@@ -25,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command(name = "ownership", description = "Measures locks, and how fast a singleton continues at another member.",
 		mixinStandardHelpOptions = true)
-public final class OwnershipCommand implements Callable<Integer> {
+public final class OwnershipCommand extends BenchmarkCommand {
 
 	static final int THREADS = 16;
 
@@ -37,11 +33,6 @@ public final class OwnershipCommand implements Callable<Integer> {
 	private static final String MANY_WHILE_HELD = MANY + "_held";
 
 	private final Map<System, Map<String, Result>> results = new LinkedHashMap<>();
-
-	private final JsonMapper mapper = JsonMapper.builder().build();
-
-	@Spec
-	private @Nullable CommandSpec spec;
 
 	@Option(names = "--system", required = true, split = ",",
 			description = "The systems: ${COMPLETION-CANDIDATES}. With clusterboot and others, the ratios follow.")
@@ -175,7 +166,7 @@ public final class OwnershipCommand implements Callable<Integer> {
 		line.put("measure", measure);
 		line.put("against", against);
 		line.put("ratio", Math.round(ratio * 100) / 100.0);
-		print(line);
+		printJson(line);
 	}
 
 	private void print(System system, String measure, @Nullable Double perSecond, Histogram times) {
@@ -189,13 +180,7 @@ public final class OwnershipCommand implements Callable<Integer> {
 		line.put("p50Micros", times.getValueAtPercentile(50) / 1000.0);
 		line.put("p99Micros", times.getValueAtPercentile(99) / 1000.0);
 		line.put("maxMicros", times.getMaxValue() / 1000.0);
-		print(line);
-	}
-
-	private void print(Map<String, Object> line) {
-		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
-		out.println(this.mapper.writeValueAsString(line));
-		out.flush();
+		printJson(line);
 	}
 
 	/** Takes a measure for some seconds, and returns its rate per second. */

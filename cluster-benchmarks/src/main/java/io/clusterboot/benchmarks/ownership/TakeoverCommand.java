@@ -2,22 +2,18 @@ package io.clusterboot.benchmarks.ownership;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.ownership.MemberProcesses.Member;
 import io.clusterboot.benchmarks.ownership.SingletonMember.Event;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures the time from the failure of the owner of a singleton until the singleton runs
@@ -26,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "takeover",
 		description = "Measures the time from the failure of its owner until a singleton runs at another member.",
 		mixinStandardHelpOptions = true)
-public final class TakeoverCommand implements Callable<Integer> {
+public final class TakeoverCommand extends BenchmarkCommand {
 
 	private static final int FIRST_PORT = 15_811;
 
@@ -41,9 +37,6 @@ public final class TakeoverCommand implements Callable<Integer> {
 	 * the time since the last renewal of a lease.
 	 */
 	private static final Duration SPREAD = Duration.ofSeconds(4);
-
-	@Spec
-	private CommandSpec spec = CommandSpec.create();
 
 	@Option(names = "--topology", required = true, description = "The topology: ${COMPLETION-CANDIDATES}.")
 	private Topology topology = Topology.seeds;
@@ -64,14 +57,12 @@ public final class TakeoverCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws IOException, InterruptedException, TimeoutException {
-		PrintWriter out = this.spec.commandLine().getOut();
 		for (int round = 0; round < this.rounds; round++) {
 			Duration wait = SETTLE_TIME.plus(SPREAD.multipliedBy(round).dividedBy(this.rounds));
 			for (Fault fault : this.faults) {
 				for (Role owner : Role.values()) {
 					Takeover takeover = new Takeover(this.topology, fault, owner, measure(fault, owner, wait));
-					out.println(JsonMapper.shared().writeValueAsString(takeover));
-					out.flush();
+					printJson(takeover);
 				}
 			}
 		}

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,10 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command(name = "scale", description = "Draws charts from results of the simulator scenario 'scale'.",
 		mixinStandardHelpOptions = true)
-public final class ScaleCommand implements Callable<Integer> {
-
-	@Spec
-	private CommandSpec spec = CommandSpec.create();
+public final class ScaleCommand extends BenchmarkCommand {
 
 	@Option(names = "--results", required = true, paramLabel = "FILE",
 			description = "The output of 'run scale --json' of the simulator, one line for each run.")
@@ -41,8 +36,8 @@ public final class ScaleCommand implements Callable<Integer> {
 	public Integer call() {
 		ScaleResults all = new ScaleResults(read());
 		all.draw(this.into.resolve("charts"));
-		this.spec.commandLine().getOut().println(all.table());
-		this.spec.commandLine().getOut().flush();
+		commandLine().getOut().println(all.table());
+		commandLine().getOut().flush();
 		return 0;
 	}
 
@@ -54,7 +49,7 @@ public final class ScaleCommand implements Callable<Integer> {
 				.toList();
 		}
 		catch (IOException | JacksonException | IllegalArgumentException ex) {
-			throw new ParameterException(this.spec.commandLine(), this.results + ": " + ex.getMessage(), ex);
+			throw new ParameterException(commandLine(), this.results + ": " + ex.getMessage(), ex);
 		}
 	}
 

@@ -1,7 +1,6 @@
 package io.clusterboot.benchmarks.start;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,20 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.local.FreePorts;
 import io.clusterboot.benchmarks.statistics.MedianRange;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures the costs that the starter adds to the start of a web application. Prints one
@@ -35,12 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "application-start",
 		description = "Measures the costs that the starter adds to the start of a web application.",
 		mixinStandardHelpOptions = true)
-public final class ApplicationStartCommand implements Callable<Integer> {
-
-	private final JsonMapper mapper = JsonMapper.builder().build();
-
-	@Spec
-	private @Nullable CommandSpec spec;
+public final class ApplicationStartCommand extends BenchmarkCommand {
 
 	@Option(names = "--rounds", defaultValue = "5",
 			description = "The number of starts of each variant. Defaults to ${DEFAULT-VALUE}.")
@@ -71,7 +62,7 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 	@Override
 	public Integer call() throws Exception {
 		if (this.baseline != null && this.rounds < PairedRatio.MIN_ROUNDS) {
-			throw new ParameterException(Objects.requireNonNull(this.spec).commandLine(),
+			throw new ParameterException(commandLine(),
 					"--baseline needs at least " + PairedRatio.MIN_ROUNDS + " rounds, but --rounds is " + this.rounds);
 		}
 		Jars packed = Jars.packed((this.jars != null) ? this.jars : Jars.nextToThisJar(), this.baseline);
@@ -105,7 +96,7 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 				for (Variant variant : order) {
 					ApplicationStart start = start(jars, variant, seedPort, this.settle);
 					starts.computeIfAbsent(variant, (key) -> new ArrayList<>()).add(start);
-					print(start);
+					printJson(start);
 				}
 				// No variant always follows the same other one.
 				Collections.reverse(order);
@@ -134,7 +125,7 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 			Map<Variant, List<Long>> values = new EnumMap<>(Variant.class);
 			starts
 				.forEach((variant, rounds) -> values.put(variant, rounds.stream().map(measure::applyAsLong).toList()));
-			values.keySet().forEach((variant) -> print(summary(name, variant, values)));
+			values.keySet().forEach((variant) -> printJson(summary(name, variant, values)));
 		});
 	}
 
@@ -154,12 +145,6 @@ public final class ApplicationStartCommand implements Callable<Integer> {
 
 	private static List<Long> differences(List<Long> plain, List<Long> others) {
 		return IntStream.range(0, plain.size()).mapToObj((round) -> others.get(round) - plain.get(round)).toList();
-	}
-
-	private void print(Object line) {
-		PrintWriter out = Objects.requireNonNull(this.spec).commandLine().getOut();
-		out.println(this.mapper.writeValueAsString(line));
-		out.flush();
 	}
 
 	private static void delete(Path directory) throws IOException {
