@@ -29,8 +29,6 @@ public final class LineChart {
 
 	private boolean xLogarithmic;
 
-	private boolean yLogarithmic;
-
 	/**
 	 * Creates a chart without lines.
 	 * @param title the title
@@ -49,15 +47,6 @@ public final class LineChart {
 	 */
 	public LineChart xLogarithmic() {
 		this.xLogarithmic = true;
-		return this;
-	}
-
-	/**
-	 * Uses a logarithmic y axis. All y values must be greater than 0.
-	 * @return this
-	 */
-	public LineChart yLogarithmic() {
-		this.yLogarithmic = true;
 		return this;
 	}
 
@@ -85,7 +74,7 @@ public final class LineChart {
 			renderer.setSeriesStroke(i, new BasicStroke(WIDTH));
 		}
 		ValueAxis right = ChartStyle.axis(this.xLabel, this.xLogarithmic);
-		ValueAxis up = ChartStyle.axis(this.yLabel, this.yLogarithmic);
+		ValueAxis up = ChartStyle.axis(this.yLabel, false);
 		XYPlot plot = new XYPlot(this.series, right, up, renderer);
 		plot.setBackgroundPaint(ChartStyle.BACKGROUND);
 		plot.setDomainGridlinePaint(ChartStyle.GRID);

@@ -58,11 +58,6 @@ final class HazelcastNode implements Node {
 	}
 
 	@Override
-	public boolean reaches(int port) {
-		return this.members.contains(port);
-	}
-
-	@Override
 	public long suspicions() {
 		return this.removals.get();
 	}

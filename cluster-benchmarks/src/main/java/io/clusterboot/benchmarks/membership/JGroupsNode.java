@@ -75,11 +75,6 @@ final class JGroupsNode implements Node, Receiver {
 	}
 
 	@Override
-	public boolean reaches(int port) {
-		return lists(port);
-	}
-
-	@Override
 	public long suspicions() {
 		return this.removals.get();
 	}

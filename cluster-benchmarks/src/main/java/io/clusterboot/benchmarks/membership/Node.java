@@ -23,11 +23,13 @@ interface Node extends AutoCloseable {
 
 	/**
 	 * Returns whether this node lists a member and has not reported it with
-	 * {@link MeasuredSystem#lossEvent}.
+	 * {@link MeasuredSystem#lossEvent}. By default, that event is the removal.
 	 * @param port the port of the member
 	 * @return true if it is listed and not suspected
 	 */
-	boolean reaches(int port);
+	default boolean reaches(int port) {
+		return lists(port);
+	}
 
 	/**
 	 * Returns how often this node has reported an unreachable member, or a member that

@@ -68,11 +68,6 @@ final class ScaleCubeNode implements Node {
 	}
 
 	@Override
-	public boolean reaches(int port) {
-		return lists(port);
-	}
-
-	@Override
 	public long suspicions() {
 		return this.removals.get();
 	}

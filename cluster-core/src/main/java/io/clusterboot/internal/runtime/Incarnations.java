@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.IncarnationNumber;
-import io.clusterboot.internal.joining.PreviousIncarnation;
 
 /**
  * Assigns the {@linkplain IncarnationNumber numbers} of incarnations. A number is always
