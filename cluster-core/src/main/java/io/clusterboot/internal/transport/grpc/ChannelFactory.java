@@ -9,6 +9,9 @@ import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -31,6 +34,13 @@ final class ChannelFactory {
 	/** No compression: a small message on the wire must not become large in memory. */
 	static final DecompressorRegistry NO_COMPRESSION = DecompressorRegistry.emptyInstance()
 		.with(Codec.Identity.NONE, false);
+
+	/**
+	 * Replaces the allocator of grpc if Netty finds too little direct memory for a pool.
+	 * Buildpacks allow 10 MiB, which ten large messages fill.
+	 */
+	static final @Nullable ByteBufAllocator HEAP_BUFFERS = (PooledByteBufAllocator.defaultNumDirectArena() == 0)
+			? new UnpooledByteBufAllocator(false) : null;
 
 	private final @Nullable ReloadableTls tls;
 
@@ -76,6 +86,9 @@ final class ChannelFactory {
 		}
 		else {
 			builder.usePlaintext();
+		}
+		if (HEAP_BUFFERS != null) {
+			builder.withOption(ChannelOption.ALLOCATOR, HEAP_BUFFERS);
 		}
 		this.customizer.accept(builder);
 		return builder.build();

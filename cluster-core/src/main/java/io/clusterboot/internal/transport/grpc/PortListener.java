@@ -11,6 +11,7 @@ import io.clusterboot.BindFailedException;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -77,6 +78,9 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 			.addService(service);
 		if (this.tls != null) {
 			builder.sslContext(this.tls);
+		}
+		if (ChannelFactory.HEAP_BUFFERS != null) {
+			builder.withChildOption(ChannelOption.ALLOCATOR, ChannelFactory.HEAP_BUFFERS);
 		}
 		this.customizer.accept(builder);
 		try {
