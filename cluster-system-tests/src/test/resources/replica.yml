@@ -2,6 +2,8 @@
 spring:
   application.name: replica
   task.scheduling.pool.size: 3
+# The workload keeps some locks for as long as it runs.
+clusterboot.watchdog.warn-after: 24h
 management:
   endpoints.web.exposure.include: health, cluster
   endpoint.health:

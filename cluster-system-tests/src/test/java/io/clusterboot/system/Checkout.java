@@ -29,6 +29,8 @@ class Checkout {
 
 		int price(String symbol);
 
+		long process();
+
 	}
 
 	static class PriceList implements Prices {
@@ -36,6 +38,11 @@ class Checkout {
 		@Override
 		public int price(String symbol) {
 			return symbol.length();
+		}
+
+		@Override
+		public long process() {
+			return ProcessHandle.current().pid();
 		}
 
 	}
@@ -50,6 +57,12 @@ class Checkout {
 		QuoteController(Prices prices, ClusterLocks locks) {
 			this.prices = prices;
 			this.locks = locks;
+		}
+
+		/** Returns the process that has answered a call. */
+		@GetMapping("/routee")
+		long routee() {
+			return this.prices.process();
 		}
 
 		@GetMapping("/quotes/{symbol}")

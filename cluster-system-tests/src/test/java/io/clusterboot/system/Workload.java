@@ -59,14 +59,18 @@ class Workload {
 
 	private final ClusterLocks locks;
 
+	private final Deadlock deadlock;
+
 	private final Journal journal;
 
 	private final String name;
 
 	private volatile boolean closing;
 
-	Workload(ClusterLocks locks, @Value("${replica.journal}") String journal, @Value("${replica.name}") String name) {
+	Workload(ClusterLocks locks, Deadlock deadlock, @Value("${replica.journal}") String journal,
+			@Value("${replica.name}") String name) {
 		this.locks = locks;
+		this.deadlock = deadlock;
 		this.journal = new Journal(Path.of(journal));
 		this.name = name;
 	}
@@ -122,10 +126,10 @@ class Workload {
 
 	private void run(Duration time) {
 		JobRun run = JobRun.current();
-		work(this.journal.begin(run.job(), run.token(), run.dueTime()), time);
+		work(this.journal.begin(run.job(), run.token(), run.dueTime()), time, true);
 	}
 
-	private static void startThread(String name, Runnable task) {
+	static void startThread(String name, Runnable task) {
 		Thread thread = new Thread(task, name);
 		thread.setDaemon(true);
 		thread.start();
@@ -144,7 +148,7 @@ class Workload {
 				TimeUnit.MILLISECONDS.sleep(10);
 				return false;
 			}
-			work(this.journal.begin(key, lock.token(), null), time);
+			work(this.journal.begin(key, lock.token(), null), time, false);
 			return true;
 		}
 		catch (InterruptedException ex) {
@@ -153,10 +157,11 @@ class Workload {
 		}
 	}
 
-	private void work(Journal.Entry entry, Duration time) {
+	private void work(Journal.Entry entry, Duration time, boolean isRun) {
 		long end = System.nanoTime() + time.toNanos();
 		while (end - System.nanoTime() > 0 && !this.closing) {
 			LockSupport.parkNanos(Math.min(WRITE_INTERVAL.toNanos(), end - System.nanoTime()));
+			this.deadlock.pass(isRun);
 			if (Thread.interrupted()) {
 				entry.onInterrupt();
 				end = System.nanoTime() + WIND_DOWN.toNanos();
