@@ -93,6 +93,12 @@ public final class ClusterProcess implements AutoCloseable {
 		return this;
 	}
 
+	/** Replaces the value of a property for the next starts. */
+	ClusterProcess withProperty(String property, String value) {
+		this.arguments.removeIf((argument) -> argument.startsWith("--" + property + "="));
+		return with("--" + property + "=" + value);
+	}
+
 	/** Adds JVM options for the next starts. */
 	public ClusterProcess withJvm(String... added) {
 		this.jvmOptions.addAll(List.of(added));
@@ -260,6 +266,16 @@ public final class ClusterProcess implements AutoCloseable {
 		return readiness().equals(OptionalInt.of(200));
 	}
 
+	/** Returns whether the liveness probe answers, and asks for a restart. */
+	boolean failsLiveness() {
+		return answer("/actuator/health/liveness").filter((response) -> response.statusCode() == 503).isPresent();
+	}
+
+	/** Returns the component {@code cluster} of the health, whatever its status is. */
+	Optional<JsonNode> health() {
+		return answer("/actuator/health/cluster").map((response) -> jsonMapper.readTree(response.body()));
+	}
+
 	/**
 	 * Removes another node from the cluster, with a command to the actuator of this one.
 	 */
@@ -344,6 +360,11 @@ public final class ClusterProcess implements AutoCloseable {
 	/** Returns the log since the last start. */
 	public List<String> log() {
 		return lines(log(this.starts));
+	}
+
+	/** Returns whether a line of the log since the last start has all these parts. */
+	boolean hasLogged(String... parts) {
+		return log().stream().anyMatch((line) -> Stream.of(parts).allMatch(line::contains));
 	}
 
 	/** Returns the log since the first start. */

@@ -90,6 +90,16 @@ public record ClusterReport(JsonNode json) {
 			.findFirst();
 	}
 
+	/** Returns the messages of the problems of one type that a member has. */
+	List<String> problems(String type, String member) {
+		return this.json.path("problems")
+			.valueStream()
+			.filter((problem) -> problem.path("type").asString().equals(type)
+					&& problem.path("member").asString().equals(member))
+			.map((problem) -> problem.path("message").asString())
+			.toList();
+	}
+
 	public int unreachable() {
 		return this.json.path("unreachable").size();
 	}

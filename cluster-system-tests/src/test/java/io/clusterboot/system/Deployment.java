@@ -11,9 +11,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
@@ -106,6 +108,23 @@ final class Deployment implements AutoCloseable {
 		return this.fleet.without(node);
 	}
 
+	Fleet fleet() {
+		return this.fleet;
+	}
+
+	/** Starts some replicas, and waits until they are ready. */
+	void start(List<ClusterProcess> some) {
+		some.forEach(ClusterProcess::start);
+		some.forEach(Deployment::awaitReady);
+	}
+
+	static void awaitReady(ClusterProcess node) {
+		Fleet.untilAnswered(() -> {
+			assertThat(node.isAlive()).as("%s runs", node).isTrue();
+			return node.isListening() && node.isReady();
+		}, TIMEOUT, () -> node + " is ready");
+	}
+
 	List<Freeze> freezes() {
 		return this.freezes;
 	}
@@ -161,6 +180,29 @@ final class Deployment implements AutoCloseable {
 	Instant awaitWork(String key, Instant time) {
 		await("work for " + key + " after " + time, (history) -> history.idleSince(time, List.of(key)).isEmpty());
 		return history().of(key).stream().map(Work::start).filter(time::isBefore).findFirst().orElseThrow();
+	}
+
+	/** Waits until one of some replicas begins work for a key, and returns that work. */
+	Work awaitWorkAt(List<ClusterProcess> workers, String key, Instant after, Duration timeout) {
+		Supplier<Optional<Work>> first = () -> history().of(key)
+			.stream()
+			.filter((work) -> work.start().isAfter(after) && work.isOf(workers))
+			.findFirst();
+		Fleet.until(() -> first.get().isPresent(), timeout, () -> "work for " + key + " at " + workers);
+		return first.get().orElseThrow();
+	}
+
+	/** Moves a job to a replica, and waits for its first run there. */
+	void move(String job, ClusterProcess to) {
+		if (!owner(job).equals(to)) {
+			Instant now = Instant.now();
+			send(to, "POST", "/actuator/cluster", moveCommand(job, to));
+			awaitWorkAt(List.of(to), job, now, TIMEOUT);
+		}
+	}
+
+	static String moveCommand(String job, ClusterProcess to) {
+		return "{\"operation\":\"move\",\"singleton\":\"%s\",\"to\":\"%s\"}".formatted(job, to.address());
 	}
 
 	private void await(String what, Predicate<History> condition) {
@@ -239,6 +281,20 @@ final class Deployment implements AutoCloseable {
 			this.freezes.add(new Freeze(node.pid(), start, Instant.now()));
 			node.signal("CONT");
 		};
+	}
+
+	/** Closes the cluster port between a replica and all others. The database answers. */
+	Fault closePort(ClusterProcess node) {
+		return Firewall.RESET.isolate(node, without(node));
+	}
+
+	/** Begins a {@link Deadlock}, which only a kill ends. */
+	void deadlock(ClusterProcess node) {
+		send(node, "PUT", "/deadlock", "");
+	}
+
+	boolean hasBlockedRun(ClusterProcess node) {
+		return Shop.call(node, "GET", "/deadlock/runs").asInt() > 0;
 	}
 
 	Fault stopDatabase() {

@@ -167,6 +167,11 @@ final class History {
 	 */
 	record Work(String key, long process, long token, @Nullable Instant due, Instant start, Instant end,
 			@Nullable Instant interrupted) {
+
+		boolean isOf(List<ClusterProcess> nodes) {
+			return nodes.stream().anyMatch((node) -> node.pid() == this.process);
+		}
+
 	}
 
 	/** A process was stopped at the start, and did not continue before the end. */
