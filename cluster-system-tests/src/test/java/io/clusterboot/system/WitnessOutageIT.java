@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 /**
  * Measures how long locks are unavailable if PostgreSQL is the witness and there are no
@@ -24,6 +26,10 @@ class WitnessOutageIT {
 	private static final Duration DATABASE_OUTAGE = Duration.ofSeconds(20);
 
 	private static final Duration POOL_OUTAGE = Duration.ofSeconds(30);
+
+	private static final String LOCK = "/quotes/ACME";
+
+	private static final String ENTITY_CALL = "/balances/0/1";
 
 	@Test
 	@Tag("turn-stores")
@@ -93,7 +99,10 @@ class WitnessOutageIT {
 	}
 
 	private static void allCrash() throws Exception {
-		try (Deployment deployment = new Deployment("all", Topology.WITNESS, 2)) {
+		try (Deployment deployment = new Deployment("all", Topology.DATABASE, 2)) {
+			Bank bank = new Bank(deployment.toString(), deployment.nodes(), deployment.provideDatabase(), 10, 100);
+			deployment.nodes().forEach((node) -> node.with("--replica.checkout=true"));
+			ClusterProcess patient = deployment.nodes().get(1).with("--clusterboot.readiness.ownership=true");
 			Outage outage = new Outage(deployment);
 			// Only take-over can end the wait after the second crash in time.
 			deployment.nodes().forEach((node) -> node.with("--clusterboot.quorum.long-lease=10m"));
@@ -106,12 +115,33 @@ class WitnessOutageIT {
 
 			killed = killAndStartAll(deployment, outage);
 			ClusterProcess node = deployment.nodes().get(0);
+			Deployment.awaitReady(node);
+			assertAll(() -> assertFailsAtOnce(node, LOCK), () -> assertFailsAtOnce(node, ENTITY_CALL),
+					() -> assertThat(patient.readiness()).as("readiness that includes locks and entities")
+						.hasValue(503));
 			Instant command = Instant.now();
 			Deployment.send(node, "POST", "/actuator/cluster", "{\"operation\":\"take-over\"}");
+			Deployment.awaitReady(patient);
+			Deployment.send(patient, "GET", LOCK, "");
+			bank.open(List.of(patient));
+			bank.stopDeposits(List.of(patient));
+			bank.assertNoneFailedSince(command);
 			outage.print("all replicas are killed and start again, from take-over until the first lock",
 					Duration.between(command, deployment.awaitWork(Workload.TILL, killed)), Outage.LEADER);
 			deployment.recover();
 		}
+	}
+
+	private static void assertFailsAtOnce(ClusterProcess node, String path) {
+		List<Duration> times = new ArrayList<>();
+		for (int round = 0; round < 3; round++) {
+			Instant start = Instant.now();
+			String answer = Shop.send(node, "GET", path, "").body();
+			times.add(Duration.between(start, Instant.now()));
+			assertThat(answer).as("answer to %s after %s", path, times).containsPattern("lease ends in \\d+");
+		}
+		Fleet.assertBestWithin("all replicas are killed and start again, until " + path + " fails", times,
+				Duration.ofSeconds(1));
 	}
 
 	private static Instant killAndStartAll(Deployment deployment, Outage outage) {
