@@ -60,8 +60,8 @@ class ConfigurationMetadataTests {
 		collectAll(names, new TreeMap<>());
 		names.add("clusterboot.preferred-networks");
 		// Used by conditions only.
-		names.addAll(List.of("clusterboot.standby", "clusterboot.discovery.enabled", "clusterboot.integration.enabled",
-				"clusterboot.dashboard.enabled"));
+		names.addAll(List.of("clusterboot.standby", "clusterboot.readiness.ownership", "clusterboot.discovery.enabled",
+				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled"));
 		return names;
 	}
 

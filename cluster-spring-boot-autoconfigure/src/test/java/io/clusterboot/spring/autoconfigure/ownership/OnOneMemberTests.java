@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -190,7 +191,9 @@ class OnOneMemberTests {
 				});
 				MeterRegistry registry = second.getBean(MeterRegistry.class);
 				assertThat(registry.get("clusterboot.singletons").gauge().value()).isZero();
-				endpoint.command("move", Importer.class.getName(), address);
+				// refused until the claim of the new member has reached the leader
+				await().ignoreException(InvalidEndpointRequestException.class)
+					.untilAsserted(() -> endpoint.command("move", Importer.class.getName(), address));
 				await().until(() -> second.getBean(Importer.class).isRunning());
 				assertThat(registry.get("clusterboot.singletons").gauge().value()).isOne();
 				try (ClusterLock lock = second.getBean(ClusterLocks.class).tryAcquire("a", Duration.ofSeconds(10))) {
