@@ -167,6 +167,11 @@ final class Outsiders {
 			.filter((address) -> !this.inside.contains(address) && address.port() != 0)
 			.forEach((address) -> this.outsiders.putIfAbsent(address, new Outsider(Origin.LOST, now)));
 		named.stream().filter((address) -> !this.inside.contains(address)).forEach((address) -> track(address, now));
+		// Topics answer for the messages of a node only from its join on.
+		this.losses += this.outsiders.entrySet()
+			.stream()
+			.filter((entry) -> this.inside.contains(entry.getKey()) && entry.getValue().unheard)
+			.count();
 		this.outsiders.keySet().removeAll(this.inside);
 		this.outsiders.forEach((address, node) -> {
 			Optional.ofNullable(this.rows.get(address))
@@ -178,6 +183,8 @@ final class Outsiders {
 			}
 			node.outsideSince = (node.verdict == Verdict.ENDED) ? now : node.outsideSince;
 			node.verdict = verdict;
+			node.unheard = verdict != Verdict.ENDED
+					&& (node.unheard || (state.clusterId() != null && state.member(address).isEmpty()));
 		});
 		this.outsiders.entrySet()
 			.removeIf((entry) -> entry.getValue().verdict == Verdict.ENDED && !named.contains(entry.getKey())
@@ -234,7 +241,7 @@ final class Outsiders {
 			.orElse(now);
 	}
 
-	/** Returns how many nodes have ended outside, so that their messages never arrive. */
+	/** Returns how many nodes no longer count, although their messages may be missing. */
 	long losses() {
 		return this.losses;
 	}
@@ -314,6 +321,9 @@ final class Outsiders {
 		private @Nullable String rowId;
 
 		private boolean wasNamed;
+
+		/** Whether it may have run while this node was a member, and it was not. */
+		private boolean unheard;
 
 		private Answer answer = Answer.NONE;
 

@@ -189,7 +189,7 @@ public final class SplitWatch {
 		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
 	}
 
-	/** Returns a number that rises when a node has ended outside this group. */
+	/** Returns a number that rises when a node outside this group has ended or joined. */
 	public synchronized long losses() {
 		return this.outsiders.losses() + this.rivalLosses;
 	}
@@ -250,7 +250,9 @@ public final class SplitWatch {
 		Optional<String> split = describe();
 		if (split.isPresent() && now - this.reportedAt >= REPORT_PAUSE_MS) {
 			this.reportedAt = now;
-			Loggers.MEMBERSHIP.warn("The cluster is split: {}", split.get());
+			Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(),
+					(this.wasPrimary || this.outsiders.unmet(now).isEmpty()) ? ""
+							: ". This node does not become ready meanwhile");
 		}
 		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
 			this.reportedAt = Validity.NEVER;

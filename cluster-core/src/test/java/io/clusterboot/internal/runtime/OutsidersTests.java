@@ -65,6 +65,18 @@ class OutsidersTests {
 		}
 		pass(TOGETHER, 0);
 		assertWhole();
+		assertThat(this.outsiders.losses()).isOne();
+	}
+
+	@Test
+	void aMemberThatWasOnlyUnreachableIsNoLoss() {
+		pass(TOGETHER, 0);
+		pass(ALONE.toBuilder()
+			.members(List.of(Member.builder(SELF).build(), Member.builder(OTHER_ID).reachable(false).build()))
+			.build(), 1000);
+		assertDoubt();
+		pass(TOGETHER, 0);
+		assertThat(this.outsiders.losses()).isZero();
 	}
 
 	@Test

@@ -104,7 +104,7 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 		return now - Math.max(now - topic.currentAsOfNanos(), split.outsiderAge().toNanos());
 	}
 
-	/** The evictions of a node that has ended outside the group never arrive. */
+	/** The evictions of a node that was outside the group arrive late, or never. */
 	private long renewTrust() {
 		long asOf = currentAsOfNanos();
 		SplitWatch split = this.split;
