@@ -13,6 +13,7 @@ import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStore;
 import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -80,10 +81,13 @@ class RunTimeBeansTests {
 	}
 
 	@Test
-	void doesNotReplaceTheDatabaseAsTheWitness() throws IOException {
+	void doesNotReplaceTheDatabaseAsTheWitness(CapturedOutput output) throws IOException {
 		atRunTime(platform(this.refusing)).withBean(DataSource.class, DriverManagerDataSource::new)
-			.run((context) -> assertThat(context).getFailure()
-				.hasStackTraceContaining("clusterboot.kubernetes.lease: ahead-of-time processing has made"));
+			.withBean(FakeCluster.class)
+			.run((context) -> {
+				assertThat(context).getBean(LeaseStore.class).isInstanceOf(JdbcLeaseStore.class);
+				assertThat(output).contains("The database stays the witness");
+			});
 	}
 
 	@Test

@@ -2,8 +2,8 @@ package io.clusterboot.spring.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
-import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.LeaseTable;
@@ -68,9 +68,9 @@ public final class JdbcLeaseStoreAutoConfiguration {
 		if (AotDetector.useGeneratedArtifacts()
 				&& Boolean.parseBoolean(environment.getProperty("clusterboot.kubernetes.lease"))) {
 			// Running nodes may use the database, and two witnesses allow two leaders.
-			throw new InvalidSettingException("clusterboot.kubernetes.lease",
-					"ahead-of-time processing has made the database the witness. Remove the property, "
-							+ "or also set it at build time and stop all nodes before you deploy that build");
+			Loggers.MEMBERSHIP.warn("Ignoring a property that ahead-of-time processing has fixed: "
+					+ "clusterboot.kubernetes.lease=true. The database stays the witness. Remove the property, "
+					+ "or also set it at build time and stop all nodes before you deploy that build");
 		}
 		return new JdbcLeaseStore(new LeaseTable(connections));
 	}
