@@ -143,7 +143,7 @@ class Catalog {
 			for (int id = 0; id < COUNT; id++) {
 				versions.add(this.articles.version(id));
 			}
-			this.recorder.onRead(start, this.cluster.state().members(), this.articles.takeLoads(), versions);
+			this.recorder.onRead(start, this.articles.takeLoads(), versions);
 		}
 
 		@Override

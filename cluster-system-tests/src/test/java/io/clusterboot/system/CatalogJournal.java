@@ -7,14 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,9 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks the records of each {@link Catalog}: no process reads a version whose successor
  * was evicted more than the {@link #BOUND} before.
- * <p>
- * There is one exception. A group that has removed a running member cannot know its
- * evictions. For these, the bound begins when that member is back.
  */
 final class CatalogJournal {
 
@@ -46,8 +40,6 @@ final class CatalogJournal {
 	private long reads;
 
 	private long loads;
-
-	private long excused;
 
 	/** Creates an empty file in {@code target/catalogs}. */
 	CatalogJournal(String name) throws IOException {
@@ -87,6 +79,20 @@ final class CatalogJournal {
 		}, Deployment.TIMEOUT, () -> "the caches of " + nodes + " keep their values in " + this.file);
 	}
 
+	/**
+	 * Waits until some nodes have read for so long that a lost eviction would show. Fails
+	 * if a rule was broken so far.
+	 */
+	void awaitReads(List<ClusterProcess> nodes) {
+		Instant end = Instant.now().plus(BOUND).plusSeconds(1);
+		Fleet.until(() -> {
+			assertNoViolation();
+			return nodes.stream()
+				.map((node) -> this.readers.get(node.pid()))
+				.allMatch((reader) -> reader != null && reader.lastRead.isAfter(end));
+		}, Deployment.TIMEOUT, () -> nodes + " read their caches in " + this.file);
+	}
+
 	void assertNoViolation() {
 		this.lines.read().forEach(this::onLine);
 		assertThat(this.violations.stream().limit(10)).as("violations in %s", this.file).isEmpty();
@@ -94,10 +100,9 @@ final class CatalogJournal {
 
 	void print(String what) {
 		System.out.printf(
-				"measured: %s: %d evictions, %d reads of the cache, %d loads, stalest read: %d ms (limit: %d ms), "
-						+ "%d staler ones while the evicting member was removed%n",
+				"measured: %s: %d evictions, %d reads of the cache, %d loads, stalest read: %d ms (limit: %d ms)%n",
 				what, this.evictionsOfArticle.values().stream().mapToInt(List::size).sum(), this.reads, this.loads,
-				this.stalest.toMillis(), BOUND.toMillis(), this.excused);
+				this.stalest.toMillis(), BOUND.toMillis());
 	}
 
 	private void onLine(String line) {
@@ -114,24 +119,20 @@ final class CatalogJournal {
 
 	private void onRead(long process, Instant time, String[] fields) {
 		Reader reader = this.readers.computeIfAbsent(process, (key) -> new Reader());
-		List<Long> versions = Stream.of(fields[5].split(",", -1)).map(Long::valueOf).toList();
-		int loaded = Integer.parseInt(fields[4]);
-		reader.onRead(time, fields[3].isEmpty() ? List.of() : List.of(fields[3].split(",", -1)),
-				loaded > versions.size() / 2);
+		List<Long> versions = Stream.of(fields[4].split(",", -1)).map(Long::valueOf).toList();
+		int loaded = Integer.parseInt(fields[3]);
+		reader.onRead(time, loaded > versions.size() / 2);
 		this.reads += versions.size();
 		this.loads += loaded;
 		for (int article = 0; article < versions.size(); article++) {
 			long version = versions.get(article);
 			for (Eviction eviction : this.evictionsOfArticle.getOrDefault(article, List.of())) {
 				if (eviction.version() > version) {
-					Duration age = Duration.between(reader.knowsSince(eviction), time);
+					Duration age = Duration.between(eviction.time(), time);
 					this.stalest = (age.compareTo(this.stalest) > 0) ? age : this.stalest;
 					if (age.compareTo(BOUND) > 0) {
 						this.violations.add("%d reads version %d of article %d at %s, %d ms after %s".formatted(process,
 								version, article, time, age.toMillis(), eviction));
-					}
-					else if (eviction.time().plus(BOUND).isBefore(time)) {
-						this.excused++;
 					}
 				}
 			}
@@ -142,37 +143,15 @@ final class CatalogJournal {
 	private record Eviction(Instant time, String member, long version) {
 	}
 
-	/**
-	 * Between two reads, and at the second one, the group of a reader had these members.
-	 */
-	private record Period(Instant from, Instant to, Set<String> members) {
-	}
-
 	private static final class Reader {
-
-		private final List<Period> periods = new ArrayList<>();
 
 		private Instant lastRead = Instant.EPOCH;
 
 		private Instant lastCleared = Instant.EPOCH;
 
-		private void onRead(Instant time, List<String> members, boolean wasCleared) {
-			this.periods.add(new Period(this.lastRead, time, new HashSet<>(members)));
+		private void onRead(Instant time, boolean wasCleared) {
 			this.lastRead = time;
 			this.lastCleared = wasCleared ? time : this.lastCleared;
-		}
-
-		/** Returns when the bound begins for an eviction. */
-		private Instant knowsSince(Eviction eviction) {
-			Instant since = eviction.time();
-			for (Period period : this.periods) {
-				// A node that is in no group must clear its caches.
-				boolean isRemoved = !period.members().isEmpty() && !period.members().contains(eviction.member());
-				if (isRemoved && !since.isBefore(period.from()) && since.isBefore(period.to())) {
-					since = period.to();
-				}
-			}
-			return since;
 		}
 
 	}
@@ -193,9 +172,8 @@ final class CatalogJournal {
 		/**
 		 * Records the versions of all articles, none of which was read before the start.
 		 */
-		void onRead(Instant start, List<Member> members, int loads, List<Long> versions) {
-			append(start, "read " + join(members.stream().map(Member::address)) + " " + loads + " "
-					+ join(versions.stream()));
+		void onRead(Instant start, int loads, List<Long> versions) {
+			append(start, "read " + loads + " " + join(versions.stream()));
 		}
 
 		void onFailed(RuntimeException failure) {
