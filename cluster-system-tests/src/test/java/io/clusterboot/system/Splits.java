@@ -2,6 +2,7 @@ package io.clusterboot.system;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,19 +15,24 @@ final class Splits {
 	private Splits() {
 	}
 
-	/** Waits until the endpoint, the health and the log of a node name a missing one. */
-	static void awaitReported(ClusterProcess node, ClusterProcess missing) {
-		Fleet.untilAnswered(() -> reportedBy(node).stream().anyMatch((message) -> message.contains(missing.address())),
-				NOTICE, () -> "%s reports a split from %s: %s".formatted(node, missing, node.report()));
+	/**
+	 * Waits until the endpoint and the health of a node name the missing nodes. The log
+	 * repeats its warning only each minute, so it may name only the first.
+	 */
+	static void awaitReported(ClusterProcess node, ClusterProcess... missing) {
+		List<String> addresses = Stream.of(missing).map(ClusterProcess::address).toList();
+		Fleet.untilAnswered(
+				() -> reportedBy(node).stream().anyMatch((message) -> addresses.stream().allMatch(message::contains)),
+				NOTICE, () -> "%s reports a split from %s: %s".formatted(node, addresses, node.report()));
 		assertThat(node.health().orElseThrow().at("/details/problems").toString())
 			.as("problems in the health of %s", node)
-			.contains(missing.address());
-		Fleet.until(() -> node.hasLogged("WARN", Alarms.SPLIT, missing.address()), Fleet.ALLOWANCE,
-				() -> node + " warns of a split from " + missing);
+			.contains(addresses);
+		Fleet.until(() -> addresses.stream().anyMatch((address) -> node.hasLogged("WARN", Alarms.SPLIT, address)),
+				Fleet.ALLOWANCE, () -> node + " warns of a split from " + addresses);
 	}
 
 	/** The same for a node that has served before the split, and must continue. */
-	static void awaitDegraded(ClusterProcess node, ClusterProcess missing) {
+	static void awaitDegraded(ClusterProcess node, ClusterProcess... missing) {
 		awaitReported(node, missing);
 		assertThat(node.health().orElseThrow().path("status").asString()).as("health of %s", node)
 			.isEqualTo(Alarms.DEGRADED);
