@@ -46,8 +46,28 @@ final class FixedFaults {
 		this.announcements = promises.announcements();
 	}
 
+	/**
+	 * Deadlocks a replica that has a job. It keeps its keys, because their work may still
+	 * run, and fails liveness. Then it is killed, as its platform would do.
+	 */
+	void deadlockAndKill(ClusterProcess victim) {
+		this.deployment.move(Workload.REPORT, victim);
+		String desk = this.deployment.askForLockOf(victim);
+		announce(victim + " deadlocks");
+		this.deployment.deadlock(victim);
+		Fleet.untilAnswered(() -> this.deployment.hasBlockedRun(victim), Deployment.TIMEOUT, () -> "a run is blocked");
+		Instant blocked = Instant.now();
+		this.promises.awaitFailedLiveness(victim);
+		assertThat(this.deployment.history().all())
+			.filteredOn((work) -> work.start().isAfter(blocked) && !work.isOf(List.of(victim)))
+			.map(Work::key)
+			.as("keys that others have used during the deadlock")
+			.doesNotContain(desk, Workload.REPORT);
+		kill(victim);
+	}
+
 	/** Kills a replica behind a proxy. The others are notified of a gap. */
-	void kill(ClusterProcess victim) {
+	private void kill(ClusterProcess victim) {
 		long process = victim.pid();
 		withoutFencing(
 				() -> replace("is killed", victim, (node) -> this.deployment.killBehindProxy(node, false)).end());
@@ -60,9 +80,22 @@ final class FixedFaults {
 		this.promises.recover();
 	}
 
-	/** Lets a firewall reject the connections of a replica until it is replaced. */
-	void reject(ClusterProcess victim) {
-		withoutFencing(() -> replace("is rejected", victim, (node) -> isolate(Firewall.RESET, node)).end());
+	/**
+	 * Closes the cluster port of a replica until it is removed, and both sides report the
+	 * split. They keep serving, and their caches keep the bound.
+	 */
+	void closePort(ClusterProcess victim) {
+		withoutFencing(() -> {
+			List<ClusterProcess> others = this.deployment.without(victim);
+			Fault closed = replace("has a closed port", victim, this.deployment::closePort);
+			this.deployment.fleet()
+				.await(others, Deployment.TIMEOUT, victim + " is removed",
+						(report) -> report.member(victim.address()).isEmpty());
+			this.promises.catalog().awaitReads(this.deployment.nodes());
+			others.forEach((other) -> Splits.awaitDegraded(other, victim));
+			Splits.awaitDegraded(victim, others.toArray(ClusterProcess[]::new));
+			closed.end();
+		});
 	}
 
 	/** Drops the packets of a replica until its calls have failed at their deadline. */
@@ -105,14 +138,19 @@ final class FixedFaults {
 				history.longestGap(Workload.REPORT, start, start.plus(DATABASE_OUTAGE)), Duration.ofSeconds(1));
 	}
 
-	/** Restarts each replica. No call fails, and no message or run is lost. */
+	/**
+	 * Restarts each replica. No call fails, no message or run is lost, and no alarm is
+	 * raised.
+	 */
 	void restartAll() {
 		this.announcements.forgetGaps();
 		Instant start = Instant.now();
-		for (ClusterProcess node : this.deployment.nodes()) {
-			announce(node + " restarts");
-			this.announcements.onStopping(node);
-			withoutFencing(() -> this.bank.terminate(node, this.deployment.without(node)));
+		try (Alarms ignored = new Alarms(this.deployment.nodes())) {
+			for (ClusterProcess node : this.deployment.nodes()) {
+				announce(node + " restarts");
+				this.announcements.onStopping(node);
+				withoutFencing(() -> this.bank.terminate(node, this.deployment.without(node)));
+			}
 		}
 		Instant end = Instant.now();
 		this.announcements.assertNoGap();

@@ -26,8 +26,8 @@ class HistoryIT {
 			FixedFaults faults = new FixedFaults(deployment, promises);
 			faults.cut(deployment.leader());
 			faults.freeze(deployment.owner(Workload.REMINDERS));
-			faults.kill(deployment.leader());
-			faults.reject(deployment.follower());
+			faults.deadlockAndKill(deployment.leader());
+			faults.closePort(deployment.follower());
 			faults.stopDatabase();
 			faults.disturb(deployment.follower());
 			faults.restartAll();
@@ -42,7 +42,7 @@ class HistoryIT {
 		Duration length = Duration.ofSeconds(Integer.getInteger("history.seconds", 60));
 		System.out.printf("Repeat these faults with -Dhistory.seed=%d%n", seed);
 		inEachTopology("random-" + seed, (deployment, promises) -> {
-			Nemesis nemesis = new Nemesis(deployment, seed);
+			Nemesis nemesis = new Nemesis(deployment, promises, seed);
 			Instant end = Instant.now().plus(length);
 			while (Instant.now().isBefore(end)) {
 				nemesis.playRound();

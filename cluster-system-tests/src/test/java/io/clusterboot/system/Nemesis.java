@@ -22,21 +22,30 @@ final class Nemesis {
 	/** The longest durations, around the timeouts of leases, votes and the witness. */
 	private static final List<Integer> SECONDS = List.of(3, 3, 8, 8, 8, 15, 15, 15, 45, 90);
 
+	/** A closed port outlasts the removal of its member and the bound of the caches. */
+	private static final Duration SHORTEST_CLOSED_PORT = Defaults.DETECTION.plus(Defaults.VOTE)
+		.plus(Defaults.STABLE_AFTER)
+		.plus(CatalogJournal.BOUND)
+		.plus(Fleet.ALLOWANCE);
+
 	private static final int MAX_OFFSET_MILLIS = 12_000;
 
 	/** Each kind is as likely as it is frequent here. */
 	private static final List<Kind> KINDS = List.of(Kind.KILL, Kind.KILL, Kind.PROXY, Kind.LOST_MACHINE, Kind.CUT,
 			Kind.CUT, Kind.CUT, Kind.CUT, Kind.DATABASE_RESTART, Kind.DATABASE_RESTART, Kind.DATABASE_CUT, Kind.FREEZE,
-			Kind.FREEZE, Kind.FREEZE, Kind.FREEZE);
+			Kind.FREEZE, Kind.FREEZE, Kind.FREEZE, Kind.CLOSED_PORT, Kind.CLOSED_PORT, Kind.DEADLOCK, Kind.DEADLOCK);
 
 	private final Deployment deployment;
+
+	private final Promises promises;
 
 	private final Random random;
 
 	private final Map<Kind, Integer> applied = new TreeMap<>();
 
-	Nemesis(Deployment deployment, long seed) {
+	Nemesis(Deployment deployment, Promises promises, long seed) {
 		this.deployment = deployment;
+		this.promises = promises;
 		this.random = new Random(seed);
 	}
 
@@ -54,6 +63,9 @@ final class Nemesis {
 			Instant start = now.plusMillis(this.random.nextInt(MAX_OFFSET_MILLIS));
 			int longest = pick(SECONDS) * 1000;
 			Duration length = Duration.ofMillis(longest - this.random.nextInt(longest * 2 / 3));
+			if (kind == Kind.CLOSED_PORT && length.compareTo(SHORTEST_CLOSED_PORT) < 0) {
+				length = SHORTEST_CLOSED_PORT;
+			}
 			if (taken.add(plan.subject())) {
 				this.applied.merge(kind, 1, Integer::sum);
 				List<Fault> begun = new ArrayList<>();
@@ -81,9 +93,22 @@ final class Nemesis {
 				yield new Plan(text + (closes ? ", closing" : ", silent"), victim,
 						() -> this.deployment.killBehindProxy(victim, closes));
 			}
+			case DEADLOCK -> new Plan(text, victim, () -> deadlock(victim));
+			case CLOSED_PORT -> new Plan(text, text, () -> this.deployment.closePort(victim));
 			case CUT -> cut(victim);
 			case DATABASE_RESTART -> new Plan(kind.name(), kind, this.deployment::stopDatabase);
 			case DATABASE_CUT -> new Plan(text, text, () -> this.deployment.cutFromDatabase(victim));
+		};
+	}
+
+	/** Ends with a restart, for which a replica with a blocked run must ask. */
+	private Fault deadlock(ClusterProcess victim) {
+		this.deployment.deadlock(victim);
+		return () -> {
+			if (this.deployment.hasBlockedRun(victim)) {
+				this.promises.awaitFailedLiveness(victim);
+			}
+			this.deployment.kill(victim).end();
 		};
 	}
 
@@ -112,7 +137,7 @@ final class Nemesis {
 
 	private enum Kind {
 
-		KILL, PROXY, LOST_MACHINE, FREEZE, CUT, DATABASE_RESTART, DATABASE_CUT
+		KILL, PROXY, LOST_MACHINE, FREEZE, DEADLOCK, CUT, CLOSED_PORT, DATABASE_RESTART, DATABASE_CUT
 
 	}
 

@@ -30,6 +30,11 @@ final class Promises {
 
 	private static final int ACCOUNTS = 300;
 
+	/** Three times the longest run of the {@link Workload}. */
+	private static final Duration MAX_RUN_TIME = Duration.ofSeconds(6);
+
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
 	private final Deployment deployment;
 
 	private final Bank bank;
@@ -49,6 +54,8 @@ final class Promises {
 		this.catalog.prepare(new Database(database), nodes());
 		// With the delay, a fault finds calls that have started and have yet to write.
 		nodes().forEach((node) -> node.with(this.announcements.arguments()).with("--accounts.delay-millis=200"));
+		nodes().forEach((node) -> node.with("--clusterboot.watchdog.max-run-time=" + MAX_RUN_TIME,
+				"--clusterboot.watchdog.grace-period=" + GRACE_PERIOD));
 		deployment.recover();
 		this.bank.open(nodes());
 		recover();
@@ -56,6 +63,10 @@ final class Promises {
 
 	Bank bank() {
 		return this.bank;
+	}
+
+	CatalogJournal catalog() {
+		return this.catalog;
 	}
 
 	Announcements announcements() {
@@ -73,8 +84,16 @@ final class Promises {
 		this.bank.awaitService(nodes());
 		this.announcements.awaitDelivery(nodes());
 		this.catalog.awaitHits(nodes());
+		Splits.awaitEnd(nodes());
+		assertThat(nodes()).as("replicas that fail liveness").filteredOn(ClusterProcess::failsLiveness).isEmpty();
 		System.out.printf("%s %s: all features work again after %d ms%n", Instant.now(), this.deployment,
 				Duration.between(healed, Instant.now()).toMillis());
+	}
+
+	/** Waits until a replica with a blocked run asks its platform for a restart. */
+	void awaitFailedLiveness(ClusterProcess node) {
+		Fleet.untilAnswered(node::failsLiveness, MAX_RUN_TIME.plus(GRACE_PERIOD).plus(Fleet.ALLOWANCE.multipliedBy(2)),
+				() -> node + " fails liveness");
 	}
 
 	/** Stops the deposits, checks the whole history, and prints its figures. */
