@@ -140,7 +140,7 @@ class CallableIT {
 		assertThat(call(caller, "/lock")).contains("cannot connect to the leader " + leader, "connection timed out");
 		assertThat(call(caller, "/actuator/cluster/" + leader + "/why")).contains(WARNING);
 		JsonNode health = caller.get("/actuator/health/cluster").orElseThrow();
-		assertThat(health.path("status").asString()).isEqualTo("UP");
+		assertThat(health.path("status").asString()).isEqualTo(Alarms.DEGRADED);
 		assertThat(health.at("/details/uncallable/0").asString()).isEqualTo(leader);
 		assertThat(call(caller, "/actuator/prometheus")).contains("clusterboot_uncallable 1.0");
 	}
