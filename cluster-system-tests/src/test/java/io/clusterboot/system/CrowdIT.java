@@ -56,7 +56,7 @@ class CrowdIT {
 	@Test
 	@Tag("turn-membership")
 	void tenAreRestartedOneByOneAndAlwaysHaveALeader() {
-		try (Fleet fleet = fleet("rolling", 10)) {
+		try (Fleet fleet = fleet("rolling", 10); Alarms ignored = new Alarms(fleet.nodes())) {
 			fleet.startAndAgree(CONCURRENT_STARTS);
 			String clusterId = fleet.node(0).report().orElseThrow().clusterId();
 			List<ClusterProcess> restarted = new ArrayList<>();

@@ -49,17 +49,20 @@ class EntityHandOverIT {
 	void rollingUpdateFailsNoCall() throws Exception {
 		run("accounts-update", (fleet, bank) -> {
 			List<Duration> delays = new ArrayList<>();
-			for (ClusterProcess node : fleet.nodes()) {
-				List<ClusterProcess> others = fleet.without(node);
-				String role = isLeader(node) ? "leader" : "follower";
-				Duration usual = measureLastSecond(bank, fleet.nodes());
-				Duration shutdown = measure(bank, "shutdown of a " + role, others, () -> bank.terminate(node, others));
-				delays.add(shutdown.minus(usual.multipliedBy(SLOWDOWN)));
-				measure(bank, "rebalance to a cold process", fleet.nodes(), () -> {
-					node.withEnvironment(Map.of("CLUSTERBOOT_APPVERSION", "2.0.0")).start();
-					bank.depositFrom(fleet.nodes());
-					bank.awaitRebalance(node);
-				});
+			try (Alarms ignored = new Alarms(fleet.nodes())) {
+				for (ClusterProcess node : fleet.nodes()) {
+					List<ClusterProcess> others = fleet.without(node);
+					String role = isLeader(node) ? "leader" : "follower";
+					Duration usual = measureLastSecond(bank, fleet.nodes());
+					Duration shutdown = measure(bank, "shutdown of a " + role, others,
+							() -> bank.terminate(node, others));
+					delays.add(shutdown.minus(usual.multipliedBy(SLOWDOWN)));
+					measure(bank, "rebalance to a cold process", fleet.nodes(), () -> {
+						node.withEnvironment(Map.of("CLUSTERBOOT_APPVERSION", "2.0.0")).start();
+						bank.depositFrom(fleet.nodes());
+						bank.awaitRebalance(node);
+					});
+				}
 			}
 			bank.audit(fleet.nodes());
 			bank.assertNoneFailedSince(Instant.EPOCH);

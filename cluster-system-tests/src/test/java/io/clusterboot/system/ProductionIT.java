@@ -229,6 +229,10 @@ class ProductionIT {
 		List<ClusterProcess> others = this.replicas.stream().filter((replica) -> !replica.equals(stranger)).toList();
 		assertThat(warnings(others)).as("warnings that are not about %s", stranger)
 			.allMatch((line) -> line.contains(stranger.host().address()));
+		for (ClusterProcess other : others) {
+			assertThat(others).as("replicas that report a split from %s", other)
+				.noneMatch((replica) -> replica.hasLogged(Alarms.SPLIT, other.address()));
+		}
 		for (ClusterProcess replica : this.replicas) {
 			assertThat(String.join("\n", replica.log()) + replica.report().map(ClusterReport::json))
 				.as("log and endpoint of %s", replica)

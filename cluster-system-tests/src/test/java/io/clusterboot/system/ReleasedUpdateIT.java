@@ -89,7 +89,8 @@ class ReleasedUpdateIT {
 		try (PostgresServer server = PostgresServer.start().orElseThrow();
 				Fleet fleet = new Fleet(nodes(server.url()));
 				RequestLoad load = new RequestLoad(REQUESTS_PER_SECOND);
-				Customers customers = new Customers(this.shop)) {
+				Customers customers = new Customers(this.shop);
+				Alarms ignored = new Alarms(fleet.nodes())) {
 			this.database = new Database(server.url());
 			fleet.startAndAgree();
 			fleet.nodes().forEach(customers::add);

@@ -37,7 +37,7 @@ class RollingRestartIT {
 				nodes.get(i).on(names.seenFrom(network.host(i))).named("node-" + i);
 			}
 			nodes.forEach((node) -> node.withSeeds(nodes));
-			try (Fleet fleet = new Fleet(nodes)) {
+			try (Fleet fleet = new Fleet(nodes); Alarms ignored = new Alarms(nodes)) {
 				JobRuns runs = JobRuns.every(Duration.ofSeconds(5), fleet);
 				restartAll(fleet, (node) -> {
 					int index = nodes.indexOf(node);
@@ -58,6 +58,8 @@ class RollingRestartIT {
 			for (int i = 0; i < nodes.size(); i++) {
 				nodes.get(i).on(network.host(i));
 			}
+			// Most of these seed nodes never run, so health rightly reports that locks
+			// wait.
 			List<String> seeds = nodes.stream()
 				.flatMap((node) -> hosts(network).stream().map((host) -> node.addressOn(host)))
 				.toList();

@@ -41,7 +41,8 @@ final class UpdateWithoutSeedNodes {
 		try (Network network = Network.create(3);
 				PostgresServer server = PostgresServer.start(network.machine().address()).orElseThrow();
 				Fleet fleet = new Fleet(nodes(network, server.url()));
-				Customers customers = new Customers(this.shop)) {
+				Customers customers = new Customers(this.shop);
+				Alarms ignored = new Alarms(fleet.nodes())) {
 			fleet.startAndAgree();
 			fleet.nodes().forEach(customers::add);
 			customers.start();
