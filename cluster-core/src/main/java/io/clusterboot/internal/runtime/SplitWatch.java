@@ -81,6 +81,8 @@ public final class SplitWatch {
 
 	private long reportedAt = Validity.NEVER;
 
+	private int reportedNodes;
+
 	SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock) {
 		this.outsiders = new Outsiders(seeds);
 		this.state = state;
@@ -248,7 +250,9 @@ public final class SplitWatch {
 
 	private void report(long now) {
 		Optional<String> split = describe();
-		if (split.isPresent() && now - this.reportedAt >= REPORT_PAUSE_MS) {
+		int nodes = Math.min(this.outsiders.split().size(), MAX_NAMED);
+		if (split.isPresent() && (now - this.reportedAt >= REPORT_PAUSE_MS || nodes > this.reportedNodes)) {
+			this.reportedNodes = nodes;
 			this.reportedAt = now;
 			Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(),
 					(this.wasPrimary || this.outsiders.unmet(now).isEmpty()) ? ""
