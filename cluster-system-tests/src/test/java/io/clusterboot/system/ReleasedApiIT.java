@@ -71,11 +71,24 @@ class ReleasedApiIT {
 	@Test
 	void typesAreBinaryAndSourceCompatible() {
 		List<JApiClass> broken = releasedTypes.stream()
-			.filter((type) -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+			.filter((type) -> !type.isBinaryCompatible() || !(type.isSourceCompatible() || onlyGainsDefaults(type)))
 			.collect(Collectors.toList());
 		assertThat(broken).withFailMessage(
 				() -> "A change with ! breaks compiled programs, and one with * their sources:\n" + describe(broken))
 			.isEmpty();
+	}
+
+	/**
+	 * Japicmp takes a new element of an annotation for an abstract method, even if it has
+	 * a default.
+	 */
+	private static boolean onlyGainsDefaults(JApiClass type) {
+		return type.getNewClass().orElseThrow().isAnnotation() && type.getCompatibilityChanges().isEmpty()
+				&& type.getFields().stream().allMatch((field) -> field.isSourceCompatible())
+				&& type.getMethods()
+					.stream()
+					.allMatch((method) -> method.isSourceCompatible() || (method.getOldMethod().isEmpty()
+							&& method.getNewMethod().orElseThrow().getAttribute("AnnotationDefault") != null));
 	}
 
 	private static String describe(List<JApiClass> types) {
