@@ -27,7 +27,7 @@ final class Splits {
 		assertThat(node.health().orElseThrow().at("/details/problems").toString())
 			.as("problems in the health of %s", node)
 			.contains(addresses);
-		Fleet.until(() -> addresses.stream().anyMatch((address) -> node.hasLogged("WARN", Alarms.SPLIT, address)),
+		Fleet.until(() -> addresses.stream().allMatch((address) -> node.hasLogged("WARN", Alarms.SPLIT, address)),
 				Fleet.ALLOWANCE, () -> node + " warns of a split from " + addresses);
 	}
 
