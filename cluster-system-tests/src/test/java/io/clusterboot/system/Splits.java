@@ -16,8 +16,7 @@ final class Splits {
 	}
 
 	/**
-	 * Waits until the endpoint and the health of a node name the missing nodes. The log
-	 * repeats its warning only each minute, so it may name only the first.
+	 * Waits until the endpoint, the health and the log of a node name the missing nodes.
 	 */
 	static void awaitReported(ClusterProcess node, ClusterProcess... missing) {
 		List<String> addresses = Stream.of(missing).map(ClusterProcess::address).toList();
