@@ -14,6 +14,7 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.ContactPointRegistry;
 import io.clusterboot.internal.runtime.SplitWatch;
@@ -136,7 +137,7 @@ class ClusterMembershipConfiguration {
 
 	/** Has no condition, which an AOT build would evaluate too early. */
 	@Bean
-	SmartInitializingSingleton clusterOwnershipReadiness(ClusterReadinessProperties properties,
+	SmartInitializingSingleton clusterReadinessInitializer(ClusterReadinessProperties properties,
 			ObjectProvider<ReadinessGate> gate, ObjectProvider<OwnershipServices> services, ClusterSettings settings) {
 		return () -> {
 			if (properties.ownership()) {
@@ -145,6 +146,11 @@ class ClusterMembershipConfiguration {
 							"it has no effect without messaging, or with an ApplicationAvailability bean of the application");
 				}
 				gate.getObject().add(services.getObject().createReadiness(settings.seedNodes())::objection);
+			}
+			else if (gate.getIfAvailable() == null) {
+				Loggers.MEMBERSHIP.warn("The application has its own ApplicationAvailability bean. "
+						+ "A new replica that cannot reach the others becomes ready, "
+						+ "unless the readiness group includes the health indicator 'cluster'");
 			}
 		};
 	}

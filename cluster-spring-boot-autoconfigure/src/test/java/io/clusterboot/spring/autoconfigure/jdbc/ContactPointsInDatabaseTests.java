@@ -46,6 +46,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -183,6 +184,15 @@ class ContactPointsInDatabaseTests {
 							.contains("uses another database")));
 					assertThat(other.getBean(Cluster.class).state().members()).isEmpty();
 				}));
+	}
+
+	@Test
+	void warnsThatAnAvailabilityOfTheApplicationHoldsNoNodeBack(CapturedOutput output) {
+		this.withDatabase.run((context) -> assertThat(output).doesNotContain("own ApplicationAvailability"));
+		this.withDatabase.withBean(ApplicationAvailabilityBean.class).run((context) -> {
+			assertThat(context).hasNotFailed();
+			assertThat(output).contains("own ApplicationAvailability");
+		});
 	}
 
 	private void insertRowOutside() {
