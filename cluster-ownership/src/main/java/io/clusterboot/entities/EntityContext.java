@@ -25,8 +25,8 @@ public interface EntityContext {
 
 	/**
 	 * Runs a task once, like a call of this instance. A timer ends with the instance, and
-	 * does not keep it from becoming idle. If the task throws an exception, the instance
-	 * is discarded.
+	 * does not keep it from becoming idle; {@link EntityDeadlines} lets a deadline
+	 * survive. If the task throws an exception, the instance is discarded.
 	 * @param delay the time from now; zero or negative for as soon as possible
 	 * @param task the task
 	 * @return the timer

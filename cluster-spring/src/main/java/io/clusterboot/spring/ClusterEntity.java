@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.MessageName;
 
@@ -59,5 +60,12 @@ public @interface ClusterEntity {
 	 * @return the time; by default {@code clusterboot.watchdog.max-call-time}
 	 */
 	String maxCallTime() default "";
+
+	/**
+	 * The {@link EntityDeadlines} bean that names the entities to activate, so that their
+	 * stored deadlines fire without a call.
+	 * @return the name of the bean; by default only a call activates an entity
+	 */
+	String deadlines() default "";
 
 }

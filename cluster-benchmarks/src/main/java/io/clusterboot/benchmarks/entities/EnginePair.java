@@ -81,7 +81,7 @@ abstract class EnginePair implements Pair {
 			EntityRuntime runtime = this.host.createEntities();
 			runtime.host(types.stream()
 				.map((type) -> new EntityType(type, Duration.ofMinutes(2), null, Counter::new, (counter) -> {
-				}, methods))
+				}, methods, null))
 				.toList());
 			return runtime;
 		}

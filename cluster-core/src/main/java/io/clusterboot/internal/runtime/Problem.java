@@ -21,6 +21,9 @@ public record Problem(Type type, String message) {
 		/** Work has no host, because its members are on standby. */
 		ONLY_STANDBY,
 
+		/** The stored deadlines of a type of entities cannot be read. */
+		UNREAD_DEADLINES,
+
 		/** A run, a hold or an entity call takes unusually long. */
 		SLOW_WORK,
 

@@ -29,6 +29,7 @@ import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -127,6 +128,7 @@ final class ClusteredNetwork implements EntityNetwork {
 					.of(SHARDS_HANDLER, (message) -> onShardMessage(host, message), EntityAnnouncement.class,
 							EntityReport.class)
 					.runningOnEventLoop());
+		Problems.of(this.cluster).add(host::problems);
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = this.cluster.subscribe((event) -> {
 			publish(entry);

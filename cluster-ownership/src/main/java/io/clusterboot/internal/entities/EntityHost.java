@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
@@ -25,6 +26,8 @@ import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.VitalTimer;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.MessageObserver;
@@ -158,6 +161,15 @@ final class EntityHost {
 			.call((now) -> this.types.values().stream().map((hosted) -> hosted.state.statistics()).toList());
 	}
 
+	List<Problem> problems() {
+		return this.workers.call((now) -> this.types.values()
+			.stream()
+			.filter((hosted) -> !hosted.placement.isDraining())
+			.flatMap((hosted) -> Stream.ofNullable(hosted.waker))
+			.flatMap(DeadlineWaker::problems)
+			.toList());
+	}
+
 	/** See {@link Question#ENTITY}. */
 	List<Finding> find(String subject) {
 		String[] key = subject.split(",", 2);
@@ -184,7 +196,7 @@ final class EntityHost {
 		abort();
 	}
 
-	private final class Hosted implements Placement.Output {
+	private final class Hosted implements Placement.Output, DeadlineWaker.Target {
 
 		private final EntityType type;
 
@@ -194,9 +206,12 @@ final class EntityHost {
 
 		private final ShardLog shardLog;
 
+		private final @Nullable DeadlineWaker waker;
+
 		private Hosted(EntityType type) {
 			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
 			this.type = type;
+			this.waker = (type.deadlines() != null) ? new DeadlineWaker(type, this) : null;
 			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()));
 			this.shardLog = new ShardLog(this.state.statistics());
 			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()), this,
@@ -212,8 +227,32 @@ final class EntityHost {
 				EntityStatistics statistics = this.state.statistics();
 				boolean draining = this.placement.isDraining();
 				EntityHost.this.workers.later.execute(() -> this.shardLog.update(statistics, draining, now));
+				DeadlineWaker waker = this.waker;
+				if (waker != null && !draining) {
+					EntityHost.this.workers.later.execute(() -> waker.tick(statistics.shards(), EntityHost.this.timeout,
+							EntityHost.this.executor, now));
+				}
 				return this.placement.isDrained();
 			});
+		}
+
+		@Override
+		public boolean isResponsibleFor(String id) {
+			return EntityHost.this.workers.call((now) -> this.placement.isResponsibleFor(id));
+		}
+
+		@Override
+		public void wake(EntityKey entity, Consumer<@Nullable EntityInstance> then) {
+			EntityWorkers workers = EntityHost.this.workers;
+			NodeId self = EntityHost.this.network.hosts(entity.type()).self();
+			EntityCall call = new EntityCall(entity, "a wake-up for a deadline", new Arguments(List.of()),
+					CallChain.NONE);
+			Consumer<Reply> onReply = (reply) -> then.accept((reply instanceof Reply.Value)
+					? (EntityInstance) workers.call((now) -> this.state.instanceOf(entity.id())) : null);
+			workers.run((now) -> workers.mailboxes.onCall(
+					this.state, entity.id(), new ReceivedCall(self, call, Map.of(), this.type, null,
+							call.bytes(Map.of()), now + EntityHost.this.timeout.toMillis(), onReply, workers.later),
+					now));
 		}
 
 		@Override

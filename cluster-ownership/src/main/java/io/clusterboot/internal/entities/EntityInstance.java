@@ -15,6 +15,7 @@ import io.clusterboot.internal.entities.protocol.Mailbox;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /** One instance of an entity: the object of the application, and its timers. */
 final class EntityInstance implements EntityContext {
@@ -72,7 +73,8 @@ final class EntityInstance implements EntityContext {
 	void destroy() {
 		this.workers.run((now) -> {
 			this.destroyed = true;
-			if (this.timers != null) {
+			if (this.timers != null && !this.timers.isEmpty()) {
+				onDropped(this.timers.size());
 				this.timers.values().forEach((alarm) -> alarm.cancel(false));
 				this.timers = null;
 			}
@@ -82,6 +84,20 @@ final class EntityInstance implements EntityContext {
 		if (entity != null) {
 			this.type.destroy().accept(entity);
 		}
+	}
+
+	private void onDropped(int timers) {
+		this.mailbox.onTimersDropped(timers);
+		boolean woken = this.type.deadlines() != null;
+		this.workers.later.execute(() -> this.workers.runner.log
+			.log(woken ? Level.DEBUG : Level.WARN, "timers " + this.type.name(), "Timers dropped: the instance of "
+					+ this.mailbox + " has ended before " + timers + " of its timers ran. "
+					+ (woken ? "Its stored deadlines wake it again"
+							: "Store a deadline that must fire, and set 'deadlines' in @ClusterEntity. Cancel other timers in passivate")));
+	}
+
+	boolean hasTimers() {
+		return this.workers.call((now) -> this.timers != null && !this.timers.isEmpty());
 	}
 
 	@Override
@@ -105,6 +121,7 @@ final class EntityInstance implements EntityContext {
 		long nanos = TimeUnit.NANOSECONDS.convert(Objects.requireNonNull(delay, "'delay' must not be null"));
 		this.workers.run((now) -> {
 			if (this.destroyed) {
+				onDropped(1);
 				return;
 			}
 			if (this.timers == null) {

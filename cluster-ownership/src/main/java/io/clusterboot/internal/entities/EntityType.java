@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param create creates an object, which may be an {@link EntityLifecycle}
  * @param destroy destroys an object, also after a failure
  * @param methods the methods by their names on the wire
+ * @param deadlines names the ids to wake; null if the type stores no deadlines
  */
 public record EntityType(String name, Duration idleTimeout, @Nullable Duration maxCallTime, Supplier<Object> create,
-		Consumer<Object> destroy, Map<String, EntityMethod> methods) {
+		Consumer<Object> destroy, Map<String, EntityMethod> methods, @Nullable EntityDeadlines deadlines) {
 
 	/** How many types a node may host. */
 	public static final int MAX_TYPES = 16;

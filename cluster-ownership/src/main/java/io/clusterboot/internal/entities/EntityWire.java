@@ -153,7 +153,8 @@ final class EntityWire {
 				.setDiscards(type.discards())
 				.setRejections(type.rejections())
 				.setShardsMoved(type.shardsMoved())
-				.setShardsLost(type.shardsLost()));
+				.setShardsLost(type.shardsLost())
+				.setTimersDropped(type.timersDropped()));
 		}
 		return report.build();
 	}
@@ -163,7 +164,7 @@ final class EntityWire {
 			.stream()
 			.map((type) -> new EntityStatistics(type.getType(), type.getShards(), type.getEntities(), type.getQueued(),
 					type.getActivations(), type.getPassivations(), type.getDiscards(), type.getRejections(),
-					type.getShardsMoved(), type.getShardsLost()))
+					type.getShardsMoved(), type.getShardsLost(), type.getTimersDropped()))
 			.toList();
 	}
 

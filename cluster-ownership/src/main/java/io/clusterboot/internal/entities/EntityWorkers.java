@@ -34,7 +34,7 @@ final class EntityWorkers {
 
 	private final Executor executor;
 
-	private final TurnRunner runner;
+	final TurnRunner runner;
 
 	private List<Runnable> deferred = new ArrayList<>();
 

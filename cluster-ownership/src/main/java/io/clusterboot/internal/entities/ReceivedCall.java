@@ -1,21 +1,29 @@
 package io.clusterboot.internal.entities;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.Reply;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call at its host.
  *
+ * @param target null if the call only activates the entity
  * @param onReply receives the reply, outside the lock of the host
  * @param later leaves that lock
  */
 record ReceivedCall(NodeId sender, EntityCall content, Map<String, String> headers, EntityType type,
-		EntityMethod method, int bytes, long deadline, Consumer<Reply> onReply, Executor later) implements Call {
+		@Nullable EntityMethod target, int bytes, long deadline, Consumer<Reply> onReply,
+		Executor later) implements Call {
+
+	EntityMethod method() {
+		return Objects.requireNonNull(this.target);
+	}
 
 	@Override
 	public int depth() {

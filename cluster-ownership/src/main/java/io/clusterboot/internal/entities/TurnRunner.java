@@ -74,6 +74,10 @@ final class TurnRunner {
 	}
 
 	private Outcome call(Turn turn, EntityInstance instance, ReceivedCall call) {
+		if (call.target() == null) {
+			call.onReply().accept(new Reply.Value(null));
+			return SOUND;
+		}
 		@Nullable Object[] arguments;
 		try {
 			arguments = call.method().decode(call.content().arguments());

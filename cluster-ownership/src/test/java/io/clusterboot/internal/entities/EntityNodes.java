@@ -73,8 +73,8 @@ final class EntityNodes implements AutoCloseable {
 	Node startHost() {
 		Node node = startCaller();
 		node.entities.host(List.of(new EntityType(TYPE, Duration.ofMinutes(2), null, () -> new Probe(node),
-				(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()),
-				Map.of("run", new RunScript()))));
+				(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()), Map.of("run", new RunScript()),
+				null)));
 		await(() -> this.nodes.stream()
 			.allMatch((other) -> Hosts.of(other.cluster.state(), TYPE).up().contains(node.cluster.self())));
 		return node;

@@ -215,6 +215,11 @@ class EntitiesTests {
 		this.cluster.runFor(1000);
 		assertQuick(endedCalls());
 		assertThat(this.entities.announcements).isZero();
+		assertThat(IntStream.range(0, 1000).mapToObj(String::valueOf)).as("ids that exactly one host wakes")
+			.allMatch((id) -> this.entities.running()
+				.stream()
+				.filter((process) -> process.placement.isResponsibleFor(id))
+				.count() == 1);
 		Routes routes = new Routes(EntitySimulation.TYPE);
 		for (EntityProcess process : this.entities.running()) {
 			assertThat(process.instances.keySet())

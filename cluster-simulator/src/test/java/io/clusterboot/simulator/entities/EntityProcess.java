@@ -63,7 +63,7 @@ final class EntityProcess implements Placement.Output {
 
 	private final long number;
 
-	private final Placement placement;
+	final Placement placement;
 
 	private boolean waking;
 

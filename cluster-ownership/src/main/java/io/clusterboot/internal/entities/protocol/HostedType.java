@@ -3,9 +3,8 @@ package io.clusterboot.internal.entities.protocol;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.clusterboot.internal.findings.Finding;
+import org.jspecify.annotations.Nullable;
 
 /** The shards and the instances of one type at this host. */
 public final class HostedType {
@@ -33,6 +32,8 @@ public final class HostedType {
 
 	long shardsLost;
 
+	long timersDropped;
+
 	HostedType(String name, long idleTimeoutMs) {
 		this.name = name;
 		this.idleTimeoutMs = idleTimeoutMs;
@@ -42,6 +43,11 @@ public final class HostedType {
 	/** Returns the answer to all calls for an id; null if this host takes them. */
 	public Reply.@Nullable Redirect redirectFor(String id) {
 		return this.shards.get(Shards.of(id)).redirect;
+	}
+
+	public @Nullable Object instanceOf(String id) {
+		Mailbox mailbox = this.shards.get(Shards.of(id)).mailboxes.get(id);
+		return (mailbox != null) ? mailbox.instance : null;
 	}
 
 	/** Says what an entity does, if this host has it or its shard. It changes nothing. */
@@ -75,7 +81,7 @@ public final class HostedType {
 			queued += shard.queued;
 		}
 		return new EntityStatistics(this.name, held, entities, queued, this.activations, this.passivations,
-				this.discards, this.rejections, this.shardsMoved, this.shardsLost);
+				this.discards, this.rejections, this.shardsMoved, this.shardsLost, this.timersDropped);
 	}
 
 }

@@ -53,6 +53,10 @@ public final class Mailbox {
 		return this.id;
 	}
 
+	public void onTimersDropped(int count) {
+		this.shard.type.timersDropped += count;
+	}
+
 	int size() {
 		return (this.queue != null) ? this.queue.size() : 0;
 	}

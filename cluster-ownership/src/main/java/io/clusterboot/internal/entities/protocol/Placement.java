@@ -154,6 +154,12 @@ public final class Placement {
 			.allMatch((shard) -> shard.state == Shard.State.FREE && shard.instances == 0);
 	}
 
+	/** Whether this host holds the shard of an id, or is the one to claim it. */
+	public boolean isResponsibleFor(String id) {
+		Shard shard = this.type.shards.get(Shards.of(id));
+		return shard.isOwned() || (shard.redirect == null && this.peers.hosts().self().equals(preferredHost(shard)));
+	}
+
 	private void updateCandidates(long now) {
 		Hosts hosts = this.peers.hosts();
 		List<NodeId> candidates = hosts.up()

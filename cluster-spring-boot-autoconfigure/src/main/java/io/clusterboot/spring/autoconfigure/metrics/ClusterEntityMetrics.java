@@ -42,6 +42,7 @@ final class ClusterEntityMetrics implements MeterBinder {
 			counter("shards.moved", EntityStatistics::shardsMoved, "Shards that this node has released in order");
 			counter("shards.lost", EntityStatistics::shardsLost,
 					"Shards whose entities were interrupted and discarded");
+			counter("timers.dropped", EntityStatistics::timersDropped, "Timers whose instance ended before they ran");
 		}
 
 		private void gauge(String name, ToDoubleFunction<EntityStatistics> value, String description) {

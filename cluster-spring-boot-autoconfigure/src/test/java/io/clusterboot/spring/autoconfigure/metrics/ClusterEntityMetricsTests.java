@@ -26,13 +26,15 @@ class ClusterEntityMetricsTests {
 	void eachFigureOfEachTypeHasAMeter() {
 		given(this.entities.typeNames()).willReturn(List.of("Auction", "Room"));
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
-		given(this.entities.statistics()).willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9)));
-		assertThat(values("Auction").values()).hasSize(9).containsOnly(0.0);
-		assertThat(values("Room")).isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0,
-				"clusterboot.entity.instances GAUGE", 2.0, "clusterboot.entity.queued GAUGE", 3.0,
-				"clusterboot.entity.activations COUNTER", 4.0, "clusterboot.entity.passivations COUNTER", 5.0,
-				"clusterboot.entity.discards COUNTER", 6.0, "clusterboot.entity.rejections COUNTER", 7.0,
-				"clusterboot.entity.shards.moved COUNTER", 8.0, "clusterboot.entity.shards.lost COUNTER", 9.0));
+		given(this.entities.statistics())
+			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10)));
+		assertThat(values("Auction").values()).hasSize(10).containsOnly(0.0);
+		assertThat(values("Room"))
+			.isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0, "clusterboot.entity.instances GAUGE", 2.0,
+					"clusterboot.entity.queued GAUGE", 3.0, "clusterboot.entity.activations COUNTER", 4.0,
+					"clusterboot.entity.passivations COUNTER", 5.0, "clusterboot.entity.discards COUNTER", 6.0,
+					"clusterboot.entity.rejections COUNTER", 7.0, "clusterboot.entity.shards.moved COUNTER", 8.0,
+					"clusterboot.entity.shards.lost COUNTER", 9.0, "clusterboot.entity.timers.dropped COUNTER", 10.0));
 	}
 
 	private Map<String, Double> values(String type) {

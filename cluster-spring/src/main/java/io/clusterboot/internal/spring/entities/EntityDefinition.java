@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
@@ -89,10 +90,16 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 	}
 
 	/**
-	 * Resolves the arguments of a sole constructor. Spring would notice a missing bean
-	 * only at the first call.
+	 * Resolves the deadlines and the arguments of a sole constructor. Spring would notice
+	 * a missing bean only at the first call.
 	 */
 	void checkDependencies(ConfigurableListableBeanFactory beans) {
+		String deadlines = this.annotation.deadlines();
+		if (!deadlines.isEmpty()
+				&& !(beans.containsBean(deadlines) && beans.getBean(deadlines) instanceof EntityDeadlines)) {
+			throw invalid("has the deadlines '" + deadlines + "', which is no bean of the type EntityDeadlines",
+					"Define that bean, or correct the name");
+		}
 		RootBeanDefinition definition = definition(beans);
 		Constructor<?>[] constructors = this.beanClass.getDeclaredConstructors();
 		if (constructors.length != 1 || definition.getFactoryMethodName() != null
@@ -129,6 +136,11 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 			throw invalid("has the maxCallTime '" + text + "'", "Add a unit, as in 30s or 2m");
 		}
 		return text.isEmpty() ? null : parse("maxCallTime", text);
+	}
+
+	@Nullable EntityDeadlines deadlines(ConfigurableListableBeanFactory beans) {
+		String name = this.annotation.deadlines();
+		return name.isEmpty() ? null : (time) -> beans.getBean(name, EntityDeadlines.class).dueBy(time);
 	}
 
 	private Duration parse(String attribute, String text) {

@@ -66,7 +66,8 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
 		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> EntityGuard.create(entity.beanName(), beans, active),
-				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods);
+				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
+				entity.deadlines(beans));
 	}
 
 	@Override

@@ -1,0 +1,168 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.Problem;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Polls the stored deadlines of one type, and activates their entities with an empty
+ * call. The database is the only record, so the next poll makes up for any failure.
+ */
+final class DeadlineWaker {
+
+	private static final long INTERVAL_MS = 5000;
+
+	/** Shards arrive in bursts, which share a poll. */
+	private static final long AFTER_NEW_SHARD_MS = 1000;
+
+	/** Keeps a backlog of deadlines from crowding out the calls of users. */
+	private static final int MAX_WAKING = 64;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+
+	private final Semaphore room = new Semaphore(MAX_WAKING);
+
+	private final Set<String> waking = ConcurrentHashMap.newKeySet();
+
+	/** The ids that were named, and had no timer. */
+	private final Set<String> withoutTimer = ConcurrentHashMap.newKeySet();
+
+	private final EntityType type;
+
+	private final Target host;
+
+	private final long intervalMs;
+
+	private Future<?> poll = CompletableFuture.completedFuture(null);
+
+	private long polledAt;
+
+	/** Why the deadlines are unknown; null after a query that has succeeded. */
+	private volatile @Nullable String failure;
+
+	private volatile boolean querying;
+
+	private int shards;
+
+	DeadlineWaker(EntityType type, Target host) {
+		this.type = type;
+		this.host = host;
+		// an entity that was woken must not become idle before the next poll
+		this.intervalMs = Math.min(INTERVAL_MS, Math.max(100, TimeUnit.MILLISECONDS.convert(type.idleTimeout()) / 2));
+		this.polledAt = EntityWorkers.now() - this.intervalMs;
+	}
+
+	/** Starts a poll if one is due. Only the thread of the host calls it. */
+	void tick(int shards, Duration timeout, Executor executor, long now) {
+		long age = now - this.polledAt;
+		if (this.querying && age > timeout.toMillis()) {
+			onFailure("the query takes more than " + timeout.toMillis() + " ms", null);
+		}
+		if (this.poll.isDone() && (age >= this.intervalMs || (shards > this.shards && age >= AFTER_NEW_SHARD_MS))) {
+			this.shards = shards;
+			this.polledAt = now;
+			this.poll = CompletableFuture.runAsync(this::poll, executor);
+		}
+	}
+
+	private void poll() {
+		try {
+			Set<String> ids = query();
+			this.failure = null;
+			this.withoutTimer.retainAll(ids);
+			ids.forEach(this::wake);
+		}
+		catch (Throwable ex) {
+			onFailure(ex.toString(), ex);
+		}
+	}
+
+	private Set<String> query() {
+		this.querying = true;
+		try {
+			return new LinkedHashSet<>(
+					Objects.requireNonNull(this.type.deadlines()).dueBy(Instant.now().plusMillis(2 * this.intervalMs)));
+		}
+		finally {
+			this.querying = false;
+		}
+	}
+
+	private void wake(@Nullable String id) {
+		EntityKey entity;
+		try {
+			entity = new EntityKey(this.type.name(), Objects.requireNonNullElse(id, ""));
+		}
+		catch (IllegalArgumentException ex) {
+			onFailure(ex.getMessage(), null);
+			return;
+		}
+		if (this.host.isResponsibleFor(entity.id()) && this.waking.add(entity.id())) {
+			this.room.acquireUninterruptibly();
+			this.host.wake(entity, (instance) -> {
+				this.waking.remove(entity.id());
+				this.room.release();
+				if (instance != null) {
+					onWoken(entity, instance);
+				}
+			});
+		}
+	}
+
+	/**
+	 * An instance without a timer does not know its deadline, so the next one reads it.
+	 */
+	private void onWoken(EntityKey entity, EntityInstance instance) {
+		if (instance.hasTimers()) {
+			this.withoutTimer.remove(entity.id());
+			return;
+		}
+		instance.passivateAfterCall();
+		if (!this.withoutTimer.add(entity.id())) {
+			this.log.log(Level.WARN, "timer", "Deadline has no timer: " + entity
+					+ " is named as due, but its activation sets none. Call EntityContext.schedule in activate, also for a time that has passed");
+		}
+	}
+
+	private void onFailure(@Nullable String cause, @Nullable Throwable exception) {
+		String message = Printable
+			.of("Deadlines of " + this.type.name() + " cannot be read: " + cause + ". They may fire late");
+		this.log.log(Level.WARN, "query", message, (this.failure == null) ? exception : null);
+		this.failure = message;
+	}
+
+	Stream<Problem> problems() {
+		return Stream.ofNullable(this.failure).map((message) -> new Problem(Problem.Type.UNREAD_DEADLINES, message));
+	}
+
+	/** The type at its host. */
+	interface Target {
+
+		boolean isResponsibleFor(String id);
+
+		/**
+		 * Calls an entity without effect.
+		 * @param then receives its instance during that call; null if the call has failed
+		 */
+		void wake(EntityKey entity, Consumer<@Nullable EntityInstance> then);
+
+	}
+
+}
