@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Ask extends QueuedMessage {
 
+	/** Names the share of the open asks in which it counts. */
+	final String share;
+
 	final Failover failover;
 
 	/** Monotonic ns. */
@@ -33,10 +36,11 @@ final class Ask extends QueuedMessage {
 
 	private volatile boolean ended;
 
-	Ask(NodeId to, Envelope envelope, Failover failover, long deadline,
+	Ask(NodeId to, Envelope envelope, String share, Failover failover, long deadline,
 			BiConsumer<@Nullable Envelope, @Nullable RuntimeException> onEnd) {
 		super(envelope, failover != Failover.NONE, null);
 		this.to = to;
+		this.share = share;
 		this.failover = failover;
 		this.deadline = deadline;
 		this.onEnd = onEnd;

@@ -198,15 +198,16 @@ public final class DefaultMessenger implements Messenger {
 	}
 
 	/** Either throws, or passes the outcome to {@code onEnd} once, on an executor. */
-	private void ask(NodeId to, String handler, Object payload, Map<String, String> headers, Duration timeout,
+	private void ask(NodeId to, String share, Object payload, Map<String, String> headers, Duration timeout,
 			Failover failover, Executor executor, BiConsumer<@Nullable Envelope, @Nullable RuntimeException> onEnd) {
+		String handler = share.startsWith(InternalHandlers.ENTITIES_OF) ? InternalHandlers.ENTITIES : share;
 		Sending sending = observe(to, handler, payload, true, headers);
 		try {
 			long deadline = System.nanoTime() + timeout.toNanos();
 			OutboundPeer peer = this.peers.outbound(to, handler);
 			Envelope message = encode(Envelope.Kind.ASK, handler, peer.nextCorrelation(), payload,
 					(sending != null) ? sending.headers() : headers);
-			Ask ask = new Ask(to, message, failover, deadline, (reply, failure) -> executor.execute(() -> {
+			Ask ask = new Ask(to, message, share, failover, deadline, (reply, failure) -> executor.execute(() -> {
 				end(sending, failure);
 				onEnd.accept(reply, failure);
 			}));

@@ -20,6 +20,9 @@ public final class InternalHandlers {
 	/** The handler of calls to entities. */
 	public static final String ENTITIES = "clusterboot.entities";
 
+	/** With a type appended, asks {@link #ENTITIES} within that type's own share. */
+	public static final String ENTITIES_OF = ENTITIES + "/";
+
 	private static final String PREFIX = "clusterboot.";
 
 	private InternalHandlers() {

@@ -60,7 +60,7 @@ final class PendingAsks {
 	/** Adds an ask; returns false if too many wait for its handler already. */
 	boolean add(Ask ask) {
 		synchronized (this.open) {
-			if (!this.open.tryAdd(ask.envelope.handler(), 1)) {
+			if (!this.open.tryAdd(ask.share, 1)) {
 				return false;
 			}
 		}
@@ -78,7 +78,7 @@ final class PendingAsks {
 		Ask removed = this.byCorrelation.remove(correlation);
 		if (removed != null) {
 			synchronized (this.open) {
-				this.open.remove(removed.envelope.handler(), 1);
+				this.open.remove(removed.share, 1);
 			}
 		}
 		return removed;

@@ -90,7 +90,7 @@ final class ClusteredNetwork implements EntityNetwork {
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
 	public void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply) {
 		this.messenger
-			.<EntityResponse>ask(to, InternalHandlers.ENTITIES,
+			.<EntityResponse>ask(to, InternalHandlers.ENTITIES_OF + call.entity().type(),
 					EntityWire.toWire(call, EntityNetwork.startWithin(timeoutMs)), headers, EntityResponse.class,
 					Duration.ofMillis(timeoutMs), Failover.UNTIL_SENT)
 			.whenComplete((response, failure) -> onReply

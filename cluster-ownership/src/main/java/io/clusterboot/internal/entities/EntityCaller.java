@@ -42,7 +42,7 @@ final class EntityCaller {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
 
-	private final Map<String, Routes> routes = new ConcurrentHashMap<>();
+	private final Map<String, CalledType> types = new ConcurrentHashMap<>();
 
 	/** The calls between two attempts. */
 	private final Set<Attempts> pausing = ConcurrentHashMap.newKeySet();
@@ -94,6 +94,9 @@ final class EntityCaller {
 		this.pausing.forEach(Attempts::resume);
 	}
 
+	private record CalledType(Routes routes, AtomicLong pausingBytes) {
+	}
+
 	private final class Attempts implements Consumer<Reply> {
 
 		private final CompletableFuture<byte @Nullable []> result = new CompletableFuture<>();
@@ -104,7 +107,7 @@ final class EntityCaller {
 
 		private final int shard;
 
-		private final Routes routes;
+		private final CalledType type;
 
 		private final MessageObserver.@Nullable Sending observation;
 
@@ -115,11 +118,12 @@ final class EntityCaller {
 		private Attempts(EntityCall call) {
 			this.call = call;
 			this.shard = Shards.of(call.entity().id());
-			this.routes = EntityCaller.this.routes.computeIfAbsent(call.entity().type(), Routes::new);
+			this.type = EntityCaller.this.types.computeIfAbsent(call.entity().type(),
+					(name) -> new CalledType(new Routes(name), new AtomicLong()));
 			MessageObserver observer = EntityCaller.this.observer;
 			this.observation = (observer != null) ? observer.sending(new MessageObserver.OutgoingMessage(
-					Objects.requireNonNullElse(this.routes.choose(this.shard, hosts()), hosts().self()), call.method(),
-					MessageNames.of(Arguments.class), true, Map.of())) : null;
+					Objects.requireNonNullElse(this.type.routes().choose(this.shard, hosts()), hosts().self()),
+					call.method(), MessageNames.of(Arguments.class), true, Map.of())) : null;
 		}
 
 		private Hosts hosts() {
@@ -130,7 +134,7 @@ final class EntityCaller {
 			long left = this.deadline - EntityWorkers.now();
 			this.count++;
 			KeyDelay delay = EntityCaller.this.network.delay();
-			this.host = this.routes.choose(this.shard, hosts());
+			this.host = this.type.routes().choose(this.shard, hosts());
 			if (EntityCaller.this.closed || this.result.isDone()) {
 				notCalled(Reason.STOPPED, this.result.isDone() ? "the call was cancelled" : "this node has stopped");
 			}
@@ -181,7 +185,7 @@ final class EntityCaller {
 		}
 
 		private void onRedirect(@Nullable NodeAddress holder) {
-			this.routes.onRedirect(this.shard, holder);
+			this.type.routes().onRedirect(this.shard, holder);
 			if (EntityCaller.this.stopping && holder == null
 					&& (this.host == null || this.host.equals(hosts().self()))) {
 				notCalled(Reason.STOPPED, "this node goes out of service, and knows no other host");
@@ -192,14 +196,14 @@ final class EntityCaller {
 				send();
 				return;
 			}
-			int bytes = this.call.bytes(Map.of());
-			long before = EntityCaller.this.pausingBytes.getAndAdd(bytes);
-			if (before >= EntityCaller.this.settings.limits().bytes()) {
-				EntityCaller.this.pausingBytes.addAndGet(-bytes);
+			long before = this.type.pausingBytes().get();
+			if (before > 0 && EntityCaller.this.settings.limits()
+				.freeBytes(before, EntityCaller.this.pausingBytes.get()) <= 0) {
 				notCalled(Reason.QUEUE_FULL,
 						"calls of " + before + " bytes already wait for a host (clusterboot.entities.queue-size)");
 				return;
 			}
+			countBytes(this.call.bytes(Map.of()));
 			EntityCaller.this.pausing.add(this);
 			CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, EntityCaller.this.executor)
 				.execute(this::resume);
@@ -210,9 +214,14 @@ final class EntityCaller {
 
 		private void resume() {
 			if (EntityCaller.this.pausing.remove(this)) {
-				EntityCaller.this.pausingBytes.addAndGet(-this.call.bytes(Map.of()));
+				countBytes(-this.call.bytes(Map.of()));
 				send();
 			}
+		}
+
+		private void countBytes(int change) {
+			this.type.pausingBytes().addAndGet(change);
+			EntityCaller.this.pausingBytes.addAndGet(change);
 		}
 
 		private void notCalled(Reason reason, String cause) {

@@ -59,6 +59,8 @@ final class EntityNodes implements AutoCloseable {
 
 	EntitySettings settings = EntitySettings.DEFAULT;
 
+	List<String> types = List.of(TYPE);
+
 	Duration shutdownTimeout = Duration.ofSeconds(10);
 
 	Node startCaller() {
@@ -72,9 +74,11 @@ final class EntityNodes implements AutoCloseable {
 
 	Node startHost() {
 		Node node = startCaller();
-		node.entities.host(List.of(new EntityType(TYPE, Duration.ofMinutes(2), null, () -> new Probe(node),
-				(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()), Map.of("run", new RunScript()),
-				null)));
+		node.entities.host(this.types.stream()
+			.map((type) -> new EntityType(type, Duration.ofMinutes(2), null, () -> new Probe(node),
+					(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()),
+					Map.of("run", new RunScript()), null))
+			.toList());
 		await(() -> this.nodes.stream()
 			.allMatch((other) -> Hosts.of(other.cluster.state(), TYPE).up().contains(node.cluster.self())));
 		return node;
@@ -205,10 +209,14 @@ final class EntityNodes implements AutoCloseable {
 		}
 
 		CompletableFuture<String> send(String id, int bytes, CallChain chain, Script script) {
+			return send(new EntityKey(TYPE, id), bytes, chain, script);
+		}
+
+		CompletableFuture<String> send(EntityKey entity, int bytes, CallChain chain, Script script) {
 			String name = String.valueOf(EntityNodes.this.scriptNumbers.incrementAndGet());
 			EntityNodes.this.scripts.put(name, script);
 			return this.entities
-				.call(new EntityCall(new EntityKey(TYPE, id), "run",
+				.call(new EntityCall(entity, "run",
 						new Arguments(List.of(name.getBytes(StandardCharsets.UTF_8), new byte[bytes])), chain))
 				.thenApply((result) -> (result != null) ? new String(result, StandardCharsets.UTF_8) : null);
 		}

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** The shards and the instances of one type at this host. */
 public final class HostedType {
 
+	/** Each call may wait for a chain of this many nested ones. */
+	private static final int NESTED_FACTOR = 16;
+
 	final String name;
 
 	final long idleTimeoutMs;
@@ -19,6 +22,24 @@ public final class HostedType {
 	final MailboxList byLastCall = new MailboxList();
 
 	final ActivationBackoff backoff = new ActivationBackoff();
+
+	final Lane calls;
+
+	final Lane nestedCalls;
+
+	/** For activations. */
+	final Lane starts;
+
+	final Lane nestedStarts;
+
+	/** For instances that end while no call waits for them. */
+	final Lane endings;
+
+	int instances;
+
+	int endingInstances;
+
+	long bytes;
 
 	long activations;
 
@@ -34,9 +55,14 @@ public final class HostedType {
 
 	long timersDropped;
 
-	HostedType(String name, long idleTimeoutMs) {
+	HostedType(String name, long idleTimeoutMs, MailboxLimits limits) {
 		this.name = name;
 		this.idleTimeoutMs = idleTimeoutMs;
+		this.calls = new Lane(limits.calls());
+		this.nestedCalls = new Lane(NESTED_FACTOR * limits.calls());
+		this.starts = new Lane(limits.activations());
+		this.nestedStarts = new Lane(NESTED_FACTOR * limits.activations());
+		this.endings = new Lane(limits.activations());
 		this.shards = IntStream.range(0, Shards.COUNT).mapToObj((number) -> new Shard(this, number)).toList();
 	}
 
@@ -73,14 +99,12 @@ public final class HostedType {
 
 	public EntityStatistics statistics() {
 		int held = 0;
-		int entities = 0;
 		int queued = 0;
 		for (Shard shard : this.shards) {
 			held += shard.isOwned() ? 1 : 0;
-			entities += shard.instances;
 			queued += shard.queued;
 		}
-		return new EntityStatistics(this.name, held, entities, queued, this.activations, this.passivations,
+		return new EntityStatistics(this.name, held, this.instances, queued, this.activations, this.passivations,
 				this.discards, this.rejections, this.shardsMoved, this.shardsLost, this.timersDropped);
 	}
 

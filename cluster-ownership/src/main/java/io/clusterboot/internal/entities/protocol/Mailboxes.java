@@ -16,15 +16,13 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A mailbox with work is in one list: it runs a turn, it waits in a {@link Lane}, or it
  * is parked until its shard admits a call. Nested calls have wider lanes of their own, so
- * the calls that wait for them cannot use up their room.
+ * the calls that wait for them cannot use up their room. Each type has its own lanes, so
+ * one that blocks delays no other.
  */
 public final class Mailboxes {
 
 	/** Idle instances end in portions, so that a hand-over does not wait behind them. */
 	private static final int MAX_IDLE_ENDINGS = 512;
-
-	/** Each call may wait for a chain of this many nested ones. */
-	private static final int NESTED_FACTOR = 16;
 
 	/** After about this time, a passivation counts as blocked. */
 	private static final long OVERDUE_MS = 1000;
@@ -34,17 +32,6 @@ public final class Mailboxes {
 	private final Runnable placementDue;
 
 	private final List<HostedType> types = new ArrayList<>();
-
-	private final Lane calls;
-
-	private final Lane nestedCalls;
-
-	private final Lane activations;
-
-	private final Lane nestedActivations;
-
-	/** For instances that end while no call waits for them. */
-	private final Lane endings;
 
 	private final MailboxList running = new MailboxList();
 
@@ -64,6 +51,9 @@ public final class Mailboxes {
 
 	private long bytes;
 
+	/** The index of the type that may start a turn first. The types take turns. */
+	private int firstType;
+
 	/**
 	 * Creates the mailboxes of a host.
 	 * @param placementDue is notified when {@link Placement#tick} has something to do
@@ -71,15 +61,10 @@ public final class Mailboxes {
 	public Mailboxes(MailboxLimits limits, Runnable placementDue) {
 		this.limits = limits;
 		this.placementDue = placementDue;
-		this.endings = new Lane(limits.activations());
-		this.calls = new Lane(limits.calls());
-		this.nestedCalls = new Lane(NESTED_FACTOR * limits.calls());
-		this.activations = new Lane(limits.activations());
-		this.nestedActivations = new Lane(NESTED_FACTOR * limits.activations());
 	}
 
 	public HostedType addType(String name, long idleTimeoutMs) {
-		HostedType type = new HostedType(name, idleTimeoutMs);
+		HostedType type = new HostedType(name, idleTimeoutMs, this.limits);
 		this.types.add(type);
 		return type;
 	}
@@ -97,7 +82,7 @@ public final class Mailboxes {
 			call.refuse(reject(mailbox, Reason.QUEUE_FULL,
 					mailbox.size() + " calls already wait for it (clusterboot.entities.mailbox-size)"));
 		}
-		else if (this.bytes > 0 && mailbox.bytes + call.bytes() > this.limits.bytes() - this.bytes) {
+		else if (type.bytes > 0 && mailbox.bytes + call.bytes() > this.limits.freeBytes(type.bytes, this.bytes)) {
 			// one entity gets no more than remains free, which leaves room for the others
 			call.refuse(
 					reject(mailbox, Reason.QUEUE_FULL, "calls of " + this.bytes + " bytes already wait at its host, "
@@ -159,16 +144,17 @@ public final class Mailboxes {
 					: lane(mailbox, depth).waiting;
 		}
 		if (mailbox.instance != null && (mailbox.ending != null || shard.state == Shard.State.PASSIVATING)) {
-			return (shard.lapsed && mailbox.ending != Turn.Kind.DISCARD) ? this.parked : this.endings.waiting;
+			return (shard.lapsed && mailbox.ending != Turn.Kind.DISCARD) ? this.parked : shard.type.endings.waiting;
 		}
 		return (mailbox.size() > 0) ? this.parked : null;
 	}
 
-	private Lane lane(Mailbox mailbox, int depth) {
+	private static Lane lane(Mailbox mailbox, int depth) {
+		HostedType type = mailbox.shard.type;
 		if (mailbox.instance == null) {
-			return (depth > 0) ? this.nestedActivations : this.activations;
+			return (depth > 0) ? type.nestedStarts : type.starts;
 		}
-		return (depth > 0) ? this.nestedCalls : this.calls;
+		return (depth > 0) ? type.nestedCalls : type.calls;
 	}
 
 	/** Whether {@link #next} is likely to return a turn. */
@@ -185,6 +171,7 @@ public final class Mailboxes {
 		for (Mailbox mailbox = nextMailbox(now); mailbox != null; mailbox = nextMailbox(now)) {
 			Turn turn = tryStart(mailbox, newInstance, now);
 			if (turn != null) {
+				this.firstType = this.types.indexOf(mailbox.shard.type) + 1;
 				return turn;
 			}
 		}
@@ -192,25 +179,36 @@ public final class Mailboxes {
 	}
 
 	private @Nullable Mailbox nextMailbox(long now) {
-		boolean full = this.instances >= this.limits.instances();
-		if (full) {
-			makeRoom(now);
+		makeRoom(now);
+		for (int i = 0; i < this.types.size(); i++) {
+			HostedType type = this.types.get((this.firstType + i) % this.types.size());
+			Lane lane = type.endings.or(type.nestedCalls);
+			lane = (isFull(type) ? lane : lane.or(type.nestedStarts).or(type.starts)).or(type.calls);
+			if (lane.startable() > 0) {
+				return lane.waiting.first();
+			}
 		}
-		Lane lane = this.endings.or(this.nestedCalls);
-		lane = (full ? lane : lane.or(this.nestedActivations).or(this.activations)).or(this.calls);
-		return (lane.startable() > 0) ? lane.waiting.first() : null;
+		return null;
+	}
+
+	/** Each type may always have 1%, because the instances of another may never end. */
+	private boolean isFull(HostedType type) {
+		return this.instances >= this.limits.instances() && 100L * type.instances >= this.limits.instances();
 	}
 
 	/**
 	 * Passivates one of the longest idle instances for each activation that could start.
 	 */
 	private void makeRoom(long now) {
-		int needed = this.activations.startable() + this.nestedActivations.startable();
-		while (this.endingInstances - this.overdueEndings < needed
-				&& this.endings.waiting.size() < this.endings.room()) {
+		int needed = 0;
+		for (HostedType type : this.types) {
+			needed += isFull(type) ? type.starts.startable() + type.nestedStarts.startable() : 0;
+		}
+		while (this.endingInstances - this.overdueEndings < needed) {
 			Mailbox oldest = null;
 			for (HostedType type : this.types) {
-				Mailbox idle = type.byLastCall.first(Mailbox::isIdle);
+				boolean yields = isFull(type) && type.endings.waiting.size() < type.endings.room();
+				Mailbox idle = yields ? type.byLastCall.first(Mailbox::isIdle) : null;
 				oldest = (idle != null && (oldest == null || idle.calledAt < oldest.calledAt)) ? idle : oldest;
 			}
 			if (oldest == null) {
@@ -221,8 +219,9 @@ public final class Mailboxes {
 	}
 
 	private @Nullable Turn tryStart(Mailbox mailbox, Function<Turn, Object> newInstance, long now) {
-		Call call = mailbox.place.isIn(this.endings.waiting) ? null : nextCall(mailbox);
-		if ((call != null) ? now >= call.deadline() : !mailbox.place.isIn(this.endings.waiting)) {
+		Lane endings = mailbox.shard.type.endings;
+		Call call = mailbox.place.isIn(endings.waiting) ? null : nextCall(mailbox);
+		if ((call != null) ? now >= call.deadline() : !mailbox.place.isIn(endings.waiting)) {
 			// the time of the call has ended, or a hand-over no longer admits it
 			expireCalls(mailbox, now);
 			schedule(mailbox, now);
@@ -238,7 +237,7 @@ public final class Mailboxes {
 		}
 		Turn.Kind kind = (mailbox.instance == null) ? Turn.Kind.ACTIVATE
 				: Objects.requireNonNullElse(mailbox.ending, Turn.Kind.CALL);
-		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : this.endings, now);
+		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : endings, now);
 		if (kind == Turn.Kind.CALL) {
 			mailbox.remove(turn.call());
 		}
@@ -351,6 +350,7 @@ public final class Mailboxes {
 	private void end(Mailbox mailbox, Turn.Kind kind, long now) {
 		if (mailbox.ending == null) {
 			this.endingInstances++;
+			mailbox.shard.type.endingInstances++;
 			mailbox.age.remove();
 			take(mailbox, Call::isTimer);
 		}
@@ -365,6 +365,7 @@ public final class Mailboxes {
 		mailbox.ending = null;
 		mailbox.endsAfterCall = false;
 		this.endingInstances--;
+		mailbox.shard.type.endingInstances--;
 		this.overdueEndings = Math.min(this.overdueEndings, this.endingInstances);
 		countInstance(mailbox.shard, -1);
 	}
@@ -398,14 +399,15 @@ public final class Mailboxes {
 		List<Mailbox> busy = new ArrayList<>();
 		this.parked.copyTo(busy);
 		this.running.copyTo(busy);
-		Stream.of(this.endings, this.calls, this.nestedCalls, this.activations, this.nestedActivations)
+		this.types.stream()
+			.flatMap((type) -> Stream.of(type.endings, type.calls, type.nestedCalls, type.starts, type.nestedStarts))
 			.forEach((lane) -> lane.waiting.copyTo(busy));
 		for (Mailbox mailbox : busy) {
 			expireCalls(mailbox, now);
 			schedule(mailbox, now);
 		}
 		for (HostedType type : this.types) {
-			while (this.endingInstances < MAX_IDLE_ENDINGS) {
+			while (type.endingInstances < MAX_IDLE_ENDINGS) {
 				Mailbox idle = type.byLastCall.first(Mailbox::isIdle);
 				if (idle == null || now - idle.calledAt < type.idleTimeoutMs) {
 					break;
@@ -457,11 +459,13 @@ public final class Mailboxes {
 
 	private void countBytes(Mailbox mailbox, int change) {
 		mailbox.bytes += change;
+		mailbox.shard.type.bytes += change;
 		this.bytes += change;
 	}
 
 	private void countInstance(Shard shard, int change) {
 		shard.instances += change;
+		shard.type.instances += change;
 		this.instances += change;
 	}
 

@@ -2,6 +2,7 @@ package io.clusterboot.internal.entities.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -198,6 +199,52 @@ class MailboxesTests {
 		assertThat(this.locks.get(0).released).isFalse();
 	}
 
+	@Test
+	void aTypeWithBlockedCallsAndActivationsDelaysNoOther() {
+		use(new MailboxLimits(1000, 10, 1000, 1, 1));
+		IntStream.range(0, 20).forEach((i) -> serve("id-" + i));
+		IntStream.range(0, 40).forEach((i) -> call("id-" + i, (i % 20 < 2) ? 0 : 1, 1));
+		assertThat(beginAll()).isEqualTo(2 * (1 + 16));
+		useType("Device");
+		assertThat(serve("a")).containsExactly("ACTIVATE a", "CALL a");
+		call("b", 1, 1);
+		assertThat(runAll()).containsExactly("ACTIVATE b", "CALL b");
+	}
+
+	@Test
+	void aTypeThatFillsTheQueueLeavesHalfAsMuchToTheNext() {
+		use(new MailboxLimits(1000, 10, 1000, 1, 1));
+		for (int expected : List.of(100, 50, 25)) {
+			useType("Type" + expected);
+			IntStream.range(0, 1000).forEach((i) -> call("id-" + i, 0, 10));
+			assertThat(this.type.statistics().queued()).isEqualTo(expected);
+		}
+	}
+
+	@Test
+	void aTypeWhoseInstancesNeverEndLeavesRoomAndIdleEndingsToAnother() {
+		use(new MailboxLimits(600, 10, 1000, 1, 1));
+		IntStream.range(0, 600).forEach((i) -> serve("id-" + i));
+		advance(60_000);
+		assertThat(beginAll()).isOne();
+		advance(1000);
+		call("waits for room", 0, 1);
+		useType("Device");
+		IntStream.range(0, 20).forEach((i) -> assertThat(serve("device-" + i)).contains("CALL device-" + i));
+		assertThat(this.type.statistics().entities()).isBetween(5, 6);
+		advance(60_000);
+		runAll();
+		assertThat(this.type.statistics().entities()).isZero();
+	}
+
+	@Test
+	void typesTakeTurns() {
+		serve("a");
+		IntStream.range(0, 100).forEach((i) -> call("a", 0, 1));
+		useType("Device");
+		assertThat(serve("b").subList(0, 4)).contains("CALL a", "CALL b");
+	}
+
 	/** Returns another id in the shard of "a". */
 	private static String neighbour(int number) {
 		return IntStream.range(0, 100_000)
@@ -211,7 +258,11 @@ class MailboxesTests {
 	private void use(MailboxLimits limits) {
 		this.mailboxes = new Mailboxes(limits, () -> {
 		});
-		this.type = this.mailboxes.addType("Account", 60_000);
+		useType("Account");
+	}
+
+	private void useType(String name) {
+		this.type = this.mailboxes.addType(name, 60_000);
 		this.placement = new Placement(this.type, this.mailboxes, Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)),
 				new GrantingOutput(), 0);
 	}
@@ -224,6 +275,10 @@ class MailboxesTests {
 	private Turn begin(String id, int depth) {
 		call(id, depth, 1);
 		return next();
+	}
+
+	private long beginAll() {
+		return Stream.generate(this::next).takeWhile(Objects::nonNull).count();
 	}
 
 	private List<String> serve(String id) {
