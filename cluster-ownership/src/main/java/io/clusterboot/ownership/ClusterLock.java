@@ -40,9 +40,15 @@ public interface ClusterLock extends AutoCloseable {
 	/**
 	 * Releases the lock. Does nothing if it was released before. Close a lost lock too,
 	 * because the leader may wait for that. Once the thread that acquired the lock has
-	 * ended, any thread can close it.
+	 * ended, any thread can close it. In a transaction of Spring, the lock of a thread
+	 * stays until that transaction ends.
 	 */
 	@Override
 	void close();
+
+	/** Closes the lock without leaving it to the current transaction. */
+	default void closeNow() {
+		close();
+	}
 
 }

@@ -1,11 +1,13 @@
 package io.clusterboot.internal.ownership;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.AsyncClusterLock;
@@ -33,6 +35,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	 */
 	private final Map<Holder, Hold> holds = new ConcurrentHashMap<>();
 
+	/** The locks that transactions keep, which their threads can acquire again. */
+	private final Map<Holder, LockClaim> kept = new ConcurrentHashMap<>();
+
+	private volatile Supplier<@Nullable Map<LockClaim, Runnable>> transaction = () -> null;
+
 	/**
 	 * Creates the locks of a node, on the thread that lets the node join afterwards.
 	 * @param runtime its session
@@ -48,9 +55,15 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		return this.start;
 	}
 
-	/** Returns how many locks threads and handles of this member hold. */
+	/** Sets how to find the releases that wait for the current transaction, if any. */
+	public void useTransactions(Supplier<@Nullable Map<LockClaim, Runnable>> transaction) {
+		this.transaction = transaction;
+	}
+
+	/** Returns how many locks threads, transactions and handles of this member hold. */
 	public int held() {
-		return this.holds.size() + this.async.held();
+		return this.holds.size() + this.async.held()
+				+ (int) this.kept.keySet().stream().filter((holder) -> !this.holds.containsKey(holder)).count();
 	}
 
 	/** Returns how often this member has tried to acquire a lock. */
@@ -113,6 +126,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	 * @throws InterruptedException if the thread was interrupted
 	 */
 	public @Nullable LockClaim tryClaim(LockName name, Duration timeout, Duration overdue) throws InterruptedException {
+		LockClaim again = reopen(name);
+		if (again != null) {
+			return again;
+		}
 		LockClaim claim = await(name, timeout, overdue);
 		return (this.attempts.end(claim) == null) ? claim : null;
 	}
@@ -140,16 +157,40 @@ public final class DefaultClusterLocks implements ClusterLocks {
 			throw new InterruptedException();
 		}
 		Hold hold = this.holds.get(new Holder(name, Thread.currentThread()));
-		if (hold == null) {
-			return null;
+		if (hold != null && !hold.claim.isLost()) {
+			hold.count++;
+			return new Handle(hold);
 		}
-		if (hold.claim.isLost()) {
+		if (hold != null) {
 			// after a short outage the leader still waits for this release
 			hold.claim.release();
-			return null;
 		}
-		hold.count++;
-		return new Handle(hold);
+		LockClaim claim = reopen(name);
+		return (claim != null) ? hold(claim) : null;
+	}
+
+	/** Returns the lock if a transaction keeps it for the current thread. */
+	private @Nullable LockClaim reopen(LockName name) {
+		LockClaim claim = this.kept.get(new Holder(name, Thread.currentThread()));
+		if (claim != null && claim.isLost()) {
+			claim.release();
+		}
+		return (claim != null && claim.retain()) ? claim : null;
+	}
+
+	/** Lets the current transaction, if any, keep a lock that is about to be closed. */
+	public void keepInTransaction(LockClaim claim) {
+		Map<LockClaim, Runnable> releases = this.transaction.get();
+		if (releases != null && !releases.containsKey(claim) && (claim.retain() || claim.isLost())) {
+			Holder holder = new Holder(claim.name(), Thread.currentThread());
+			boolean outermost = !claim.isLost() && this.kept.put(holder, claim) != claim;
+			releases.put(claim, () -> {
+				if (outermost) {
+					this.kept.remove(holder, claim);
+				}
+				claim.close();
+			});
+		}
 	}
 
 	/** Restarts the time of a lock, if the current thread holds it. */
@@ -161,6 +202,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	}
 
 	private ClusterLock hold(LockClaim claim) {
+		claim.onAcquired();
 		Holder holder = new Holder(claim.name(), Thread.currentThread());
 		Hold hold = new Hold(holder, claim);
 		hold.outer = this.holds.put(holder, hold);
@@ -184,6 +226,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 				.orElseThrow(() -> new IllegalMonitorStateException(
 						Printable.of("This thread does not hold lock '" + name + "'")));
 		}
+		keepInTransaction(hold.claim);
 		release(hold);
 		return !hold.claim.isLost();
 	}
@@ -212,7 +255,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		}
 		else if (--hold.count == 0) {
 			this.holds.computeIfPresent(hold.holder, (holder, innermost) -> innermost.open());
-			hold.claim.release();
+			// the longest time does not apply to the rest of a transaction
+			hold.claim.onAcquired();
+			hold.claim.hold().limit(Duration.ZERO, ChronoUnit.FOREVER.getDuration());
+			hold.claim.close();
 		}
 	}
 
@@ -280,6 +326,14 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		@Override
 		public void close() {
+			if (!this.closed.get()) {
+				keepInTransaction(this.hold.claim);
+			}
+			closeNow();
+		}
+
+		@Override
+		public void closeNow() {
 			Thread owner = this.hold.holder.thread();
 			if (owner != Thread.currentThread() && !hasEnded(owner)) {
 				throw new IllegalMonitorStateException(Printable.of("Lock '" + name() + "' belongs to " + owner

@@ -1,9 +1,11 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.ConcurrentModificationException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
 import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.WatchedWork;
@@ -48,6 +50,9 @@ public final class LockClaim implements ClaimListener {
 	private volatile boolean refused;
 
 	private boolean released;
+
+	/** Counts the holder and the transactions that keep the lock. */
+	private int users = 1;
 
 	/** Null until the application has the lock. */
 	private volatile @Nullable WatchedHold hold;
@@ -195,6 +200,7 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	void onAcquired() {
+		this.overdue = false;
 		this.hold = new WatchedHold(this, this.thread);
 	}
 
@@ -273,12 +279,39 @@ public final class LockClaim implements ClaimListener {
 
 	@Override
 	public synchronized boolean isWorking() {
-		return this.working;
+		return this.working || this.users > 1;
 	}
 
 	/** Returns whether another process may have acquired the lock in the meantime. */
 	public boolean isLost() {
 		return this.lost;
+	}
+
+	/** Adds a user, if the current thread still works under the lock. */
+	synchronized boolean retain() {
+		boolean usable = this.thread == Thread.currentThread() && this.working && !this.released && !this.lost;
+		this.users += usable ? 1 : 0;
+		return usable;
+	}
+
+	/** Removes a user. The last one releases the lock. */
+	public void close() {
+		Runnable next;
+		synchronized (this) {
+			next = (--this.users > 0) ? this.runtime::finishUnlessWorking : this::release;
+		}
+		next.run();
+	}
+
+	/** Waits while the lease is in doubt, and fails a commit if the lock is lost. */
+	public void confirm() {
+		while (!this.runtime.isValid() && !this.lost) {
+			LockSupport.parkNanos(this, LockTimeout.FUTILE_NANOS);
+		}
+		if (this.lost) {
+			throw new ConcurrentModificationException(
+					Printable.of("Lock '" + this.name + "' was lost before the commit, so the transaction rolls back"));
+		}
 	}
 
 	/** Releases the lock. Does nothing if it was released before. */

@@ -77,7 +77,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 	}
 
 	/** A lock that is released between its minimum and its maximum time. */
-	private static final class ClusterSimpleLock extends AbstractSimpleLock {
+	private final class ClusterSimpleLock extends AbstractSimpleLock {
 
 		private final LockClaim claim;
 
@@ -101,7 +101,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 
 		private CompletableFuture<Void> releaseAt(Instant time) {
 			CompletableFuture<Void> end = new CompletableFuture<>();
-			end.thenRunAsync(this.claim::release);
+			end.thenRunAsync(this.claim::close);
 			return end.completeOnTimeout(null,
 					TimeUnit.MILLISECONDS.convert(Duration.between(ClockProvider.now(), time)), TimeUnit.MILLISECONDS);
 		}
@@ -109,12 +109,13 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		@Override
 		protected void doUnlock() {
 			if (this.timeout.cancel(false)) {
+				ClusterLockProvider.this.locks.keepInTransaction(this.claim);
 				if (this.atLeastUntil.isAfter(ClockProvider.now())) {
 					this.claim.keep();
 					releaseAt(this.atLeastUntil);
 				}
 				else {
-					this.claim.release();
+					this.claim.close();
 				}
 			}
 		}

@@ -1,0 +1,49 @@
+package io.clusterboot.internal.spring.locks;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.clusterboot.internal.ownership.LockClaim;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The locks that were closed in one transaction, and are released when it ends. */
+public final class TransactionLocks implements TransactionSynchronization {
+
+	private final Map<LockClaim, Runnable> releases = new HashMap<>();
+
+	/** Returns the releases of the current transaction; null if there is none. */
+	public static @Nullable Map<LockClaim, Runnable> current() {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()
+				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+			return null;
+		}
+		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
+			if (registered instanceof TransactionLocks locks) {
+				return locks.releases;
+			}
+		}
+		TransactionLocks locks = new TransactionLocks();
+		TransactionSynchronizationManager.registerSynchronization(locks);
+		return locks.releases;
+	}
+
+	/** Follows the invalidation of caches, and precedes transactional listeners. */
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE + 1;
+	}
+
+	@Override
+	public void beforeCommit(boolean readOnly) {
+		this.releases.keySet().forEach(LockClaim::confirm);
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		this.releases.values().forEach(Runnable::run);
+	}
+
+}
