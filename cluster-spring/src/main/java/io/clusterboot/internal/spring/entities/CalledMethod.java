@@ -50,16 +50,22 @@ final class CalledMethod {
 			Object answer = this.service.decodeAnswer(Answers.await(send(entity, arguments, true)));
 			return this.service.returnType().toReturnValue(() -> CompletableFuture.completedFuture(answer));
 		}
-		catch (HandlerFailedException ex) {
-			throw this.operation.exceptions().atCaller(ex);
+		catch (HandlerFailedException | UndeliveredException ex) {
+			throw translate(ex, HeldConnections.onCurrentThread());
 		}
 	}
 
 	/** The callbacks belong to the current turn only if that lasts beyond its method. */
 	private CompletableFuture<@Nullable Object> start(EntityKey entity, @Nullable Object[] arguments) {
 		Frame frame = CallChain.frame();
+		boolean holdsConnection = HeldConnections.onCurrentThread();
 		return MappedFuture.of(send(entity, arguments, false), this.service::decodeAnswer,
-				this.operation.exceptions()::atCaller, (frame != null && frame.asynchronous()) ? frame : null);
+				(failure) -> translate(failure, holdsConnection),
+				(frame != null && frame.asynchronous()) ? frame : null);
+	}
+
+	private Throwable translate(Throwable failure, boolean holdsConnection) {
+		return this.operation.exceptions().atCaller(holdsConnection ? HeldConnections.explain(failure) : failure);
 	}
 
 	private CompletableFuture<byte @Nullable []> send(EntityKey entity, @Nullable Object[] arguments,
