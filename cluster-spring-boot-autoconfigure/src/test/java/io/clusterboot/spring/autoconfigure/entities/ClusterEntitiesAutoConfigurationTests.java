@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -16,6 +17,7 @@ import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counting;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -146,10 +149,30 @@ class ClusterEntitiesAutoConfigurationTests {
 	@Test
 	void contextHandsOutNoInstance() {
 		local(Counting.class).run((context) -> {
-			assertThatException().isThrownBy(() -> context.getBean(Counter.class))
+			assertThatException().isThrownBy(() -> context.getBean(Counter.class).add(1))
 				.withMessageContaining("no id and no mailbox");
 			assertThatException().isThrownBy(() -> context.getAutowireCapableBeanFactory().createBean(Injecting.class))
 				.withRootCauseInstanceOf(NoSuchBeanDefinitionException.class);
+		});
+	}
+
+	@Test
+	void searchForAllBeansCreatesNoInstanceAndKeepsTheProxiesOfLaterOnes() {
+		local(Counting.class, Database.class, Greeting.class).run((context) -> {
+			Journal journal = context.getBean(Journal.class);
+			for (String id : List.of("a", "b")) {
+				journal.last = null;
+				assertThat(context.getBeanDefinitionNames()).allSatisfy(context::getBean);
+				assertThat(context.getBeansOfType(Object.class).toString()).contains("Placeholder of the entity");
+				assertThat(Set.copyOf(context.getBeansWithAnnotation(ClusterEntity.class).values()))
+					.<Class<?>>extracting(AopUtils::getTargetClass)
+					.containsExactlyInAnyOrder(Counting.class, Greeting.class);
+				assertThatException().isThrownBy(context.getBean(Counting.class)::read)
+					.withMessageContaining("no id and no mailbox");
+				assertThat(journal.last).isNull();
+				context.getBean(ClusterEntities.class).get(Counter.class, id).add(1);
+				assertThat(journal.lines).endsWith("activate " + id + " in transaction", "add in transaction");
+			}
 		});
 	}
 
@@ -185,6 +208,22 @@ class ClusterEntitiesAutoConfigurationTests {
 			assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> counter.add(1))
 				.withMessageContaining("ApplicationRunner");
 			this.count = counter.read();
+		}
+
+	}
+
+	interface Greeter {
+
+		String greet();
+
+	}
+
+	@ClusterEntity(Greeter.class)
+	record Greeting() implements Greeter {
+
+		@Override
+		public String greet() {
+			return "hello";
 		}
 
 	}

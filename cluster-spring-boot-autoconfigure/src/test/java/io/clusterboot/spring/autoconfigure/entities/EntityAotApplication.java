@@ -34,7 +34,8 @@ public class EntityAotApplication {
 			.web(WebApplicationType.NONE)
 			.run("--clusterboot.host=127.0.0.1", "--clusterboot.port=0")) {
 			journal = context.getBean(Journal.class);
-			assertThatException().isThrownBy(() -> context.getBean(Counter.class)).withMessageContaining("no mailbox");
+			assertThatException().isThrownBy(() -> context.getBean(Counter.class).add(1))
+				.withMessageContaining("no mailbox");
 			context.getBean(ClusterEntities.class).get(Counter.class, "a").add(1);
 		}
 		System.out.println(journal.lines);

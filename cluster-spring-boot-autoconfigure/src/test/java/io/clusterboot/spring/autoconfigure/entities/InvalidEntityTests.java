@@ -40,7 +40,6 @@ import org.springframework.web.bind.annotation.RestController;
 import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.local;
 import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.member;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests for what fails the start of an application with entities. */
 class InvalidEntityTests {
@@ -112,17 +111,6 @@ class InvalidEntityTests {
 	void refusesAnEntityOfASiblingContext() {
 		new ApplicationContextRunner().run((root) -> local().withParent(root.getSourceApplicationContext())
 			.run((sibling) -> assertRefused(childOf(root).withUserConfiguration(Counting.class), "cannot host it")));
-	}
-
-	@Test
-	void explainsHowASearchForBeansSkipsEntities() {
-		local(Counting.class).run((context) -> {
-			assertThatThrownBy(() -> context.getBeansOfType(Object.class))
-				.hasMessageContaining("getBeansOfType(type, false, true)");
-			assertThat(context.getBeansOfType(Object.class, false, true).values())
-				.hasAtLeastOneElementOfType(Journal.class)
-				.doesNotHaveAnyElementsOfTypes(Counter.class);
-		});
 	}
 
 	private static ApplicationContextRunner childOf(AssertableApplicationContext parent) {

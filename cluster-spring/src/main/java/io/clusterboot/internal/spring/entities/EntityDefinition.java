@@ -45,7 +45,8 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
 		}
 		MailboxBypasses.check(this.beanClass);
-		if (!beans.containsBeanDefinition(this.beanName) || !definition(beans).isPrototype()
+		if (!beans.containsBeanDefinition(this.beanName)
+				|| !(definition(beans).isPrototype() || EntityGuard.SCOPE.equals(definition(beans).getScope()))
 				|| ScopedProxyUtils.isScopedTarget(this.beanName)) {
 			throw invalid("is declared as the bean '" + this.beanName + "', which is not a plain prototype",
 					"Remove its scope or its @Bean method, and let component scanning or @Import find the class");

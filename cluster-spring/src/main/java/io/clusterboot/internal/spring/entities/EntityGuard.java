@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,21 +11,31 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.Scope;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds and checks the {@link ClusterEntity @ClusterEntity} beans, and lets only an
  * activation create their instances. Each application has it, as the definition of a bean
  * may hide its class.
  */
-public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProcessor {
+public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProcessor, Scope {
+
+	/**
+	 * Replaces the scope prototype, in which each search for beans creates an instance.
+	 */
+	static final String SCOPE = "clusterEntity";
 
 	private static final ThreadLocal<@Nullable Activation> ACTIVATION = new ThreadLocal<>();
 
@@ -70,6 +81,8 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 						"Register it before ClusterEntitiesAutoConfiguration");
 			}
 			beans.getBeanDefinition(entity.beanName()).setAutowireCandidate(false);
+			beans.getBeanDefinition(entity.beanName()).setScope(SCOPE);
+			beans.registerScope(SCOPE, this);
 		}
 	}
 
@@ -90,6 +103,44 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		}
 	}
 
+	/** Outside an activation, returns a placeholder that runs no code of the entity. */
+	@Override
+	public Object get(String beanName, ObjectFactory<?> instances) {
+		Activation activation = ACTIVATION.get();
+		if (activation != null && activation.beanName.equals(beanName)) {
+			return instances.getObject();
+		}
+		Class<?> type = this.definitions.stream()
+			.filter((entity) -> entity.beanName().equals(beanName))
+			.findAny()
+			.orElseThrow()
+			.beanClass();
+		ProxyFactory placeholder = new ProxyFactory(ClassUtils.getAllInterfacesForClassAsSet(type)
+			.stream()
+			.filter(EntityInterface::canBeProxied)
+			.toArray(Class<?>[]::new));
+		placeholder.setTargetClass(type);
+		placeholder.setProxyTargetClass(!Modifier.isFinal(type.getModifiers()));
+		placeholder.addAdvice((MethodInterceptor) (call) -> {
+			if (ReflectionUtils.isToStringMethod(call.getMethod())) {
+				return "Placeholder of the entity " + type.getName();
+			}
+			throw new InvalidEntityException(type, "is called as a bean, which has no id and no mailbox",
+					"Call it through ClusterEntities.get");
+		});
+		return placeholder.getProxy(type.getClassLoader());
+	}
+
+	@Override
+	public @Nullable Object remove(String beanName) {
+		return null;
+	}
+
+	@Override
+	public void registerDestructionCallback(String beanName, Runnable callback) {
+		// the host destroys each instance
+	}
+
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		Activation activation = ACTIVATION.get();
@@ -98,11 +149,9 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		}
 		else if (!this.otherClasses.contains(bean.getClass())) {
 			if (annotationOf(bean.getClass()) != null) {
-				boolean declared = this.definitions.stream().anyMatch((entity) -> entity.beanName().equals(beanName));
 				throw new InvalidEntityException(bean.getClass(),
-						"is requested as the bean '" + beanName + "', which would have no id and no mailbox", declared
-								? "Call it through ClusterEntities.get. A search for beans must skip prototypes, as getBeansOfType(type, false, true) does"
-								: "Let component scanning or @Import find the class, and call it through ClusterEntities.get");
+						"is requested as the bean '" + beanName + "', which would have no id and no mailbox",
+						"Let component scanning or @Import find the class, and call it through ClusterEntities.get");
 			}
 			this.otherClasses.add(bean.getClass());
 		}
