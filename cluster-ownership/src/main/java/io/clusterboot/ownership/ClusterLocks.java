@@ -30,7 +30,7 @@ public interface ClusterLocks {
 	 * @return the lock, to be closed by the same thread; null if it was not acquired, for
 	 * a reason that {@link #acquire} reports
 	 * @throws LockNotAcquiredException only if the current thread has yet to start the
-	 * cluster
+	 * cluster, or if a transaction that waits without a limit may be deadlocked
 	 * @throws InterruptedException if the thread was interrupted
 	 */
 	@Nullable ClusterLock tryAcquire(String name, Duration timeout) throws InterruptedException;

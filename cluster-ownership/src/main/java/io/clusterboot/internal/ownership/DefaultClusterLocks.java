@@ -5,10 +5,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.ClusterLock;
@@ -40,6 +42,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	private volatile Supplier<@Nullable Map<LockClaim, Runnable>> transaction = () -> null;
 
+	private volatile long deadlockNanos;
+
+	private final AtomicBoolean warnedOfAsync = new AtomicBoolean();
+
 	/**
 	 * Creates the locks of a node, on the thread that lets the node join afterwards.
 	 * @param runtime its session
@@ -56,8 +62,15 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	}
 
 	/** Sets how to find the releases that wait for the current transaction, if any. */
-	public void useTransactions(Supplier<@Nullable Map<LockClaim, Runnable>> transaction) {
+	public void useTransactions(Supplier<@Nullable Map<LockClaim, Runnable>> transaction, Duration deadlockTimeout) {
+		this.deadlockNanos = TimeUnit.NANOSECONDS.convert(deadlockTimeout);
 		this.transaction = transaction;
+	}
+
+	/** A suspended transaction counts if it keeps locks. */
+	private boolean isInTransaction() {
+		return this.transaction.get() != null
+				|| this.kept.keySet().stream().anyMatch((holder) -> holder.thread() == Thread.currentThread());
 	}
 
 	/** Returns how many locks threads, transactions and handles of this member hold. */
@@ -112,6 +125,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	@Override
 	public CompletableFuture<AsyncClusterLock> acquireAsync(String name, Duration timeout) {
+		if (this.transaction.get() != null && !this.warnedOfAsync.getAndSet(true)) {
+			Loggers.OWNERSHIP.warn("An asynchronous lock is requested in a transaction, and can be free before the "
+					+ "commit: '{}'. Use acquire, or begin the transaction under the lock", Printable.of(name));
+		}
 		return this.async.acquire(LockName.checked(name), timeout);
 	}
 
@@ -140,7 +157,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		claim.start();
 		boolean ended = false;
 		try {
-			claim.await();
+			claim.await(this::isInTransaction, this.deadlockNanos);
 			ended = true;
 			return claim;
 		}

@@ -4,6 +4,7 @@ import java.util.ConcurrentModificationException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
@@ -49,10 +50,12 @@ public final class LockClaim implements ClaimListener {
 
 	private volatile boolean refused;
 
-	private boolean released;
+	private volatile boolean released;
 
 	/** Counts the holder and the transactions that keep the lock. */
 	private int users = 1;
+
+	private boolean mayBeDeadlocked;
 
 	/** Null until the application has the lock. */
 	private volatile @Nullable WatchedHold hold;
@@ -79,9 +82,17 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	/** Waits until the attempt has ended. The claim must unpark the current thread. */
-	void await() throws InterruptedException {
+	void await(BooleanSupplier inTransaction, long deadlockNanos) throws InterruptedException {
+		long heldSince = 0;
 		for (long left = nanosLeft(); left > 0; left = nanosLeft()) {
-			LockSupport.parkNanos(this, left);
+			boolean held = this.waiting && this.runtime.isValid();
+			this.mayBeDeadlocked = held && this.timeout.forHolder() > 0 && inTransaction.getAsBoolean();
+			if (this.mayBeDeadlocked && this.timeout.forHolder() == Long.MAX_VALUE
+					&& waitedNanos() - heldSince >= deadlockNanos) {
+				throw LockRefusal.DEADLOCK.toException(this.name, waitedNanos(), "");
+			}
+			LockSupport.parkNanos(this, Math.min(left, LockTimeout.ANSWER_NANOS));
+			heldSince = held ? heldSince : waitedNanos();
 			if (Thread.interrupted()) {
 				throw new InterruptedException();
 			}
@@ -136,7 +147,7 @@ public final class LockClaim implements ClaimListener {
 			Message.KeyState holder = this.holder;
 			this.detail = (holder != null) ? ". When this attempt began, " + holder.owner() + " had held it for "
 					+ holder.age() / 1000 + " s, with fencing token " + holder.token() : "";
-			return LockRefusal.HELD;
+			return this.mayBeDeadlocked ? LockRefusal.DEADLOCK : LockRefusal.HELD;
 		}
 		KeyDelay delay = this.runtime.delay();
 		if (delay != null) {
@@ -289,7 +300,8 @@ public final class LockClaim implements ClaimListener {
 
 	/** Adds a user, if the current thread still works under the lock. */
 	synchronized boolean retain() {
-		boolean usable = this.thread == Thread.currentThread() && this.working && !this.released && !this.lost;
+		boolean usable = this.thread == Thread.currentThread() && this.working && this.users > 0 && !this.released
+				&& !this.lost;
 		this.users += usable ? 1 : 0;
 		return usable;
 	}
@@ -305,10 +317,10 @@ public final class LockClaim implements ClaimListener {
 
 	/** Waits while the lease is in doubt, and fails a commit if the lock is lost. */
 	public void confirm() {
-		while (!this.runtime.isValid() && !this.lost) {
+		while (!this.runtime.isValid() && !this.lost && !this.released) {
 			LockSupport.parkNanos(this, LockTimeout.FUTILE_NANOS);
 		}
-		if (this.lost) {
+		if (this.lost || this.released) {
 			throw new ConcurrentModificationException(
 					Printable.of("Lock '" + this.name + "' was lost before the commit, so the transaction rolls back"));
 		}

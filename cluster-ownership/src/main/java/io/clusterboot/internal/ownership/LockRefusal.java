@@ -13,7 +13,11 @@ import org.slf4j.event.Level;
  */
 enum LockRefusal {
 
-	HELD(Reason.HELD, Level.DEBUG, "it has another holder%2$s"),
+	HELD(Reason.HELD, Level.DEBUG, "it has another holder%2$s. A transaction keeps closed locks until it ends"),
+
+	DEADLOCK(Reason.HELD, Level.WARN, "a transaction has waited %s s for its holder%s. This may be a deadlock: "
+			+ "transactions keep closed locks until they end. Take locks in one order and before you write rows, "
+			+ "or opt out with closeNow() or clusterboot.locks.transaction-aware=false"),
 
 	HELD_MEANWHILE(Reason.HELD, Level.DEBUG, "it had another holder while this member waited for its first leader"),
 
@@ -43,7 +47,8 @@ enum LockRefusal {
 
 	TOO_MANY(Reason.TOO_MANY, Level.WARN, "this member has reached its limit of locks: " + Capacity.MAX_LOCKS
 			+ " that it holds or waits for, and "
-			+ "fewer with a small clusterboot.messaging.max-payload-size or under a leader of the first release"),
+			+ "fewer with a small clusterboot.messaging.max-payload-size or under a leader of the first release. "
+			+ "A transaction keeps closed locks until it ends: commit more often, or use closeNow()"),
 
 	STOPPED(Reason.STOPPED, Level.INFO, "this member leaves the cluster");
 

@@ -59,6 +59,7 @@ class ConfigurationMetadataTests {
 		List<String> names = new ArrayList<>();
 		collectAll(names, new TreeMap<>());
 		names.add("clusterboot.preferred-networks");
+		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
 		// Used by conditions only.
 		names.addAll(List.of("clusterboot.standby", "clusterboot.readiness.ownership", "clusterboot.discovery.enabled",
 				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled"));

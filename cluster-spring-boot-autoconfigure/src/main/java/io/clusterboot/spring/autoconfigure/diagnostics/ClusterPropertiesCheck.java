@@ -155,7 +155,10 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			Switch integration, Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
 			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterCacheProperties cache,
 			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
-			ClusterReadinessProperties readiness) {
+			ClusterReadinessProperties readiness, Locks locks) {
+
+		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
+		}
 
 		private record Switch(boolean enabled) {
 

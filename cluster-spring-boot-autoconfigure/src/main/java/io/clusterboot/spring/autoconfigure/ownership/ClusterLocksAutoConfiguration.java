@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
+import java.time.Duration;
+
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.spring.locks.ApplicationStartListener;
 import io.clusterboot.internal.spring.locks.TransactionLocks;
@@ -7,6 +9,7 @@ import io.clusterboot.internal.spring.locks.TransactionLocks;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -23,9 +26,12 @@ public final class ClusterLocksAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	ApplicationStartListener clusterApplicationStartListener(OwnershipServices services, ApplicationContext context) {
+		Binder binder = Binder.get(context.getEnvironment());
 		if (ClassUtils.isPresent("org.springframework.transaction.TransactionManager", context.getClassLoader())
-				&& context.getEnvironment().getProperty("clusterboot.locks.transaction-aware", Boolean.class, true)) {
-			services.locks().useTransactions(TransactionLocks::current);
+				&& binder.bind("clusterboot.locks.transaction-aware", Boolean.class).orElseGet(() -> true)) {
+			Duration timeout = binder.bind("clusterboot.locks.deadlock-timeout", Duration.class)
+				.orElseGet(() -> Duration.ofSeconds(30));
+			services.locks().useTransactions(TransactionLocks::current, timeout);
 		}
 		return new ApplicationStartListener(services.locks().start(), context);
 	}
