@@ -2,8 +2,10 @@ package io.clusterboot.internal.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 
 import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
@@ -15,7 +17,7 @@ import org.springframework.scheduling.support.CronExpression;
  * Runs at the times of a cron expression. Of the times that have passed since the record,
  * only the last one is made up for.
  */
-public record CronPolicy(CronExpression expression, ZoneId zone) implements SchedulePolicy {
+public record CronPolicy(CronExpression expression, ZoneId zone, boolean frequent) implements SchedulePolicy {
 
 	/**
 	 * An expression only has a method for the next time. To find the last one, the search
@@ -29,6 +31,16 @@ public record CronPolicy(CronExpression expression, ZoneId zone) implements Sche
 	 * wait for more of them would stop a frequent job.
 	 */
 	private static final int MAX_EARLY_RUNS = 3;
+
+	public CronPolicy(CronExpression expression, ZoneId zone) {
+		this(expression, zone, isFrequent(expression.toString().split("\\s+", -1)));
+	}
+
+	/** Vixie cron looks for a star in the minute or the hour. Its synonyms count too. */
+	private static boolean isFrequent(String[] fields) {
+		return fields[1].matches(".*[*/-].*") || fields[2].matches("(\\*|0/).*")
+				|| CronExpression.parse("0 0 " + fields[2] + " * * *").equals(CronExpression.parse("@hourly"));
+	}
 
 	@Override
 	public String definition() {
@@ -107,20 +119,36 @@ public record CronPolicy(CronExpression expression, ZoneId zone) implements Sche
 		return null;
 	}
 
-	/** Whether a run is due at exactly this time. */
+	/** Whether this build or a released one has a run at exactly this time. */
 	boolean isDueAt(Instant time) {
-		return time.equals(after(time.minusSeconds(1)));
+		LocalDateTime local = LocalDateTime.ofInstant(time, this.zone);
+		return local.equals(this.expression.next(local.minusSeconds(1))) || time.equals(after(time.minusSeconds(1)));
 	}
 
-	/**
-	 * Where clocks go back by half an hour, Spring can return a time that is not later.
-	 */
 	private @Nullable Instant after(Instant time) {
-		ZonedDateTime from = time.atZone(this.zone);
-		ZonedDateTime next = this.expression.next(from);
-		while (next != null && !next.toInstant().isAfter(time)) {
-			from = from.plusMinutes(1);
-			next = this.expression.next(from);
+		return this.frequent ? nextMatch(time) : nextFixedTime(time);
+	}
+
+	/** A skipped time is due when the clocks change, and a repeated one only at first. */
+	private @Nullable Instant nextFixedTime(Instant time) {
+		LocalDateTime next = LocalDateTime.ofInstant(time, this.zone);
+		while ((next = this.expression.next(next)) != null) {
+			ZoneOffsetTransition change = this.zone.getRules().getTransition(next);
+			Instant due = (change != null && change.isGap()) ? change.getInstant() : next.atZone(this.zone).toInstant();
+			if (due.isAfter(time)) {
+				return due;
+			}
+		}
+		return null;
+	}
+
+	/** Searches one offset at a time, as Spring loses runs around some changes. */
+	private @Nullable Instant nextMatch(Instant time) {
+		Instant first = time.plusSeconds(1);
+		ZonedDateTime next = this.expression.next(time.atZone(this.zone.getRules().getOffset(first)));
+		ZoneOffsetTransition change = this.zone.getRules().nextTransition(first);
+		if (next != null && change != null && !next.toInstant().isBefore(change.getInstant())) {
+			return nextMatch(change.getInstant().minusSeconds(1));
 		}
 		return (next != null) ? next.toInstant() : null;
 	}

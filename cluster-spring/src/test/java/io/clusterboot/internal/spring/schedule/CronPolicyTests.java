@@ -2,10 +2,12 @@ package io.clusterboot.internal.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
 import org.junit.jupiter.api.Test;
@@ -64,20 +66,19 @@ class CronPolicyTests {
 	}
 
 	@Test
-	void aLocalTimeThatDoesNotExistHasNoRun() {
+	void aLocalTimeThatDoesNotExistRunsWhenTheClocksChange() {
 		assertThat(
 				runsWithChangingOwners(cron("0 30 2 * * *", "Europe/Berlin"), Instant.parse("2026-03-28T00:00:00Z"), 1))
 			.map(Instant::toString)
-			.containsExactly("2026-03-28T01:30:00Z", "2026-03-30T00:30:00Z");
+			.containsExactly("2026-03-28T01:30:00Z", "2026-03-29T01:00:00Z", "2026-03-30T00:30:00Z");
 	}
 
 	@Test
-	void aLocalTimeThatExistsTwiceHasTwoRuns() {
+	void aLocalTimeThatExistsTwiceHasOneRun() {
 		assertThat(
 				runsWithChangingOwners(cron("0 30 2 * * *", "Europe/Berlin"), Instant.parse("2026-10-24T00:00:00Z"), 1))
 			.map(Instant::toString)
-			.containsExactly("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z",
-					"2026-10-26T01:30:00Z");
+			.containsExactly("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z");
 	}
 
 	@ParameterizedTest
@@ -90,9 +91,8 @@ class CronPolicyTests {
 			America/Santiago,    2026-09-05T00:00:00Z
 			Asia/Kathmandu,      2026-06-01T00:00:00Z
 			""")
-	void changesOfTheOwnerLeaveTheRunsAsSpringHasThem(String zone, Instant start) {
-		for (String expression : List.of("0 0 0 * * *", "0 30 1 * * *", "0 0 2 * * *", "0 30 2 * * *", "0 0 3 * * *",
-				"0 45 23 * * *", "0 0 * * * *", "0 */20 * * * *")) {
+	void changesOfTheOwnerLeaveFrequentRunsAsSpringHasThem(String zone, Instant start) {
+		for (String expression : List.of("0 0 * * * *", "0 */20 * * * *")) {
 			CronTrigger trigger = new CronTrigger(expression, ZoneId.of(zone));
 			List<Instant> expected = new ArrayList<>();
 			for (Instant time = next(trigger, start); time.isBefore(end(start)); time = next(trigger, time)) {
@@ -104,6 +104,60 @@ class CronPolicyTests {
 					.isEqualTo(expected);
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Europe/Berlin, 2026", "America/New_York, 2026", "Australia/Lord_Howe, 2026", "America/Santiago, 2026",
+			"America/Havana, 2026", "Africa/Cairo, 2025", "Antarctica/Troll, 2026", "Pacific/Apia, 2011" })
+	void changingOwnersRunWhatADaemonWouldThatPollsTheClock(ZoneId zone, int year) {
+		List<String> fixed = List.of("@daily", "@weekly", "0 0 2 * * *", " 0  30 2 * * ?", "0 45 1,23 * * *",
+				"0 15,45 0-3 * * *", "0 0 2/12 * * *", "0 15 2 ? * 7L");
+		List<String> frequent = List.of("@hourly", "0 0 0/1 * * *", "0 30 0-23 * * *", "0 0 0-11,12-23 * * *",
+				"0 0 */2 * * *", "0 */20 2 * * *", "0 5/20 0-3 * * *");
+		Instant change = Instant.parse(year + "-01-01T00:00:00Z");
+		for (int seed = 0; seed < 3; seed++) {
+			change = zone.getRules().nextTransition(change).getInstant();
+			Instant start = change.minus(Duration.ofHours(30));
+			for (String expression : Stream.concat(fixed.stream(), frequent.stream()).toList()) {
+				assertThat(runsWithChangingOwners(cron(expression, zone.getId()), start, seed))
+					.as("%s around %s, seed %d", expression, change, seed)
+					.isEqualTo(runsOfDaemon(CronExpression.parse(expression), fixed.contains(expression), zone, start));
+			}
+		}
+	}
+
+	/** For a fixed time, the daemon covers all since the latest time that it has read. */
+	private static List<Instant> runsOfDaemon(CronExpression expression, boolean fixed, ZoneId zone, Instant start) {
+		List<Instant> runs = new ArrayList<>();
+		LocalDateTime latest = LocalDateTime.ofInstant(start, zone);
+		for (Instant now = start.plusSeconds(300); now.isBefore(end(start)); now = now.plusSeconds(300)) {
+			LocalDateTime local = LocalDateTime.ofInstant(now, zone);
+			if (!expression.next(fixed ? latest : local.minusSeconds(1)).isAfter(local)) {
+				runs.add(now);
+			}
+			latest = local.isAfter(latest) ? local : latest;
+		}
+		return runs;
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# it has left out the run in spring
+			2026-03-28T01:30:00Z, 2026-03-29T05:00:00Z, 2026-03-29T01:00:00Z
+			# it has passed on the run of this build
+			2026-03-29T01:00:00Z, 2026-03-30T05:00:00Z, 2026-03-30T00:30:00Z
+			# it has had no run, one run or two runs in autumn
+			2026-10-24T00:30:00Z, 2026-10-25T01:10:00Z, 2026-10-25T00:30:00Z
+			2026-10-25T00:30:00Z, 2026-10-25T01:10:00Z, 2026-10-26T01:30:00Z
+			2026-10-25T01:30:00Z, 2026-10-26T05:00:00Z, 2026-10-26T01:30:00Z
+			""")
+	void continuesAfterAReleasedOwnerAndLeavesItTheRun(Instant last, Instant now, Instant due) {
+		CronPolicy policy = cron("0 30 2 * * *", "Europe/Berlin");
+		Schedule schedule = new Schedule("send", "bean", policy, now);
+		RunLedger ledger = new RunLedger("send 0 30 2 * * *=" + last.toEpochMilli(), List.of(schedule), true, now);
+		assertThat(policy.due(ledger.get(schedule), now, now)).isEqualTo(due);
+		ledger.set(schedule, ran(due));
+		assertThat(ledger.checkpoint(NextOwner.ANY_BUILD, due)).contains("send 0 30 2 * * *=" + due.toEpochMilli());
 	}
 
 	@Test
