@@ -33,7 +33,7 @@ public final class RateLimitedLog {
 		this(logger, Duration.ofSeconds(10), System::nanoTime);
 	}
 
-	RateLimitedLog(Logger logger, Duration interval, LongSupplier nanoTime) {
+	public RateLimitedLog(Logger logger, Duration interval, LongSupplier nanoTime) {
 		this.logger = logger;
 		this.intervalNanos = interval.toNanos();
 		this.nanoTime = nanoTime;

@@ -27,6 +27,8 @@ public final class Watchdog implements AutoCloseable {
 
 	private final List<Supplier<Stream<? extends WatchedWork>>> sources = new CopyOnWriteArrayList<>();
 
+	private final List<Runnable> actions = new CopyOnWriteArrayList<>();
+
 	private final Map<BooleanSupplier, String> threads = new ConcurrentHashMap<>();
 
 	private final List<Problem> deadThreads = new CopyOnWriteArrayList<>();
@@ -62,6 +64,10 @@ public final class Watchdog implements AutoCloseable {
 
 	public void watchWork(Supplier<Stream<? extends WatchedWork>> running) {
 		this.sources.add(running);
+	}
+
+	public void afterEachCheck(Runnable action) {
+		this.actions.add(action);
 	}
 
 	void watchThread(String name, BooleanSupplier dead) {
@@ -110,6 +116,7 @@ public final class Watchdog implements AutoCloseable {
 				this.workProblems = this.longWork.check(
 						this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList(), this.settings,
 						this.checks++ * INTERVAL_NANOS);
+				this.actions.forEach(Runnable::run);
 			}
 		}
 		finally {

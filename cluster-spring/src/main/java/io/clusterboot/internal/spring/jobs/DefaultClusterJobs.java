@@ -64,6 +64,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		this.failover = new JobFailover(this.board, ownership);
 		this.application = application;
 		Watchdog.of(cluster).watchWork(this.watchedRuns::stream);
+		Watchdog.of(cluster).afterEachCheck(this.failover::checkWaits);
 	}
 
 	@Override
@@ -217,6 +218,11 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public Set<WatchedWork> watchedRuns() {
 		return this.watchedRuns;
+	}
+
+	@Override
+	public void watchWaits(SingletonJobs singleton) {
+		this.failover.watchWaits(singleton);
 	}
 
 	@Override

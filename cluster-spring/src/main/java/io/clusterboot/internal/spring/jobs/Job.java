@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -179,6 +180,13 @@ final class Job {
 	/** Whether a run is in progress, or an operator has asked for one. */
 	synchronized boolean isBusy() {
 		return this.running != null || this.requested != null;
+	}
+
+	/** Returns the run that lacks only a thread of its scheduler; null for none. */
+	synchronized @Nullable Wait waiting() {
+		boolean waits = this.timer != null && this.timer.getDelay(TimeUnit.MILLISECONDS) <= 0 && this.tenure != null
+				&& this.tenure.isValid() && (this.requested != null || !isPaused(this.tenure));
+		return waits ? new Wait(this.names, this.timetables.get(0).call().qualifier(), this.timerNumber) : null;
 	}
 
 	/** Starts a run in addition to those of the schedules, unless one has just begun. */
@@ -387,6 +395,9 @@ final class Job {
 			plan();
 		}
 		run.ended.complete(null);
+	}
+
+	record Wait(JobNames names, String scheduler, long timerNumber) {
 	}
 
 	private record Due(Timetable timetable, Instant time, boolean manual) {

@@ -57,6 +57,9 @@ public interface JobReports {
 	/** Returns the runs that the watchdog checks. A run adds and removes itself. */
 	Set<WatchedWork> watchedRuns();
 
+	/** Looks for runs of a singleton that get no thread, from now on. Idempotent. */
+	void watchWaits(SingletonJobs singleton);
+
 	/** The run that started last takes unusually long. */
 	void onSlow(String job, String detail);
 

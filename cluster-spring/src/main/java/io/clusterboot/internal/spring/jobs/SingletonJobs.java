@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
 import io.clusterboot.internal.spring.schedule.NextOwner;
@@ -34,6 +35,8 @@ public final class SingletonJobs {
 	private final String role;
 
 	private final boolean explicitName;
+
+	private final BooleanSupplier withoutBeans;
 
 	private final Set<JobDefinition> definitions = new LinkedHashSet<>();
 
@@ -58,10 +61,11 @@ public final class SingletonJobs {
 	/** Lasts until all runs have ended. Null while there was no job. */
 	private @Nullable Tenure tenure;
 
-	public SingletonJobs(String name, String role, boolean explicitName) {
+	public SingletonJobs(String name, String role, boolean explicitName, BooleanSupplier withoutBeans) {
 		this.name = name;
 		this.role = role;
 		this.explicitName = explicitName;
+		this.withoutBeans = withoutBeans;
 	}
 
 	public synchronized int size() {
@@ -71,6 +75,16 @@ public final class SingletonJobs {
 	/** Whether the jobs could start. */
 	public synchronized boolean isReady() {
 		return this.definitions.isEmpty() || this.scheduler != null;
+	}
+
+	/** Returns the runs that lack a thread; null unless this member is the owner. */
+	synchronized @Nullable List<Job.Wait> waits() {
+		return (this.claim != null) ? this.started.stream().map(Job::waiting).filter(Objects::nonNull).toList() : null;
+	}
+
+	/** A move would stop a bean, wait for a run, and drop one that was requested. */
+	synchronized boolean isMovable() {
+		return this.withoutBeans.getAsBoolean() && this.started.stream().noneMatch(Job::isBusy);
 	}
 
 	public synchronized void add(JobDefinition definition) {
@@ -190,6 +204,7 @@ public final class SingletonJobs {
 			this.tenure.ledger().add(schedules, clock.instant());
 		}
 		this.started.addAll(jobs);
+		reports.watchWaits(this);
 	}
 
 	private Tenure tenure(KeyClaim claim, List<Schedule> schedules, Clock clock, JobReports reports) {

@@ -36,7 +36,7 @@ final class Singleton implements KeyOwner {
 	Singleton(String name, String role, boolean explicitName) {
 		this.name = name;
 		this.role = role;
-		this.jobs = new SingletonJobs(name, role, explicitName);
+		this.jobs = new SingletonJobs(name, role, explicitName, this.beans::isEmpty);
 	}
 
 	String name() {
