@@ -58,10 +58,10 @@ public final class OwnershipServices implements AutoCloseable {
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
 		this.locks = new DefaultClusterLocks(this.runtime);
 		shutdown.add(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
-			warnNotEnded(shutdown.timeout());
+			warnNotEnded(shutdown.workTimeout());
 			this.ownership.interrupt();
 		});
-		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(shutdown.timeout()));
+		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(shutdown.workTimeout()));
 		// after a leave command, the application continues without its cluster
 		this.runtime.whenLeaving(shutdown::handOver);
 		this.standby = new NodeStandby(cluster, messenger, this.ownership);

@@ -28,12 +28,18 @@ public final class ShutdownSequence {
 
 	private final Duration timeout;
 
-	/**
-	 * Creates a sequence whose only step is to leave.
-	 * @param cluster the membership of the node
-	 * @param timeout the longest time that a shutdown waits for each stage
-	 */
+	private final Duration workTimeout;
+
+	/** Completes with the start of the stage WORK in ns, when that stage has ended. */
+	private volatile CompletableFuture<Long> work = CompletableFuture.completedFuture(System.nanoTime());
+
 	public ShutdownSequence(Cluster cluster, Duration timeout) {
+		this(cluster, timeout, timeout);
+	}
+
+	/** Creates a sequence with a time for each stage, and one for running work. */
+	public ShutdownSequence(Cluster cluster, Duration timeout, Duration workTimeout) {
+		this.workTimeout = workTimeout;
 		this.timeout = timeout;
 		add(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
 	}
@@ -52,6 +58,10 @@ public final class ShutdownSequence {
 
 	Duration timeout() {
 		return this.timeout;
+	}
+
+	public Duration workTimeout() {
+		return this.workTimeout;
 	}
 
 	/** Adds a step whose failure is only logged. */
@@ -75,22 +85,33 @@ public final class ShutdownSequence {
 	}
 
 	/**
-	 * Runs one stage of a shutdown. With a timeout of 0, it runs nothing.
+	 * Runs one stage, after it has waited for WORK. With a timeout of 0, it runs nothing.
 	 * @return completes normally when each step has ended, failed or timed out
 	 */
 	public CompletableFuture<Void> stop(ShutdownStage stage) {
 		if (this.timeout.isZero()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return runSteps(stage,
-				(step) -> step.start()
-					.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
-					.exceptionally((failure) -> {
-						step.onFailure()
-							.accept((failure instanceof CompletionException && failure.getCause() != null)
-									? failure.getCause() : failure);
-						return null;
-					}));
+		long workBegan = this.work.join();
+		long now = System.nanoTime();
+		long limitMs = switch (stage) {
+			case WORK -> this.workTimeout.toMillis();
+			// the rest of the time for work, or enough for interrupted work to end
+			case LOCKS -> Math.max(this.workTimeout.minusNanos(now - workBegan).toMillis(),
+					Math.min(this.timeout.toMillis(), this.workTimeout.toMillis()));
+			default -> this.timeout.toMillis();
+		};
+		CompletableFuture<Void> ended = runSteps(stage,
+				(step) -> step.start().orTimeout(limitMs, TimeUnit.MILLISECONDS).exceptionally((failure) -> {
+					step.onFailure()
+						.accept((failure instanceof CompletionException && failure.getCause() != null)
+								? failure.getCause() : failure);
+					return null;
+				}));
+		if (stage == ShutdownStage.WORK) {
+			this.work = ended.handle((done, failure) -> now);
+		}
+		return ended;
 	}
 
 	/**

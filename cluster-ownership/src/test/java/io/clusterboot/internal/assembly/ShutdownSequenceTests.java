@@ -69,10 +69,32 @@ class ShutdownSequenceTests {
 		assertThat(this.work).isNotDone();
 	}
 
+	@Test
+	void onlyWorkAndLocksGetTheTimeForWork() {
+		ShutdownSequence sequence = sequence(Duration.ofMillis(1), Duration.ofHours(1));
+		sequence.add(LOCKS, CompletableFuture::new, this.failures::add);
+		sequence.add(MESSAGES, CompletableFuture::new, this.failures::add);
+		CompletableFuture<Void> locks = sequence.stop(LOCKS);
+		assertThat(sequence.stop(MESSAGES)).succeedsWithin(Duration.ofSeconds(20));
+		assertThat(locks).isNotDone();
+	}
+
+	@Test
+	void laterStageBeginsWhenWorkHasHadItsTime() {
+		ShutdownSequence sequence = sequence(Duration.ofHours(1), Duration.ofMillis(100));
+		CompletableFuture<Void> stopped = sequence.stop(WORK);
+		assertThat(sequence.stop(LOCKS)).isCompleted();
+		assertThat(stopped).isCompleted();
+	}
+
 	private ShutdownSequence sequence(Duration timeout) {
+		return sequence(timeout, timeout);
+	}
+
+	private ShutdownSequence sequence(Duration timeout, Duration workTimeout) {
 		Cluster cluster = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { Cluster.class }, (proxy, method, arguments) -> start(MEMBERSHIP));
-		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout);
+		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout, workTimeout);
 		for (ShutdownStage stage : List.of(MESSAGES, LOCKS, WORK, TRAFFIC)) {
 			sequence.add(stage, () -> start(stage), this.failures::add);
 		}

@@ -1,8 +1,11 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 
 import io.clusterboot.Cluster;
@@ -161,8 +164,21 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings) {
-		return new ShutdownSequence(cluster, settings.shutdownTimeout());
+	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings, Environment environment) {
+		Binder binder = Binder.get(environment);
+		Duration timeout = settings.shutdownTimeout();
+		boolean set = binder.bind("clusterboot.shutdown-timeout", Duration.class).isBound()
+				|| !timeout.equals(ClusterSettings.builder().build().shutdownTimeout());
+		return new ShutdownSequence(cluster, timeout, set ? timeout : timeOfPlainTask(binder));
+	}
+
+	/** A pool awaits its period even without await-termination. A hand-over gets 1 s. */
+	private static Duration timeOfPlainTask(Binder binder) {
+		BiFunction<String, Integer, Duration> time = (name, defaultSeconds) -> binder.bind(name, Duration.class)
+			.orElseGet(() -> Duration.ofSeconds(defaultSeconds));
+		return Collections.max(List.of(time.apply("spring.lifecycle.timeout-per-shutdown-phase", 30),
+				time.apply("spring.task.scheduling.shutdown.await-termination-period", 0),
+				time.apply("spring.task.execution.shutdown.await-termination-period", 0), Duration.ofSeconds(1)));
 	}
 
 	@Bean

@@ -74,8 +74,9 @@ public final class ClusterOwnershipAutoConfiguration {
 
 	@Bean
 	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterRuntime cluster,
-			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
-		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end);
+			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end,
+			ShutdownSequence shutdown) {
+		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end, shutdown.workTimeout());
 	}
 
 	@Bean

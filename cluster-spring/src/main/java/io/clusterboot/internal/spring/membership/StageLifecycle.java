@@ -1,5 +1,7 @@
 package io.clusterboot.internal.spring.membership;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 
@@ -9,8 +11,7 @@ import org.springframework.context.SmartLifecycle;
  * Runs one {@link ShutdownStage} at its place among the phases of Spring, and the action
  * that is its counterpart at the start.
  * <p>
- * Both {@code clusterboot.shutdown-timeout} and
- * {@code spring.lifecycle.timeout-per-shutdown-phase} limit the time of a stage.
+ * The timeout of a phase ends neither WORK nor LOCKS, as running work needs its keys.
  */
 public final class StageLifecycle implements SmartLifecycle {
 
@@ -48,7 +49,6 @@ public final class StageLifecycle implements SmartLifecycle {
 	}
 
 	@Override
-	@SuppressWarnings("FutureReturnValueIgnored") // each step reports its own failure
 	public void stop(Runnable callback) {
 		if (!this.end.isFinal()) {
 			// it still runs, so Spring stops it again when the context closes
@@ -56,7 +56,10 @@ public final class StageLifecycle implements SmartLifecycle {
 			return;
 		}
 		this.running = false;
-		this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
+		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
+		if (this.stage == ShutdownStage.LOCKS) {
+			ended.join();
+		}
 	}
 
 	@Override

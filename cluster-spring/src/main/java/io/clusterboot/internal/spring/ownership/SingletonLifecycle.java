@@ -42,13 +42,13 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	private volatile boolean awaited;
 
 	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
-			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end) {
+			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end, Duration timeout) {
 		this.singletons = singletons;
 		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs);
 		this.cluster = cluster;
 		this.jobs = jobs;
 		this.end = end;
-		this.timeout = settings.shutdownTimeout();
+		this.timeout = timeout;
 		this.roles = new RoleWatch(cluster::state, singletons::roles);
 		jobs.onMembersChanged(this::onJobsChanged);
 	}

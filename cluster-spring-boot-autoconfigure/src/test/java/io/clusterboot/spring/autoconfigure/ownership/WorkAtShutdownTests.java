@@ -1,0 +1,110 @@
+package io.clusterboot.spring.autoconfigure.ownership;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.JobRun;
+import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Tests for the time that running work gets when its application stops. */
+class WorkAtShutdownTests {
+
+	@ParameterizedTest
+	@CsvSource({ "spring.application.name=shop, 30", "spring.lifecycle.timeout-per-shutdown-phase=2h, 7200",
+			"spring.lifecycle.timeout-per-shutdown-phase=500ms, 1",
+			"spring.task.execution.shutdown.await-termination-period=2m, 120", "clusterboot.shutdown-timeout=10s, 10" })
+	void followsSpringUnlessTheTimeoutIsSet(String property, int seconds) {
+		GuardedApplication.runner()
+			.withPropertyValues(property)
+			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(seconds));
+	}
+
+	@Test
+	void aCustomizerSetsTheTimeoutToo() {
+		GuardedApplication.runner()
+			.withBean(ClusterSettingsCustomizer.class,
+					() -> (settings) -> settings.shutdownTimeout(Duration.ofSeconds(4)))
+			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(4));
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(classes = { Job.class, LockingTask.class })
+	void workKeepsItsKeyAfterThePhasesHaveTimedOut(Class<?> type) {
+		GuardedApplication.runner(type, Work.class)
+			.withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms",
+					"spring.task.scheduling.shutdown.await-termination=true",
+					"spring.task.scheduling.shutdown.await-termination-period=1m")
+			.run((context) -> {
+				Work work = context.getBean(Work.class);
+				Cluster cluster = context.getBean(Cluster.class);
+				assertThat(work.begun).succeedsWithin(Duration.ofSeconds(20));
+				CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+				try {
+					await().during(Duration.ofMillis(1300))
+						.until(() -> cluster.state().member(cluster.self()).orElseThrow().status() == MemberStatus.UP);
+				}
+				finally {
+					work.mayEnd.countDown();
+				}
+				assertThat(closed).succeedsWithin(Duration.ofSeconds(20));
+				assertThat(work.endedWithKey).isCompletedWithValue(true);
+			});
+	}
+
+	static class Work {
+
+		final CompletableFuture<Void> begun = new CompletableFuture<>();
+
+		final CountDownLatch mayEnd = new CountDownLatch(1);
+
+		final CompletableFuture<Boolean> endedWithKey = new CompletableFuture<>();
+
+		void run(BooleanSupplier hasKey) throws InterruptedException {
+			this.begun.complete(null);
+			this.mayEnd.await();
+			this.endedWithKey.complete(hasKey.getAsBoolean());
+		}
+
+	}
+
+	record Job(Work work) {
+
+		@Scheduled(initialDelay = 0)
+		@OnOneMember
+		void run() throws InterruptedException {
+			this.work.run(JobRun.current()::isOwner);
+		}
+
+	}
+
+	record LockingTask(Work work, ClusterLocks locks) {
+
+		@Scheduled(initialDelay = 0)
+		void run() throws InterruptedException {
+			try (ClusterLock lock = this.locks.tryAcquire("stock", Duration.ofSeconds(20))) {
+				this.work.run(lock::isHeld);
+			}
+		}
+
+	}
+
+}
