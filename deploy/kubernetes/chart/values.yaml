@@ -43,7 +43,7 @@ rollingUpdate:
 # Needs Kubernetes 1.30.
 preStopSeconds: 0
 
-# Must be longer than the shutdown of the application.
+# Must be longer than the shutdown of the application, which by default waits up to 30 s for running jobs.
 terminationGracePeriodSeconds: 60
 
 # The namespace whose pods may reach the management port.

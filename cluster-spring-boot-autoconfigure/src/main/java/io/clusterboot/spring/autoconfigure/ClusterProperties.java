@@ -65,7 +65,7 @@ import org.springframework.util.StringUtils;
  * and other members can switch to other nodes. Applies only if the application has a
  * server and the cluster has other members.
  * @param shutdownTimeout Maximum time to leave the cluster at shutdown. Use '0' to stop
- * without leaving.
+ * without leaving. If set, it also replaces the time that Spring gives running jobs.
  * @param onRemoved Action to take when other members have removed this node.
  * @param onForeignCluster Action to take when another cluster with the same name is
  * found.
