@@ -1,8 +1,8 @@
 package io.clusterboot.entities;
 
 /**
- * Notifies an entity of the start and the end of its instance. Neither method runs at the
- * same time as a call.
+ * Notifies an entity of the start and the end of its instance. No method runs at the same
+ * time as a call.
  */
 public interface EntityLifecycle {
 
@@ -12,6 +12,15 @@ public interface EntityLifecycle {
 	 * @param context the id of the entity, and what else the instance needs
 	 */
 	default void activate(EntityContext context) {
+	}
+
+	/**
+	 * Runs the task of a timer. Unlike the task, this method is called through the proxy
+	 * of the bean, so override it to add an annotation such as {@code @Transactional}.
+	 * @param task the task to run on the current thread
+	 */
+	default void runTimer(Runnable task) {
+		task.run();
 	}
 
 	/**

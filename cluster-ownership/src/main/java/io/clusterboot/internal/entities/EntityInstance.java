@@ -167,7 +167,8 @@ final class EntityInstance implements EntityContext {
 		@Override
 		public void run() {
 			if (remove(this)) {
-				this.task.run();
+				// only a lifecycle gets the context
+				((EntityLifecycle) entity()).runTimer(this.task);
 			}
 		}
 

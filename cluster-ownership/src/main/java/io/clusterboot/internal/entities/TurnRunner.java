@@ -11,6 +11,7 @@ import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.IncomingMessage;
@@ -43,8 +44,7 @@ final class TurnRunner {
 		try {
 			return switch (turn.kind()) {
 				case ACTIVATE -> activate(instance, (ReceivedCall) turn.call());
-				case CALL -> (turn.call() instanceof ReceivedCall call) ? call(turn, instance, call)
-						: runAlone(turn, (EntityInstance.Timer) turn.call());
+				case CALL -> (turn.call() instanceof ReceivedCall call) ? call(turn, instance, call) : runTimer(turn);
 				case PASSIVATE -> runAlone(turn, instance::passivate);
 				case DISCARD -> runAlone(turn, instance::destroy);
 			};
@@ -55,6 +55,20 @@ final class TurnRunner {
 		finally {
 			CallChain.setFrame(null);
 		}
+	}
+
+	private static Outcome runTimer(Turn turn) {
+		runAlone(turn, (EntityInstance.Timer) turn.call());
+		return end(turn);
+	}
+
+	private static Ended end(Turn turn) {
+		if (((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity && !entity.endTurn()) {
+			Loggers.ENTITIES.debug("Entity discarded: {}, because of a rollback in {}",
+					Printable.of(turn.mailbox().toString()), turn);
+			return new Ended(new Reply.Failure("Rollback", "A transaction has rolled back"));
+		}
+		return SOUND;
 	}
 
 	private static Outcome runAlone(Turn turn, Runnable work) {
@@ -136,9 +150,11 @@ final class TurnRunner {
 	private Ended reply(Turn turn, ReceivedCall call, @Nullable Object result, @Nullable Throwable failure) {
 		if (failure == null) {
 			call.onReply().accept(encode(turn, call, result));
-			return SOUND;
+			return end(turn);
 		}
-		Ended ended = call.method().declares(failure) ? SOUND : discard(turn, failure);
+		boolean refused = ((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity
+				&& entity.wasRefused();
+		Ended ended = (refused || call.method().declares(failure)) ? end(turn) : discard(turn, failure);
 		call.onReply()
 			.accept(turn.isAborted()
 					? new Reply.Undelivered(Reason.STOPPED,

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityCycleException;
@@ -31,10 +32,12 @@ final class DeclaredExceptions {
 		this.types = typesOf(method);
 		for (Class<?> type : this.types) {
 			for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+				List<Class<?>> parameters = List.of(constructor.getParameterTypes());
 				if (Exception.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())
-						&& List.of(constructor.getParameterTypes()).equals(List.of(String.class))
+						&& (parameters.equals(List.of(String.class))
+								|| parameters.equals(List.of(String.class, Set.class)))
 						&& constructor.trySetAccessible()) {
-					this.constructors.put(type, constructor);
+					this.constructors.merge(type, constructor, (old, next) -> (parameters.size() == 1) ? next : old);
 				}
 			}
 		}
@@ -101,7 +104,9 @@ final class DeclaredExceptions {
 	}
 
 	private static Throwable create(Constructor<?> constructor, String message, Throwable original) {
-		Throwable declared = (Throwable) BeanUtils.instantiateClass(constructor, message);
+		// the violations of Bean Validation do not travel
+		List<Object> arguments = List.of(message, Set.of()).subList(0, constructor.getParameterCount());
+		Throwable declared = (Throwable) BeanUtils.instantiateClass(constructor, arguments.toArray());
 		declared.addSuppressed(original);
 		return declared;
 	}

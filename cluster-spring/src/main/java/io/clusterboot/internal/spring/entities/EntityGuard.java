@@ -91,12 +91,12 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 	}
 
 	/** Creates an instance for an activation. */
-	static EntityBean create(String beanName, BeanFactory beans, @Nullable ActiveEntities active) {
+	static EntityBean create(String beanName, BeanFactory beans, EntityClass type, @Nullable ActiveEntities active) {
 		Activation activation = new Activation(beanName);
 		ACTIVATION.set(activation);
 		try {
 			Object exposed = beans.getBean(beanName);
-			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed), active);
+			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed), type, active);
 		}
 		finally {
 			ACTIVATION.remove();

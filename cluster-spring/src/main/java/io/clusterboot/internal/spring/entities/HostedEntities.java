@@ -17,6 +17,7 @@ import io.clusterboot.spring.ClusterEntity;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The types of entities that this member hosts. The bean exists only in an application
@@ -64,8 +65,9 @@ public final class HostedEntities implements SmartInitializingSingleton {
 			methods.put(operation.name(), new HostedMethod(operation));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
+		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity.beanClass(), beans));
 		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
-				() -> EntityGuard.create(entity.beanName(), beans, active),
+				() -> EntityGuard.create(entity.beanName(), beans, shared.obtain(), active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
 				entity.deadlines(beans));
 	}

@@ -29,7 +29,9 @@ final class HostedMethod implements EntityMethod {
 
 	@Override
 	public @Nullable Object invoke(Object entity, @Nullable Object[] arguments) throws Exception {
-		Invocation method = Invocation.of(this.operation.method(), ((EntityBean) entity).exposed());
+		EntityBean instance = (EntityBean) entity;
+		Invocation method = Invocation.of(this.operation.method(), instance.exposed);
+		instance.enter(true);
 		try {
 			Object answer = switch (this.operation.style()) {
 				case BLOCKING, FUTURE -> this.operation.service().returnType().toAnswer(method.invoke(arguments));
@@ -41,6 +43,9 @@ final class HostedMethod implements EntityMethod {
 		}
 		catch (Exception ex) {
 			throw Invocation.rethrow(this.operation.exceptions().atHost(ex));
+		}
+		finally {
+			instance.leave();
 		}
 	}
 

@@ -1,0 +1,397 @@
+package io.clusterboot.spring.autoconfigure.entities;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import javax.sql.DataSource;
+
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.messaging.HandlerFailedException;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
+import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
+import jakarta.validation.ConstraintViolationException;
+import jakarta.validation.constraints.Positive;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
+
+/** Each instance starts with one item, so none are left after it is discarded. */
+@SpringJUnitConfig
+@TestPropertySource(properties = "clusterboot.enabled=false")
+@ExtendWith(OutputCaptureExtension.class)
+class EntityTransactionTests {
+
+	private static final String JDBC = "transactionManager";
+
+	@Autowired
+	private ClusterEntities entities;
+
+	@Autowired
+	private Journal journal;
+
+	private Basket basket;
+
+	@BeforeEach
+	void addAnItem(TestInfo test) {
+		this.journal.lines.clear();
+		this.basket = this.entities.get(Basket.class, test.getDisplayName());
+		this.basket.add(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "callback", "thread", "operator",
+			"compensation" })
+	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
+		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
+		assertThat(this.basket.size()).isZero();
+		assertThat(this.journal.lines).doesNotContain("passivate");
+		assertThat(output).doesNotContain("Entity discarded");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "proxy of a bean", "template of a bean" })
+	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
+		this.basket.addAndRollBack(way);
+		assertThat(this.basket.size()).isEqualTo(2);
+	}
+
+	@Test
+	void declaredExceptionWithARollbackArrivesAndDiscards() {
+		assertThatIOException().isThrownBy(this.basket::addAndThrow);
+		assertThat(this.basket.size()).isZero();
+	}
+
+	@Test
+	void reactiveTransactionDiscardsOnlyIfItRollsBack() throws IOException {
+		Tally tally = this.entities.get(Tally.class, "t");
+		assertThat(tally.count(false).block()).isEqualTo(1);
+		assertThat(tally.count(false).block()).isEqualTo(2);
+		assertThatThrownBy(tally.count(true)::block).hasCauseInstanceOf(IOException.class);
+		assertThat(tally.count(false).block()).isEqualTo(1);
+	}
+
+	@Test
+	void annotatedRetryRunsOnlyWithUnchangedFields() {
+		Tally tally = this.entities.get(Tally.class, "retried");
+		assertThat(tally.addAtSecondAttempt(0)).isZero();
+		this.journal.lines.clear();
+		assertThatThrownBy(() -> tally.addAtSecondAttempt(1)).hasMessageContaining("Retry at the caller");
+		assertThat(this.journal.lines).containsExactly("attempt");
+	}
+
+	@Test
+	void loopDoesNotRepeatATransactionWithChangedFields() {
+		assertThatThrownBy(() -> this.basket.addAndRollBack("loop")).hasMessageContaining("Retry at the caller");
+		assertThat(this.basket.size()).isZero();
+	}
+
+	@Test
+	void rollbackFailsAnActivation() {
+		assertThatThrownBy(this.entities.get(Basket.class, "undone")::size).hasMessageContaining("has rolled back");
+	}
+
+	@Test
+	void timerRunsInTheTransactionOfRunTimer() {
+		this.basket.addAndRollBack("timer");
+		await().until(() -> this.journal.lines.contains("marked"));
+		assertThat(this.basket.size()).isZero();
+	}
+
+	@Test
+	void refusedArgumentArrivesAsDeclaredAndKeepsTheInstance() {
+		assertThatExceptionOfType(ConstraintViolationException.class).isThrownBy(() -> this.basket.add(-1))
+			.withMessageContaining("add.")
+			.satisfies((ex) -> assertThat(ex.getConstraintViolations()).isEmpty());
+		assertThat(this.basket.size()).isOne();
+	}
+
+	@Test
+	void missingConnectionKeepsTheInstance() {
+		assertThatExceptionOfType(HandlerFailedException.class).isThrownBy(this.basket::addOffline)
+			.withMessageContaining("CannotCreateTransactionException");
+		assertThat(this.basket.size()).isOne();
+	}
+
+	interface Basket {
+
+		void add(@Positive int items) throws ConstraintViolationException;
+
+		int addAndRollBack(String way);
+
+		void addAndThrow() throws IOException;
+
+		void addOffline();
+
+		int size();
+
+	}
+
+	@Validated
+	@ClusterEntity(Basket.class)
+	static class OpenBasket implements Basket, EntityLifecycle {
+
+		private final TransactionTemplate template;
+
+		private final TransactionalOperator operator;
+
+		private final Stock stock;
+
+		private final Journal journal;
+
+		private EntityContext context;
+
+		private int size;
+
+		OpenBasket(DataSource database, Reactive reactive, Stock stock, Journal journal) {
+			this.template = new TransactionTemplate(new DataSourceTransactionManager(database));
+			this.operator = TransactionalOperator.create(reactive);
+			this.stock = stock;
+			this.journal = journal;
+		}
+
+		@Override
+		@Transactional(JDBC)
+		public void activate(EntityContext context) {
+			this.context = context;
+			if (context.id().equals("undone")) {
+				mark();
+			}
+		}
+
+		@Override
+		@Transactional(JDBC)
+		public void runTimer(Runnable task) {
+			task.run();
+		}
+
+		@Override
+		public void passivate() {
+			this.journal.lines.add("passivate");
+		}
+
+		@Override
+		@Transactional(JDBC)
+		public void add(int items) {
+			this.size += items;
+		}
+
+		@Override
+		public int addAndRollBack(String way) {
+			this.size++;
+			PlatformTransactionManager manager = this.template.getTransactionManager();
+			switch (way) {
+				case "template" -> rollBack();
+				case "manager" -> manager.rollback(manager.getTransaction(null));
+				case "savepoint" -> this.template
+					.executeWithoutResult((status) -> status.rollbackToSavepoint(status.createSavepoint()));
+				case "commit" -> assertThat(catchThrowable(() -> this.template
+					.executeWithoutResult((status) -> registerSynchronization(new FailingFlush()))))
+					.hasMessage("stale");
+				case "callback" -> this.stock.inTransaction(this::mark);
+				case "thread" -> CompletableFuture.runAsync(this::rollBack).join();
+				case "operator" ->
+					this.operator.execute((status) -> Mono.fromRunnable(status::setRollbackOnly)).blockLast();
+				case "compensation" -> {
+					rollBack();
+					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
+				}
+				case "loop" -> {
+					for (; this.size < 5; this.size++) {
+						rollBack();
+					}
+				}
+				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
+				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
+				case "template of a bean" -> this.stock.tryOut();
+				default -> throw new IllegalArgumentException(way);
+			}
+			return this.size;
+		}
+
+		private void rollBack() {
+			this.template.executeWithoutResult(TransactionStatus::setRollbackOnly);
+		}
+
+		private void mark() {
+			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+			this.journal.lines.add("marked");
+		}
+
+		@Override
+		@Transactional(transactionManager = JDBC, rollbackFor = IOException.class)
+		public void addAndThrow() throws IOException {
+			this.size++;
+			throw new IOException("sold out");
+		}
+
+		@Override
+		@Transactional("offline")
+		public void addOffline() {
+			this.size++;
+		}
+
+		@Override
+		public int size() {
+			return this.size;
+		}
+
+	}
+
+	interface Tally {
+
+		Mono<Integer> count(boolean fail) throws IOException;
+
+		int addAtSecondAttempt(int amount);
+
+	}
+
+	@ClusterEntity(Tally.class)
+	static class RunningTally implements Tally {
+
+		@Autowired
+		private Journal journal;
+
+		private int count;
+
+		@Override
+		@Transactional(transactionManager = "reactive", rollbackFor = IOException.class)
+		public Mono<Integer> count(boolean fail) {
+			this.count++;
+			return fail ? Mono.error(new IOException("full")) : Mono.just(this.count);
+		}
+
+		@Override
+		@Transactional(JDBC)
+		@Retryable(delay = 1)
+		public int addAtSecondAttempt(int amount) {
+			this.count += amount;
+			this.journal.lines.add("attempt");
+			if (this.journal.lines.size() == 1) {
+				throw new ConcurrencyFailureException("conflict");
+			}
+			return this.count;
+		}
+
+	}
+
+	static class Stock {
+
+		@Autowired
+		private PlatformTransactionManager transactionManager;
+
+		@Transactional(JDBC)
+		void reserve(String item) {
+			throw new IllegalStateException(item);
+		}
+
+		@Transactional(JDBC)
+		void inTransaction(Runnable work) {
+			work.run();
+		}
+
+		void tryOut() {
+			new TransactionTemplate(this.transactionManager).executeWithoutResult(TransactionStatus::setRollbackOnly);
+		}
+
+	}
+
+	static class FailingFlush implements TransactionSynchronization {
+
+		@Override
+		public void beforeCommit(boolean readOnly) {
+			throw new ConcurrencyFailureException("stale");
+		}
+
+	}
+
+	/** It continues on another thread, as a driver does. */
+	static class Reactive extends AbstractReactiveTransactionManager {
+
+		@Override
+		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
+			return new Object();
+		}
+
+		@Override
+		protected Mono<Void> doBegin(TransactionSynchronizationManager manager, Object transaction,
+				TransactionDefinition definition) {
+			return Mono.<Void>empty().publishOn(Schedulers.parallel());
+		}
+
+		@Override
+		protected Mono<Void> doCommit(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableResilientMethods
+	@ImportAutoConfiguration(ClusterEntitiesAutoConfiguration.class)
+	@Import({ Database.class, Journal.class, Stock.class, OpenBasket.class, RunningTally.class,
+			MethodValidationPostProcessor.class })
+	static class Application {
+
+		@Bean
+		Reactive reactive() {
+			return new Reactive();
+		}
+
+		@Bean
+		PlatformTransactionManager offline() {
+			return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:absent;IFEXISTS=TRUE"));
+		}
+
+	}
+
+}

@@ -1,0 +1,80 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityLifecycle;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** What the instances of one class share to tell whether their fields are sound. */
+final class EntityClass {
+
+	/** The instance for which a thread works. */
+	@SuppressWarnings("ThreadLocalUsage") // each class has its own listener
+	final ThreadLocal<@Nullable EntityBean> current = new ThreadLocal<>();
+
+	/** Counts those on other threads. Each may concern any running turn. */
+	final AtomicLong unattributedRollbacks = new AtomicLong();
+
+	final List<Field> fields = new ArrayList<>();
+
+	final @Nullable EntityTransactions transactions;
+
+	private final Map<Class<?>, Boolean> singletons = new ConcurrentHashMap<>();
+
+	private final Class<?> type;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	EntityClass(Class<?> type, ConfigurableListableBeanFactory beans) {
+		this.type = type;
+		this.beans = beans;
+		ReflectionUtils.doWithFields(type, this.fields::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+		this.transactions = isPresent("org.springframework.transaction.TransactionManager")
+				? new EntityTransactions(this, beans) : null;
+	}
+
+	static boolean isPresent(String name) {
+		return ClassUtils.isPresent(name, EntityClass.class.getClassLoader());
+	}
+
+	/** Otherwise the interceptors of the class, such as access checks, skip timers. */
+	boolean wrapsTimers() {
+		return ClassUtils.getMethod(this.type, "runTimer", Runnable.class).getDeclaringClass() != EntityLifecycle.class;
+	}
+
+	boolean hasCodeIn(Class<?> other) {
+		return other != Object.class && other.isAssignableFrom(this.type);
+	}
+
+	boolean isSingleton(Class<?> other) {
+		return !other.getName().startsWith("java.") && this.singletons.computeIfAbsent(other,
+				(key) -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, key, false, false).length > 0);
+	}
+
+	/** Returns what equals a later snapshot only if no state can have changed. */
+	List<@Nullable Object> snapshot(Object target) {
+		List<@Nullable Object> values = new ArrayList<>();
+		for (Field field : this.fields) {
+			Object value = ReflectionUtils.getField(field, target);
+			boolean simple = value != null && ClassUtils.isSimpleValueType(value.getClass());
+			boolean stateless = value == null || value instanceof EntityContext || isSingleton(value.getClass());
+			// some simple values are mutable, such as an AtomicLong
+			values.add(simple ? String.valueOf(value) : stateless ? value : new Object());
+		}
+		return values;
+	}
+
+}
