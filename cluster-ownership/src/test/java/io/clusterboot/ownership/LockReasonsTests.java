@@ -82,6 +82,20 @@ class LockReasonsTests {
 	}
 
 	@Test
+	void aClosedLockIsFreeOnEachMember() throws Exception {
+		List<ClusterNode> members = List.of(this.nodes.start(), this.nodes.start(), this.nodes.start());
+		for (ClusterNode member : members) {
+			member.locks().acquire("stock", LONG).close();
+		}
+		for (int round = 0; round < 150; round++) {
+			members.get(round % 3).locks().acquire("stock", Duration.ZERO).close();
+			ClusterLocks next = members.get(round / 3 % 3).locks();
+			assertThat(next.withLock("stock", Duration.ZERO, (lock) -> CompletableFuture.completedFuture("done")))
+				.succeedsWithin(LONG);
+		}
+	}
+
+	@Test
 	void anyMemberTellsWhoHoldsALockAndWhoWaits() throws Exception {
 		ClusterNode leader = this.nodes.start(Duration.ZERO);
 		ClusterNode other = this.nodes.start(Duration.ZERO);

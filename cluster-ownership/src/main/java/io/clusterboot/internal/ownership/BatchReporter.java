@@ -42,6 +42,8 @@ final class BatchReporter extends Reporter {
 	/** The last batch of the coordinator that has arrived, with all before it. */
 	private long received;
 
+	private long check = 1;
+
 	BatchReporter(Sender sender, Capacity capacity, Reporter former, LocalClaims claims) {
 		this.sender = sender;
 		this.capacity = capacity;
@@ -96,8 +98,12 @@ final class BatchReporter extends Reporter {
 	}
 
 	private void send(Batch batch, long now) {
-		batch.report = this.sender.send(false, batch.claims, batch.released,
-				new Message.Position(batch.number, this.received, batch.whole), now);
+		batch.report = this.sender.send(false, batch.claims, batch.released, position(batch.number, batch.whole), now);
+	}
+
+	private Message.Position position(long batch, boolean whole) {
+		boolean hasAllReleases = batch == this.sent && this.unsent.isEmpty();
+		return new Message.Position(batch, this.received, whole, hasAllReleases ? this.check : 1);
 	}
 
 	@Override
@@ -105,8 +111,7 @@ final class BatchReporter extends Reporter {
 		long awaitedBefore = this.awaited;
 		flush(now);
 		if (this.awaited == awaitedBefore) {
-			this.sender.send(false, List.of(), List.of(), new Message.Position(this.sent, this.received, isWhole()),
-					now);
+			this.sender.send(false, List.of(), List.of(), position(this.sent, isWhole()), now);
 		}
 	}
 
@@ -125,6 +130,10 @@ final class BatchReporter extends Reporter {
 		}
 		if (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().report <= answer.number()) {
 			this.unconfirmed.forEach((batch) -> send(batch, now));
+		}
+		if (position.check() > this.check) {
+			this.check = position.check();
+			renew(now);
 		}
 	}
 

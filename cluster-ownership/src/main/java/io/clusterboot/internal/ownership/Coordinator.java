@@ -37,7 +37,7 @@ public final class Coordinator {
 	private static final long TOKEN_STEP = 1L << 16;
 
 	/** The age of the last report from which on a process gets no further key. */
-	private static final long RECENT_MS = 2 * Lease.RENEWAL;
+	static final long RECENT_MS = 2 * Lease.RENEWAL;
 
 	private final BiConsumer<NodeId, Message> output;
 
@@ -90,6 +90,9 @@ public final class Coordinator {
 
 	/** Whether the keys that waited for the succession have been assigned. */
 	private boolean resumed;
+
+	/** The attempts that are refused only after a check with the holder. */
+	private final List<RemoteClaim> unchecked = new ArrayList<>();
 
 	private final Backups backups = new Backups();
 
@@ -173,6 +176,7 @@ public final class Coordinator {
 		this.offers.clear();
 		this.keys.clear();
 		this.postponed.clear();
+		this.unchecked.clear();
 		this.backups.clear();
 		this.resumed = false;
 		this.everyOwnerKnown = false;
@@ -225,6 +229,7 @@ public final class Coordinator {
 		}
 		changed.forEach((key) -> assign(key, now));
 		resume(!wasAlive, now);
+		this.unchecked.removeIf((claim) -> claim.checkHolder(false, now));
 		answer(now);
 		this.checkAt = Math.min(this.checkAt, Math.min(nextRetry(now), nextExpiry(session)));
 	}
@@ -280,6 +285,9 @@ public final class Coordinator {
 			}
 			else {
 				key.waiting.add(known);
+				if (!claim.patient() && key.isLock() && !key.isShard()) {
+					this.unchecked.add(known);
+				}
 				// the owner has not released the key before the last leader ended
 				key.released &= !session.isNew() || claim.knownOwner() == 0;
 			}
@@ -422,6 +430,7 @@ public final class Coordinator {
 		}
 		changed.forEach((key) -> assign(key, now));
 		resume(true, now);
+		this.unchecked.removeIf((claim) -> claim.checkHolder(true, now));
 		answer(now);
 		this.checkAt = this.sessions.values().stream().mapToLong(this::nextExpiry).reduce(nextRetry(now), Math::min);
 	}
@@ -431,7 +440,7 @@ public final class Coordinator {
 	}
 
 	private long nextRetry(long now) {
-		return isWaiting() ? now + RETRY_MS : Long.MAX_VALUE;
+		return (isWaiting() || !this.unchecked.isEmpty()) ? now + RETRY_MS : Long.MAX_VALUE;
 	}
 
 	private long nextExpiry(RemoteSession session) {

@@ -27,6 +27,8 @@ final class LocalClaim {
 	/** Whether the coordinator has answered that the key has another owner. */
 	boolean waits;
 
+	boolean patient;
+
 	boolean recalled;
 
 	/** Whether a coordinator may know the claim. */
@@ -60,7 +62,7 @@ final class LocalClaim {
 		}
 		else {
 			claims.add(new Message.Claim(this.number, this.kind, this.key, this.token, now - this.since,
-					this.checkpoint, isOwner() ? 0 : this.knownOwner));
+					this.checkpoint, isOwner() ? 0 : this.knownOwner, this.patient));
 		}
 	}
 

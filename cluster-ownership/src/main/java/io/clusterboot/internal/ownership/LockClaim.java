@@ -81,6 +81,10 @@ public final class LockClaim implements ClaimListener {
 		this.number = this.runtime.claim(ClaimKind.LOCK, this.name.text(), this);
 	}
 
+	boolean isPatient() {
+		return this.timeout.forHolder() >= LockTimeout.ANSWER_NANOS;
+	}
+
 	/** Waits until the attempt has ended. The claim must unpark the current thread. */
 	void await(BooleanSupplier inTransaction, long deadlockNanos) throws InterruptedException {
 		long heldSince = 0;
@@ -124,8 +128,11 @@ public final class LockClaim implements ClaimListener {
 		return System.nanoTime() - this.begun;
 	}
 
-	/** Returns why the attempt has ended without the lock; null if it has the lock. */
+	/** Ends the attempt, and returns why it has failed; null if it has the lock. */
 	@Nullable LockRefusal refusal() {
+		if (this.token == 0) {
+			this.runtime.withdraw(this.number);
+		}
 		if (this.stopped) {
 			return LockRefusal.STOPPED;
 		}

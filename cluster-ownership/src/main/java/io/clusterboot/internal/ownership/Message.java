@@ -116,8 +116,10 @@ public sealed interface Message {
 	 * @param whole in a report, whether the batches up to {@code sent} have all claims
 	 * that the session had when it registered. In an answer, whether the coordinator has
 	 * these batches and lists all revoked claims; only then is the lease renewed
+	 * @param check in an answer, rises to ask for all releases so far. In a report, the
+	 * check that the batches up to {@code sent} fulfil. From 1; earlier builds send 0
 	 */
-	record Position(long sent, long received, boolean whole) {
+	record Position(long sent, long received, boolean whole, long check) {
 	}
 
 	/**
@@ -156,9 +158,10 @@ public sealed interface Message {
 	 * @param checkpoint the last known checkpoint
 	 * @param knownOwner the token of another process that owned the key when this process
 	 * last heard of it; 0 for none
+	 * @param patient whether it waits long enough for a release that is on its way
 	 */
-	record Claim(long number, ClaimKind kind, String key, long token, long age, Checkpoint checkpoint,
-			long knownOwner) {
+	record Claim(long number, ClaimKind kind, String key, long token, long age, Checkpoint checkpoint, long knownOwner,
+			boolean patient) {
 	}
 
 	/**

@@ -47,11 +47,12 @@ final class MessageConverter {
 			.setSent(position.sent())
 			.setReceived(position.received())
 			.setWhole(position.whole())
+			.setCheck(position.check())
 			.build();
 	}
 
 	private static Message.Position fromWire(OwnershipPosition wire) {
-		return new Message.Position(wire.getSent(), wire.getReceived(), wire.getWhole());
+		return new Message.Position(wire.getSent(), wire.getReceived(), wire.getWhole(), wire.getCheck());
 	}
 
 	/** The answer to a move, which the first release has defined as a string. */
@@ -108,7 +109,8 @@ final class MessageConverter {
 				.setToken(claim.token())
 				.setAge(claim.age())
 				.setCheckpoint(toWire(claim.checkpoint()))
-				.setKnownOwner(claim.knownOwner()));
+				.setKnownOwner(claim.knownOwner())
+				.setPatient(claim.patient()));
 		}
 		for (Message.Release release : report.released()) {
 			wire.addReleased(OwnershipRelease.newBuilder()
@@ -173,7 +175,8 @@ final class MessageConverter {
 				wire.getClaimsList()
 					.stream()
 					.map((claim) -> new Message.Claim(claim.getNumber(), kind(claim.getLock()), claim.getKey(),
-							claim.getToken(), claim.getAge(), fromWire(claim.getCheckpoint()), claim.getKnownOwner()))
+							claim.getToken(), claim.getAge(), fromWire(claim.getCheckpoint()), claim.getKnownOwner(),
+							claim.getPatient()))
 					.toList(),
 				wire.getReleasedList()
 					.stream()

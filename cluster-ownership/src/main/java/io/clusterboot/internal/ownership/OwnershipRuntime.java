@@ -196,9 +196,19 @@ public final class OwnershipRuntime implements AutoCloseable {
 				listener.onRefused();
 				return 0L;
 			}
-			long claim = this.session.claim(kind, key, inherited, now);
+			boolean patient = listener instanceof LockClaim lock && lock.isPatient();
+			long claim = this.session.claim(kind, key, inherited, patient, now);
 			this.listeners.put(claim, listener);
 			return claim;
+		});
+	}
+
+	/** Ends a claim that still waits, so that no unused grant counts as a hold. */
+	void withdraw(long claim) {
+		run((now) -> {
+			if (!this.session.owns(claim)) {
+				this.session.release(claim, null, now);
+			}
 		});
 	}
 

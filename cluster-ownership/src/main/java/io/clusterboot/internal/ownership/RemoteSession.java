@@ -39,6 +39,11 @@ final class RemoteSession {
 
 	long reportedAt = Validity.NEVER;
 
+	/** The last check that the process has fulfilled; 0 if its build knows none. */
+	long checked;
+
+	private long check = 1;
+
 	private long number;
 
 	private long sentAt = Long.MIN_VALUE;
@@ -113,6 +118,7 @@ final class RemoteSession {
 		if (isNext) {
 			this.received++;
 		}
+		this.checked = Math.max(this.checked, (position.sent() <= this.received) ? position.check() : 0);
 		this.repeatDue |= !report.hasChanges();
 		if (!isNext || this.received % (BatchReporter.WINDOW / 2) == 0) {
 			this.toAnswer.add(this);
@@ -186,6 +192,11 @@ final class RemoteSession {
 		this.toAnswer.add(this);
 	}
 
+	long requestCheck() {
+		this.toAnswer.add(this);
+		return ++this.check;
+	}
+
 	void remove(RemoteClaim claim) {
 		this.claims.remove(claim.number);
 		this.news.remove(claim);
@@ -235,7 +246,7 @@ final class RemoteSession {
 	private Message.Answer answer(Batch batch, long highest, List<Long> revoked, boolean renews) {
 		return new Message.Answer(this.registration, this.number, this.sentAt, highest, batch.grants, revoked,
 				batch.recalled, batch.waiting, batch.keys,
-				this.batches ? new Message.Position(batch.number, this.received, renews) : null);
+				this.batches ? new Message.Position(batch.number, this.received, renews, this.check) : null);
 	}
 
 	/** The news in one answer. */
@@ -261,7 +272,7 @@ final class RemoteSession {
 		private boolean add(RemoteClaim claim, int room, FreedLocks freed, long now) {
 			Key key = claim.key;
 			RemoteClaim owner = key.owner;
-			if (owner == null) {
+			if (owner == null || (owner != claim && claim.asked != null)) {
 				return true;
 			}
 			boolean grants = owner == claim && claim.grantDue;

@@ -125,7 +125,7 @@ public final class Session {
 	 * @return the number of the claim
 	 */
 	public long claim(ClaimKind kind, String key, long now) {
-		return claim(kind, key, Checkpoint.NONE, now);
+		return claim(kind, key, Checkpoint.NONE, false, now);
 	}
 
 	/**
@@ -133,11 +133,12 @@ public final class Session {
 	 * @param inherited its last checkpoint as the owner, which a new leader does not know
 	 * @return the number of the claim
 	 */
-	long claim(ClaimKind kind, String key, Checkpoint inherited, long now) {
+	long claim(ClaimKind kind, String key, Checkpoint inherited, boolean patient, long now) {
 		expire(now);
 		LocalClaim claim = new LocalClaim(++this.numbers, kind, key, now);
 		claim.checkpoint = inherited;
 		claim.knownOwner = inherited.token();
+		claim.patient = patient;
 		begin(claim, now);
 		return claim.number;
 	}

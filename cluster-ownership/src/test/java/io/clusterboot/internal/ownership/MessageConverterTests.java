@@ -29,8 +29,8 @@ class MessageConverterTests {
 	private static final Checkpoint CHECKPOINT = new Checkpoint(9, 2, "last run");
 
 	private static final Message.Report REPORT = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, 9, true,
-			List.of(new Message.Claim(1, ClaimKind.SINGLETON, "invoices", 9, 7, CHECKPOINT, 0),
-					new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 3)),
+			List.of(new Message.Claim(1, ClaimKind.SINGLETON, "invoices", 9, 7, CHECKPOINT, 0, false),
+					new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 3, false)),
 			List.of(new Message.Release(4, CHECKPOINT, false)), null);
 
 	private static final Message.Answer ANSWER = new Message.Answer(2, 3, 4, 5,
@@ -54,8 +54,16 @@ class MessageConverterTests {
 	void anAnswerKeepsItsVacanciesAndItsPosition() {
 		Message.Answer answer = new Message.Answer(2, 3, 4, 5,
 				List.of(new Message.Grant(2, 10, Checkpoint.NONE, true, new Vacancy(70, true))), List.of(), List.of(),
-				List.of(), List.of(), new Message.Position(7, 8, true));
+				List.of(), List.of(), new Message.Position(7, 8, true, 9));
 		assertThat(MessageConverter.fromWire((OwnershipAnswer) MessageConverter.toWire(answer))).isEqualTo(answer);
+	}
+
+	@Test
+	void aReportKeepsItsPatientClaimsAndItsPosition() {
+		Message.Report report = new Message.Report(1, 2, 3, 4, 5, 6, 7, 8, 9, false,
+				List.of(new Message.Claim(2, ClaimKind.LOCK, "order-1", 0, 8, Checkpoint.NONE, 0, true)), List.of(),
+				new Message.Position(7, 8, true, 9));
+		assertThat(MessageConverter.fromWire((OwnershipReport) MessageConverter.toWire(report))).isEqualTo(report);
 	}
 
 	@Test

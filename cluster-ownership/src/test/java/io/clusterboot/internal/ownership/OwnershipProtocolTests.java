@@ -47,7 +47,7 @@ class OwnershipProtocolTests {
 		Checkpoint later = new Checkpoint(7, 3, "not started");
 		for (int number : List.of(2, 3)) {
 			this.processes.get(number).session.claim(SINGLETON, "job",
-					(number == 2) ? new Checkpoint(7, 2, "started") : later, this.processes.now);
+					(number == 2) ? new Checkpoint(7, 2, "started") : later, false, this.processes.now);
 		}
 		this.processes.lead(1);
 		this.processes.pass(2 * Lease.END);
