@@ -30,7 +30,7 @@ public class Orders {
 		this.store.sendReminders();
 	}
 
-	// A lock: one holder in the cluster. Take it outside of @Transactional.
+	// A lock: one holder in the cluster
 	public void pay(String order) throws InterruptedException {
 		try (ClusterLock lock = this.locks.acquire("order-" + order, Duration.ofSeconds(5))) {
 			this.store.pay(order, lock.token());

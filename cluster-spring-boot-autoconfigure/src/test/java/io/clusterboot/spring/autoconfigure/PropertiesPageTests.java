@@ -100,6 +100,7 @@ class PropertiesPageTests {
 			case "clusterboot.jdbc" -> "[The witness](witness.md#tables)";
 			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
 			case "clusterboot.cache", "clusterboot.websocket" -> "[Events, caches and live updates](events.md)";
+			case "clusterboot.locks" -> "[Locks](locks.md#transactions)";
 			case "clusterboot.readiness" -> "[Locks](locks.md#readiness)";
 			case "clusterboot.watchdog" -> "[Long work and liveness](watchdog.md)";
 			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";

@@ -1,5 +1,5 @@
 /**
- * Connects the locks of the cluster with the start of the application.
+ * Connects the locks of the cluster with the start and the transactions of Spring.
  */
 @NullMarked
 package io.clusterboot.internal.spring.locks;
