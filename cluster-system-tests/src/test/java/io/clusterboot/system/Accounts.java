@@ -19,6 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
  * The part of a {@link Replica} that keeps the accounts of a {@link Bank} as entities.
@@ -49,6 +50,9 @@ class Accounts {
 
 		/** Returns the process that has stored the deposit. */
 		long deposit(String deposit, int amount, long delayMillis);
+
+		/** Makes a deposit, and rolls it back without an exception. */
+		long depositAndRollBack(String deposit, int amount);
 
 		/** Returns the process that would store a deposit, without using the database. */
 		long dryRun();
@@ -103,6 +107,13 @@ class Accounts {
 				throw fenced();
 			}
 			return ProcessHandle.current().pid();
+		}
+
+		@Override
+		@Transactional
+		public long depositAndRollBack(String deposit, int amount) {
+			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+			return deposit(deposit, amount, 0);
 		}
 
 		@Override

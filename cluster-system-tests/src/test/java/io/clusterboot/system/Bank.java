@@ -189,6 +189,9 @@ final class Bank {
 				() -> assertThat(deposits.getOrDefault(Outcome.NOT_HANDLED, List.of())).filteredOn(isStored)
 					.as("stored, but reported as not handled")
 					.isEmpty(),
+				() -> assertThat(deposits.getOrDefault(Outcome.ROLLED_BACK, List.of())).filteredOn(isStored)
+					.as("stored, but rolled back")
+					.isEmpty(),
 				() -> assertThat(deposits.get(Outcome.UNEXPECTED_EXCEPTION)).as("unexpected exceptions").isNull(),
 				() -> assertThat(this.database.query("SELECT id FROM deposit GROUP BY id HAVING count(*) > 1"))
 					.as("stored twice")

@@ -29,7 +29,8 @@ record Deposit(String id, long caller, Instant due, Instant start, Instant end, 
 	}
 
 	boolean isAnswered() {
-		return this.outcome == Outcome.CONFIRMED || this.outcome == Outcome.DRY_RUN;
+		return this.outcome == Outcome.CONFIRMED || this.outcome == Outcome.DRY_RUN
+				|| this.outcome == Outcome.ROLLED_BACK;
 	}
 
 	boolean isAnsweredBy(ClusterProcess host) {
@@ -46,7 +47,7 @@ record Deposit(String id, long caller, Instant due, Instant start, Instant end, 
 
 	enum Outcome {
 
-		OPEN, CONFIRMED, DRY_RUN, NOT_HANDLED, MAY_BE_HANDLED, ENTITY_FAILED, UNEXPECTED_EXCEPTION;
+		OPEN, CONFIRMED, DRY_RUN, ROLLED_BACK, NOT_HANDLED, MAY_BE_HANDLED, ENTITY_FAILED, UNEXPECTED_EXCEPTION;
 
 		static Outcome of(RuntimeException failure) {
 			if (failure instanceof UndeliveredException undelivered) {

@@ -20,6 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  * <ul>
  * <li>Jobs and locks: {@link History}
  * <li>Entities: {@link Bank}
+ * <li>Locks in transactions: {@link Sales}
+ * <li>Deadlines: {@link Offers}
  * <li>Topics and events: {@link Announcements}
  * <li>Caches: {@link CatalogJournal}
  * </ul>
@@ -37,6 +39,8 @@ final class Promises {
 
 	private final Deployment deployment;
 
+	private final Database database;
+
 	private final Bank bank;
 
 	private final Announcements announcements;
@@ -47,13 +51,16 @@ final class Promises {
 	Promises(Deployment deployment) throws IOException, InterruptedException {
 		this.deployment = deployment;
 		String name = deployment.toString();
-		String database = deployment.provideDatabase();
-		this.bank = new Bank(name, nodes(), database, DEPOSITS_PER_SECOND, ACCOUNTS);
+		this.database = new Database(deployment.provideDatabase());
+		this.bank = new Bank(name, nodes(), this.database.url(), DEPOSITS_PER_SECOND, ACCOUNTS);
 		this.announcements = new Announcements(name, TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
 		this.catalog = new CatalogJournal(name);
-		this.catalog.prepare(new Database(database), nodes());
+		this.catalog.prepare(this.database, nodes());
+		Sales.prepare(this.database, nodes());
+		Offers.prepare(this.database, nodes());
 		// With the delay, a fault finds calls that have started and have yet to write.
-		nodes().forEach((node) -> node.with(this.announcements.arguments()).with("--accounts.delay-millis=200"));
+		nodes().forEach((node) -> node.with(this.announcements.arguments())
+			.with("--accounts.delay-millis=200", "--accounts.rollback-percent=5"));
 		nodes().forEach((node) -> node.with("--clusterboot.watchdog.max-run-time=" + MAX_RUN_TIME,
 				"--clusterboot.watchdog.grace-period=" + GRACE_PERIOD));
 		deployment.recover();
@@ -84,6 +91,8 @@ final class Promises {
 		this.bank.awaitService(nodes());
 		this.announcements.awaitDelivery(nodes());
 		this.catalog.awaitHits(nodes());
+		Sales.check(this.database);
+		Offers.check(this.database, healed);
 		Splits.awaitEnd(nodes());
 		assertThat(nodes()).as("replicas that fail liveness").filteredOn(ClusterProcess::failsLiveness).isEmpty();
 		System.out.printf("%s %s: all features work again after %d ms%n", Instant.now(), this.deployment,
@@ -106,6 +115,11 @@ final class Promises {
 				history.ofThawedOwners().size());
 		this.announcements.print(this.deployment.toString());
 		this.catalog.print(this.deployment.toString());
+		int expired = Offers.check(this.database, Instant.now());
+		System.out.printf("measured: %s: %s sales, %d deadlines%n", this.deployment, Sales.check(this.database),
+				expired);
+		assertThat(expired).as("deadlines").isPositive();
+		assertThat(this.bank.journal().deposits()).map(Deposit::outcome).contains(Deposit.Outcome.ROLLED_BACK);
 		assertAll(() -> this.bank.audit(nodes()), this::assertCallsEndInTime);
 	}
 

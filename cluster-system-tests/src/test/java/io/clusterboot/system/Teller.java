@@ -58,18 +58,22 @@ class Teller implements SmartLifecycle {
 
 	private final int writePercent;
 
+	private final int rollbackPercent;
+
 	private Future<?> schedule = CompletableFuture.completedFuture(null);
 
 	private volatile boolean running;
 
 	Teller(ClusterEntities entities, DepositJournal.Recorder recorder, @Value("${" + Accounts.COUNT + "}") int accounts,
 			@Value("${accounts.delay-millis:0}") long delayMillis,
-			@Value("${accounts.write-percent:100}") int writePercent) {
+			@Value("${accounts.write-percent:100}") int writePercent,
+			@Value("${accounts.rollback-percent:0}") int rollbackPercent) {
 		this.entities = entities;
 		this.recorder = recorder;
 		this.accounts = accounts;
 		this.delayMillis = delayMillis;
 		this.writePercent = writePercent;
+		this.rollbackPercent = rollbackPercent;
 	}
 
 	@PutMapping("/deposits/{perSecond}")
@@ -101,7 +105,10 @@ class Teller implements SmartLifecycle {
 		long delay = (busy && random.nextInt(3) == 0) ? this.delayMillis : 0;
 		try {
 			Account account = account(random.nextInt(busy ? BUSY_ACCOUNTS : this.accounts));
-			if (random.nextInt(100) < this.writePercent) {
+			if (random.nextInt(100) < this.rollbackPercent) {
+				this.recorder.onAnswered(deposit, Outcome.ROLLED_BACK, account.depositAndRollBack(deposit, amount));
+			}
+			else if (random.nextInt(100) < this.writePercent) {
 				this.recorder.onAnswered(deposit, Outcome.CONFIRMED, account.deposit(deposit, amount, delay));
 			}
 			else {
