@@ -16,6 +16,7 @@ import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityRequest;
@@ -88,11 +89,12 @@ final class ClusteredNetwork implements EntityNetwork {
 
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
-	public void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply) {
+	public void send(NodeId to, EntityCall call, Ticket ticket, Map<String, String> headers, long timeoutMs,
+			Consumer<Reply> onReply) {
 		this.messenger
 			.<EntityResponse>ask(to, InternalHandlers.ENTITIES_OF + call.entity().type(),
-					EntityWire.toWire(call, EntityNetwork.startWithin(timeoutMs)), headers, EntityResponse.class,
-					Duration.ofMillis(timeoutMs), Failover.UNTIL_SENT)
+					EntityWire.toWire(call, ticket, EntityNetwork.startWithin(timeoutMs)), headers,
+					EntityResponse.class, Duration.ofMillis(timeoutMs), Failover.UNTIL_SENT)
 			.whenComplete((response, failure) -> onReply
 				.accept((response != null) ? EntityWire.fromWire(response) : toReply(call, failure)));
 	}
@@ -170,8 +172,8 @@ final class ClusteredNetwork implements EntityNetwork {
 				.toWire(new Reply.Undelivered(Reason.MALFORMED, "not a valid call: " + ex.getMessage(), false));
 		}
 		AdmittedAnswer answer = new AdmittedAnswer();
-		host.onCall(message.sender(), call, message.headers(), request.getStartWithinMs(),
-				(reply) -> answer.complete(EntityWire.toWire(reply)));
+		host.onCall(message.sender(), call, new Ticket(request.getTicket(), request.getPreviousTicket()),
+				message.headers(), request.getStartWithinMs(), (reply) -> answer.complete(EntityWire.toWire(reply)));
 		return answer;
 	}
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.entities;
 
+import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -13,10 +14,12 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityCycleException;
+import io.clusterboot.internal.entities.protocol.CallOrder;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
 import io.clusterboot.internal.entities.protocol.Shards;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
@@ -31,7 +34,8 @@ import org.slf4j.event.Level;
 
 /**
  * Sends calls to the hosts of their entities. It repeats a call only after a
- * {@link Reply.Redirect}, which proves that the call has not started.
+ * {@link Reply.Redirect}, which proves that the call has not started. The sender in the
+ * {@link CallOrder} is the entity that makes a call, or else the thread.
  */
 final class EntityCaller {
 
@@ -44,7 +48,9 @@ final class EntityCaller {
 
 	private final Map<String, CalledType> types = new ConcurrentHashMap<>();
 
-	/** The calls between two attempts. */
+	private final CallOrder<Attempts> order = new CallOrder<>(new SecureRandom().nextLong());
+
+	/** The calls that wait for their next attempt. */
 	private final Set<Attempts> pausing = ConcurrentHashMap.newKeySet();
 
 	private final AtomicLong pausingBytes = new AtomicLong();
@@ -111,6 +117,10 @@ final class EntityCaller {
 
 		private final MessageObserver.@Nullable Sending observation;
 
+		private final CallOrder.Place<Attempts> place;
+
+		private Ticket ticket = Ticket.NONE;
+
 		private @Nullable NodeId host;
 
 		private int count;
@@ -121,20 +131,35 @@ final class EntityCaller {
 			this.type = EntityCaller.this.types.computeIfAbsent(call.entity().type(),
 					(name) -> new CalledType(new Routes(name), new AtomicLong()));
 			MessageObserver observer = EntityCaller.this.observer;
-			this.observation = (observer != null) ? observer.sending(new MessageObserver.OutgoingMessage(
-					Objects.requireNonNullElse(this.type.routes().choose(this.shard, hosts()), hosts().self()),
-					call.method(), MessageNames.of(Arguments.class), true, Map.of())) : null;
+			this.observation = (observer != null) ? observer
+				.sending(new MessageObserver.OutgoingMessage(Objects.requireNonNullElse(route(), hosts().self()),
+						call.method(), MessageNames.of(Arguments.class), true, Map.of()))
+					: null;
+			CallChain.Frame frame = CallChain.frame();
+			Object sender = (frame != null) ? frame.entity() : Thread.currentThread();
+			this.place = EntityCaller.this.order.add(Map.entry(sender, call.entity()), this);
+		}
+
+		private @Nullable NodeId route() {
+			return this.type.routes().choose(this.shard, hosts());
 		}
 
 		private Hosts hosts() {
 			return EntityCaller.this.network.hosts(this.call.entity().type());
 		}
 
+		/** Makes an attempt, and then those of the calls that have waited for it. */
 		private void send() {
+			Attempts next = attempt();
+			while (next != null && next.endPause()) {
+				next = next.attempt();
+			}
+		}
+
+		private @Nullable Attempts attempt() {
 			long left = this.deadline - EntityWorkers.now();
-			this.count++;
 			KeyDelay delay = EntityCaller.this.network.delay();
-			this.host = this.type.routes().choose(this.shard, hosts());
+			this.host = route();
 			if (EntityCaller.this.closed || this.result.isDone()) {
 				notCalled(Reason.STOPPED, this.result.isDone() ? "the call was cancelled" : "this node has stopped");
 			}
@@ -143,16 +168,26 @@ final class EntityCaller {
 						((delay != null) ? delay.describe() : whyNoHost()) + " (clusterboot.entities.timeout is "
 								+ EntityCaller.this.settings.timeout().toMillis() + " ms)");
 			}
+			else if (!EntityCaller.this.order.maySend(this.place, this.host)) {
+				// an earlier call resumes it, at the latest at that call's deadline
+				return (pause() && EntityCaller.this.order.maySend(this.place, route())) ? this : null;
+			}
 			else if (this.host == null) {
-				accept(new Reply.Redirect(null));
+				onRedirect(null);
 			}
 			else {
-				EntityCaller.this.network.send(this.host, this.call,
+				this.ticket = EntityCaller.this.order.onSending(this.place, this.host);
+				EntityCaller.this.network.send(this.host, this.call, this.ticket,
 						(this.observation != null) ? this.observation.headers() : Map.of(), left, this);
+				return EntityCaller.this.order.onSent(this.place);
 			}
+			return null;
 		}
 
 		private String whyNoHost() {
+			if (this.host != null && this.count == 0) {
+				return "it has waited for an earlier call of the same thread or entity";
+			}
 			if (this.host != null) {
 				return "no host has taken the call. The last choice, " + this.host.address()
 						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this node cannot reach";
@@ -167,7 +202,7 @@ final class EntityCaller {
 		@Override
 		public void accept(Reply reply) {
 			if (reply instanceof Reply.Value value) {
-				endObservation(null);
+				end(null);
 				this.result.complete(value.bytes());
 			}
 			else if (reply instanceof Reply.Failure failure) {
@@ -180,7 +215,14 @@ final class EntityCaller {
 				fail(new UndeliveredException(undelivered.reason(), undelivered.detail(), undelivered.mayBeHandled()));
 			}
 			else {
-				onRedirect(((Reply.Redirect) reply).holder());
+				EntityCaller.this.order.onRedirect(this.place);
+				if (this.ticket.previous() == 0) {
+					onRedirect(((Reply.Redirect) reply).holder());
+				}
+				else {
+					// the host may only miss the earlier call, so the route stays
+					send();
+				}
 			}
 		}
 
@@ -191,32 +233,43 @@ final class EntityCaller {
 				notCalled(Reason.STOPPED, "this node goes out of service, and knows no other host");
 				return;
 			}
-			long pause = Math.min(Routes.pauseAfter(this.count), this.deadline - EntityWorkers.now());
+			long pause = Math.min(Routes.pauseAfter(++this.count), this.deadline - EntityWorkers.now());
 			if (pause <= 0) {
 				send();
-				return;
 			}
+			else if (pause()) {
+				CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, EntityCaller.this.executor)
+					.execute(this::resume);
+			}
+		}
+
+		/** Returns false if the call has failed instead. */
+		private boolean pause() {
 			long before = this.type.pausingBytes().get();
 			if (before > 0 && EntityCaller.this.settings.limits()
 				.freeBytes(before, EntityCaller.this.pausingBytes.get()) <= 0) {
 				notCalled(Reason.QUEUE_FULL,
 						"calls of " + before + " bytes already wait for a host (clusterboot.entities.queue-size)");
-				return;
+				return false;
 			}
 			countBytes(this.call.bytes(Map.of()));
 			EntityCaller.this.pausing.add(this);
-			CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, EntityCaller.this.executor)
-				.execute(this::resume);
 			if (EntityCaller.this.closed) {
 				resume();
 			}
+			return true;
 		}
 
 		private void resume() {
-			if (EntityCaller.this.pausing.remove(this)) {
-				countBytes(-this.call.bytes(Map.of()));
+			if (endPause()) {
 				send();
 			}
+		}
+
+		private boolean endPause() {
+			boolean paused = EntityCaller.this.pausing.remove(this);
+			countBytes(paused ? -this.call.bytes(Map.of()) : 0);
+			return paused;
 		}
 
 		private void countBytes(int change) {
@@ -229,11 +282,15 @@ final class EntityCaller {
 		}
 
 		private void fail(RuntimeException failure) {
-			endObservation(failure);
+			end(failure);
 			this.result.completeExceptionally(failure);
 		}
 
-		private void endObservation(@Nullable RuntimeException failure) {
+		private void end(@Nullable RuntimeException failure) {
+			Attempts next = EntityCaller.this.order.onEnded(this.place);
+			if (next != null && EntityCaller.this.pausing.contains(next)) {
+				EntityCaller.this.executor.execute(next::resume);
+			}
 			if (this.observation != null) {
 				try {
 					this.observation.ended(failure);

@@ -22,6 +22,7 @@ import io.clusterboot.internal.entities.protocol.Placement;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
@@ -87,7 +88,7 @@ final class EntityHost {
 	}
 
 	/** Takes a call, on a thread that must not block. */
-	void onCall(NodeId sender, EntityCall call, Map<String, String> headers, long startWithinMs,
+	void onCall(NodeId sender, EntityCall call, Ticket ticket, Map<String, String> headers, long startWithinMs,
 			Consumer<Reply> onReply) {
 		Hosted hosted = this.types.get(call.entity().type());
 		EntityMethod method = (hosted != null) ? hosted.type.methods().get(call.method()) : null;
@@ -106,7 +107,8 @@ final class EntityHost {
 		int bytes = call.bytes(headers);
 		this.workers
 			.run((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), new ReceivedCall(sender, call,
-					headers, hosted.type, method, bytes, now + startWithinMs, onReply, this.workers.later), now));
+					ticket, headers, hosted.type, method, bytes, now + startWithinMs, onReply, this.workers.later),
+					now));
 	}
 
 	void onAnnouncement(NodeId from, String type, ShardAnnouncement announcement) {
@@ -250,7 +252,7 @@ final class EntityHost {
 			Consumer<Reply> onReply = (reply) -> then.accept((reply instanceof Reply.Value)
 					? (EntityInstance) workers.call((now) -> this.state.instanceOf(entity.id())) : null);
 			workers.run((now) -> workers.mailboxes.onCall(
-					this.state, entity.id(), new ReceivedCall(self, call, Map.of(), this.type, null,
+					this.state, entity.id(), new ReceivedCall(self, call, Ticket.NONE, Map.of(), this.type, null,
 							call.bytes(Map.of()), now + EntityHost.this.timeout.toMillis(), onReply, workers.later),
 					now));
 		}

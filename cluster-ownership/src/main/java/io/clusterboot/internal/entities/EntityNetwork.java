@@ -9,6 +9,7 @@ import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.runtime.KeyDelay;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,8 @@ interface EntityNetwork {
 	 * Sends a call to a host, once.
 	 * @param onReply is notified within the timeout, on a thread that may run user code
 	 */
-	void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply);
+	void send(NodeId to, EntityCall call, Ticket ticket, Map<String, String> headers, long timeoutMs,
+			Consumer<Reply> onReply);
 
 	/**
 	 * Makes a host known, and passes its messages to it.

@@ -12,6 +12,7 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.Shards;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityArgument;
 import io.clusterboot.internal.entities.v1.EntityName;
@@ -29,11 +30,13 @@ final class EntityWire {
 	private EntityWire() {
 	}
 
-	static EntityRequest toWire(EntityCall call, long startWithinMs) {
+	static EntityRequest toWire(EntityCall call, Ticket ticket, long startWithinMs) {
 		EntityRequest.Builder request = EntityRequest.newBuilder()
 			.setType(call.entity().type())
 			.setId(call.entity().id())
 			.setMethod(call.method())
+			.setTicket(ticket.number())
+			.setPreviousTicket(ticket.previous())
 			.setStartWithinMs((int) startWithinMs)
 			.setDepth(call.chain().depth());
 		for (byte[] argument : call.arguments().values()) {

@@ -12,6 +12,7 @@ import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,8 @@ final class LocalNetwork implements EntityNetwork {
 
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
-	public void send(NodeId to, EntityCall call, Map<String, String> headers, long timeoutMs, Consumer<Reply> onReply) {
+	public void send(NodeId to, EntityCall call, Ticket ticket, Map<String, String> headers, long timeoutMs,
+			Consumer<Reply> onReply) {
 		EntityHost host = this.host;
 		if (host == null || !host.typeNames().contains(call.entity().type())) {
 			onReply.accept(new Reply.Undelivered(Reason.NO_ROUTEE,
@@ -61,7 +63,7 @@ final class LocalNetwork implements EntityNetwork {
 					timeoutMs, TimeUnit.MILLISECONDS)
 			.thenAcceptAsync(onReply, this.executor);
 		// the wire copies the arrays, which the caller and the entity must not share
-		host.onCall(SELF, EntityWire.fromWire(EntityWire.toWire(call, timeoutMs)), headers,
+		host.onCall(SELF, EntityWire.fromWire(EntityWire.toWire(call, ticket, timeoutMs)), ticket, headers,
 				EntityNetwork.startWithin(timeoutMs),
 				(answer) -> reply.complete(EntityWire.fromWire(EntityWire.toWire(answer))));
 	}

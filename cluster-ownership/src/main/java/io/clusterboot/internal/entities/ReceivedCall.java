@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param onReply receives the reply, outside the lock of the host
  * @param later leaves that lock
  */
-record ReceivedCall(NodeId sender, EntityCall content, Map<String, String> headers, EntityType type,
+record ReceivedCall(NodeId sender, EntityCall content, Ticket ticket, Map<String, String> headers, EntityType type,
 		@Nullable EntityMethod target, int bytes, long deadline, Consumer<Reply> onReply,
 		Executor later) implements Call {
 

@@ -90,7 +90,7 @@ class EntitiesTests {
 				.orElseThrow();
 			restart(node, 0);
 			this.entities.blocked.add(id);
-			SimulatedCall blocked = this.entities.process(node).call(id, 0, () -> {
+			SimulatedCall blocked = this.entities.process(node).call("test", id, 0, () -> {
 			});
 			this.cluster.runFor(25_000);
 			assertThat(this.entities.running().stream().mapToInt((process) -> process.postponed).sum()).isEqualTo(2);

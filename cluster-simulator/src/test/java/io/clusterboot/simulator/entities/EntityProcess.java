@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.CallOrder;
 import io.clusterboot.internal.entities.protocol.HostedType;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.protocol.Mailbox;
@@ -23,6 +24,7 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -43,6 +45,8 @@ final class EntityProcess implements Placement.Output {
 	final SimulatedLocks locks;
 
 	final Routes routes = new Routes(EntitySimulation.TYPE);
+
+	final CallOrder<SimulatedCall> order;
 
 	final Mailboxes mailboxes = new Mailboxes(LIMITS, this::wake);
 
@@ -79,6 +83,7 @@ final class EntityProcess implements Placement.Output {
 		this.node = node;
 		this.simulation = simulation;
 		this.number = node.process();
+		this.order = new CallOrder<>(simulation.random.nextLong());
 		this.locks = new SimulatedLocks(this);
 		this.hosts = new Hosts(new NodeId(node.address(), 1), false, false, Set.of(), Map.of(), List.of());
 		this.placement = new Placement(this.type, this.mailboxes, this.hosts, this, now());
@@ -158,8 +163,7 @@ final class EntityProcess implements Placement.Output {
 		this.queued.forEach((call) -> require(now() < call.deadline(), "a call outlasts its deadline", call));
 		if (this.leave == null) {
 			if (this.hosts.up().contains(this.hosts.self()) && this.openCalls < 50) {
-				this.openCalls++;
-				call("id-" + this.simulation.random.nextInt(EntitySimulation.IDS), 0, () -> this.openCalls--);
+				callFromAThread();
 			}
 		}
 		else if (this.openCalls == 0 && !this.left) {
@@ -176,12 +180,27 @@ final class EntityProcess implements Placement.Output {
 		after(TICK_MS, this::tick);
 	}
 
-	SimulatedCall call(String id, int depth, Runnable onEnd) {
-		return new SimulatedCall(this, id, depth, onEnd);
+	/** Some calls come in bursts, so that they overlap while a shard moves. */
+	private void callFromAThread() {
+		SplittableRandom random = this.simulation.random;
+		String id = "id-" + random.nextInt(EntitySimulation.IDS);
+		int count = switch (random.nextInt(10)) {
+			case 0 -> 4;
+			case 1, 2, 3 -> 0;
+			default -> 1;
+		};
+		for (int i = 0; i < count; i++) {
+			this.openCalls++;
+			after(i, () -> call("thread", id, 0, () -> this.openCalls--));
+		}
 	}
 
-	void onCall(SimulatedCall call, long leftMs, Consumer<Reply> onReply) {
-		Queued queued = new Queued(this, call, now() + leftMs, onReply);
+	SimulatedCall call(String sender, String id, int depth, Runnable onEnd) {
+		return new SimulatedCall(this, sender, id, depth, onEnd);
+	}
+
+	void onCall(SimulatedCall call, Ticket ticket, long leftMs, Consumer<Reply> onReply) {
+		Queued queued = new Queued(this, call, ticket, now() + leftMs, onReply);
 		this.queued.add(queued);
 		this.mailboxes.onCall(this.type, call.id, queued, now());
 	}
@@ -217,6 +236,10 @@ final class EntityProcess implements Placement.Output {
 			call.call().runs++;
 			require(this.queued.remove(call) && call.call().runs == 1, "a call runs twice", call);
 			require(now() < call.deadline(), "a call starts late", call);
+			long latest = this.simulation.started.merge(call.call().key, call.call().number, Math::max);
+			require(latest == call.call().number
+					|| (call.call().outcome instanceof Reply.Undelivered unknown && unknown.mayBeHandled()),
+					"a call starts after a later one of its sender", call);
 			if (this.simulation.blocked.contains(id)) {
 				endWhenUnblocked(turn);
 				return;
@@ -226,7 +249,13 @@ final class EntityProcess implements Placement.Output {
 			after(this.simulation.passivationMs, () -> end(turn));
 		}
 		else if (turn.kind() != Turn.Kind.DISCARD && id.startsWith("id-") && random.nextInt(5) == 0) {
-			call("total-" + random.nextInt(3), turn.depth() + 1, () -> after(0, () -> end(turn)));
+			String total = "total-" + random.nextInt(3);
+			if (random.nextInt(4) == 0) {
+				// it stands for an open call of an earlier turn, which may be less deep
+				call(id, total, 1, () -> {
+				});
+			}
+			call(id, total, turn.depth() + 1, () -> after(0, () -> end(turn)));
 		}
 		else {
 			after(random.nextInt(3), () -> end(turn));
@@ -279,7 +308,7 @@ final class EntityProcess implements Placement.Output {
 		this.postponed++;
 	}
 
-	private record Queued(EntityProcess host, SimulatedCall call, long deadline,
+	private record Queued(EntityProcess host, SimulatedCall call, Ticket ticket, long deadline,
 			Consumer<Reply> onReply) implements Call {
 
 		@Override

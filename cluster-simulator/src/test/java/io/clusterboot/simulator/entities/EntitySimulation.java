@@ -38,6 +38,11 @@ final class EntitySimulation implements SimulationListener {
 	/** The ids whose calls do not end, and which only the test calls. */
 	final Set<String> blocked = new HashSet<>();
 
+	/** The number of the latest call that has started, for each sender and id. */
+	final Map<List<Object>, Long> started = new HashMap<>();
+
+	long lastCall;
+
 	boolean unreliable;
 
 	/** Whether a new leader learns nothing from the former one, and withholds keys. */

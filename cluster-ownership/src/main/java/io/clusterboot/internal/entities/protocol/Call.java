@@ -24,6 +24,10 @@ public interface Call {
 	/** Whether it belongs to the present instance, and ends with it. */
 	boolean isTimer();
 
+	default Ticket ticket() {
+		return Ticket.NONE;
+	}
+
 	/** The call will not run. Must return at once. */
 	void refuse(Reply reply);
 

@@ -90,6 +90,12 @@ public final class Mailbox {
 		return (this.queue != null) ? this.queue : List.of();
 	}
 
+	/** Whether the call with a ticket runs or waits. */
+	boolean has(long ticket) {
+		return (this.turn != null && this.turn.kind() == Turn.Kind.CALL && this.turn.call().ticket().number() == ticket)
+				|| calls().stream().anyMatch((call) -> call.ticket().number() == ticket);
+	}
+
 	/** Returns the depth of the deepest call that waits. */
 	int depth() {
 		int depth = 0;

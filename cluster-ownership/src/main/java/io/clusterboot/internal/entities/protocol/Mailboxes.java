@@ -1,6 +1,7 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -36,6 +37,9 @@ public final class Mailboxes {
 	private final MailboxList running = new MailboxList();
 
 	private final MailboxList parked = new MailboxList();
+
+	/** Recent tickets, each at its {@link #slot}. To forget one only costs a redirect. */
+	private final long[] admitted = new long[16_384];
 
 	/** Includes those that are being activated. */
 	private int instances;
@@ -78,7 +82,10 @@ public final class Mailboxes {
 			return;
 		}
 		Mailbox mailbox = shard.mailboxes.computeIfAbsent(id, (absent) -> new Mailbox(shard, id));
-		if (mailbox.size() >= this.limits.queuedCalls()) {
+		if (!admitInOrder(mailbox, call.ticket())) {
+			call.refuse(new Reply.Redirect(null));
+		}
+		else if (mailbox.size() >= this.limits.queuedCalls()) {
 			call.refuse(reject(mailbox, Reason.QUEUE_FULL,
 					mailbox.size() + " calls already wait for it (clusterboot.entities.mailbox-size)"));
 		}
@@ -96,6 +103,20 @@ public final class Mailboxes {
 			}
 		}
 		schedule(mailbox, now);
+	}
+
+	/** The earlier calls of the sender must wait here, have started, or have failed. */
+	private boolean admitInOrder(Mailbox mailbox, Ticket ticket) {
+		long previous = ticket.previous();
+		if (previous != 0 && this.admitted[slot(previous)] != previous && !mailbox.has(previous)) {
+			return false;
+		}
+		this.admitted[slot(ticket.number())] = ticket.number();
+		return true;
+	}
+
+	private int slot(long ticket) {
+		return Math.floorMod(ticket, this.admitted.length);
 	}
 
 	/** Queues a timer that is due, unless its instance ends. */
@@ -221,6 +242,11 @@ public final class Mailboxes {
 	private @Nullable Turn tryStart(Mailbox mailbox, Function<Turn, Object> newInstance, long now) {
 		Lane endings = mailbox.shard.type.endings;
 		Call call = mailbox.place.isIn(endings.waiting) ? null : nextCall(mailbox);
+		int depth = (call != null) ? call.depth() : 0;
+		if (call != null && depth > 0 && call.ticket().previous() != 0) {
+			// it must not overtake a less deep call of its sender, so it lends its depth
+			call = mailbox.calls().stream().filter((nested) -> nested.depth() > 0).findFirst().orElseThrow();
+		}
 		if ((call != null) ? now >= call.deadline() : !mailbox.place.isIn(endings.waiting)) {
 			// the time of the call has ended, or a hand-over no longer admits it
 			expireCalls(mailbox, now);
@@ -237,7 +263,7 @@ public final class Mailboxes {
 		}
 		Turn.Kind kind = (mailbox.instance == null) ? Turn.Kind.ACTIVATE
 				: Objects.requireNonNullElse(mailbox.ending, Turn.Kind.CALL);
-		Turn turn = new Turn(kind, mailbox, call, (call != null) ? lane(mailbox, call.depth()) : endings, now);
+		Turn turn = new Turn(kind, mailbox, call, depth, (call != null) ? lane(mailbox, depth) : endings, now);
 		if (kind == Turn.Kind.CALL) {
 			mailbox.remove(turn.call());
 		}
@@ -373,6 +399,10 @@ public final class Mailboxes {
 	/** Adapts the mailboxes of a shard to its new state or redirect. */
 	void onShardChanged(Shard shard, long now) {
 		Reply redirect = shard.redirect;
+		if (redirect != null && shard.queued > 0) {
+			// these calls will be sent again, so no later one may rely on their admission
+			Arrays.fill(this.admitted, 0);
+		}
 		for (Mailbox mailbox : List.copyOf(shard.mailboxes.values())) {
 			if (shard.state == Shard.State.ABORTING && mailbox.instance != null) {
 				end(mailbox, Turn.Kind.DISCARD, now);

@@ -28,14 +28,13 @@ public final class Turn {
 
 	private @Nullable Runnable interrupt;
 
-	Turn(Kind kind, Mailbox mailbox, @Nullable Call call, Lane lane, long now) {
+	Turn(Kind kind, Mailbox mailbox, @Nullable Call call, int depth, Lane lane, long now) {
 		this.startedAt = now;
 		this.kind = kind;
 		this.mailbox = mailbox;
 
 		this.call = call;
 		this.lane = lane;
-		int depth = (call != null) ? call.depth() : 0;
 		this.depth = (kind == Kind.CALL || kind == Kind.ACTIVATE) ? depth : Math.max(depth, Call.PASSIVATION_DEPTH);
 		this.token = (kind != Kind.DISCARD) ? mailbox.shard.lock().token() : 0;
 	}

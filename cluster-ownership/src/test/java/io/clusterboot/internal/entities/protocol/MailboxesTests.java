@@ -245,6 +245,59 @@ class MailboxesTests {
 		assertThat(serve("b").subList(0, 4)).contains("CALL a", "CALL b");
 	}
 
+	@Test
+	void aCallIsAdmittedOnlyAfterTheOneThatItNames() {
+		call("a", new Ticket(2, 1), 0, 1);
+		call("a", new Ticket(3, 2), 0, 1);
+		assertThat(mailboxCount()).isZero();
+		call("a", new Ticket(-4, 0), 0, 1);
+		runAll();
+		call("a", new Ticket(5, -4), 0, 1);
+		assertThat(runAll()).containsExactly("CALL a");
+		assertThat(this.refusals).hasSize(2).containsOnly(new Reply.Redirect(null));
+	}
+
+	@Test
+	void aCallThatRunsOrWaitsIsNeverForgotten() {
+		serve("a");
+		call("a", new Ticket(1, 0), 0, 1);
+		call("a", new Ticket(2, 0), 0, 1);
+		next();
+		IntStream.range(10, 20_000).forEach((i) -> call("id-" + i % 100, new Ticket(i, 0), 0, 1));
+		call("a", new Ticket(3, 1), 0, 1);
+		call("a", new Ticket(4, 2), 0, 1);
+		assertThat(this.refusals).isEmpty();
+	}
+
+	@Test
+	void aRedirectRevokesTheAdmission() {
+		call("a", new Ticket(1, 0), 0, 1);
+		Shard shard = this.type.shards.get(Shards.of("a"));
+		shard.redirect = new Reply.Redirect(null);
+		this.mailboxes.onShardChanged(shard, this.now);
+		shard.redirect = null;
+		call("a", new Ticket(2, 1), 0, 1);
+		assertThat(this.refusals).hasSize(2);
+	}
+
+	@Test
+	void inAHandOverACallLendsItsDepthToThoseOfItsSender() {
+		Stream.of("a", neighbour(0)).forEach(this::serve);
+		begin("a", 1);
+		this.placement.drain(0, this.now);
+		call(neighbour(0), 0, 1);
+		call(neighbour(0), new Ticket(1, 0), 1, 1);
+		assertThat(next()).isNull();
+		call(neighbour(0), new Ticket(2, 1), 3, 1);
+		for (long ticket : List.of(1L, 2L)) {
+			Turn turn = next();
+			assertThat(turn.call().ticket().number()).isEqualTo(ticket);
+			assertThat(turn.depth()).isEqualTo(3);
+			this.mailboxes.onEnded(turn, null, this.now);
+		}
+		assertThat(next()).isNull();
+	}
+
 	/** Returns another id in the shard of "a". */
 	private static String neighbour(int number) {
 		return IntStream.range(0, 100_000)
@@ -268,8 +321,12 @@ class MailboxesTests {
 	}
 
 	private void call(String id, int depth, int bytes) {
-		this.mailboxes.onCall(this.type, id, new TestCall(depth, bytes, this.now + 15_000, false, this.refusals::add),
-				this.now);
+		call(id, Ticket.NONE, depth, bytes);
+	}
+
+	private void call(String id, Ticket ticket, int depth, int bytes) {
+		this.mailboxes.onCall(this.type, id,
+				new TestCall(ticket, depth, bytes, this.now + 15_000, false, this.refusals::add), this.now);
 	}
 
 	private Turn begin(String id, int depth) {
@@ -318,7 +375,7 @@ class MailboxesTests {
 		return this.type.shards.stream().mapToInt((shard) -> shard.mailboxes.size()).sum();
 	}
 
-	private record TestCall(int depth, int bytes, long deadline, boolean isTimer,
+	private record TestCall(Ticket ticket, int depth, int bytes, long deadline, boolean isTimer,
 			Consumer<Reply> onRefused) implements Call {
 
 		@Override
