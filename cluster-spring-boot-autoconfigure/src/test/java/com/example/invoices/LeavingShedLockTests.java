@@ -1,32 +1,61 @@
 package com.example.invoices;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
 import com.example.invoices.Replicas.Night;
+import com.zaxxer.hikari.HikariDataSource;
+import io.clusterboot.internal.stores.jdbc.PostgresServer;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock.InterceptMode;
 import net.javacrumbs.shedlock.support.LockException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the guide "Leaving ShedLock", and that none of its steps can be left out.
+ * Tests the guide "Leaving ShedLock", and that none of its steps can be left out. Skipped
+ * if PostgreSQL is not installed.
  */
 @Tag("slow")
 class LeavingShedLockTests {
 
-	@AutoClose
-	private final Replicas replicas = new Replicas();
+	private static final HikariDataSource database = new HikariDataSource();
 
-	@Test
-	void noRunHappensTwiceInTheUpdatesAndTheirRollbacks() throws InterruptedException {
-		this.replicas.start(Release.ORIGINAL);
+	private static PostgresServer server;
+
+	@AutoClose
+	private final Replicas replicas = new Replicas(database);
+
+	@BeforeAll
+	static void startDatabase() throws IOException, InterruptedException {
+		server = PostgresServer.start().orElseGet(() -> Assumptions.abort("PostgreSQL is not installed"));
+		database.setJdbcUrl(server.url());
+		database.setUsername("postgres");
+	}
+
+	@AfterAll
+	static void stopDatabase() throws IOException, InterruptedException {
+		database.close();
+		if (server != null) {
+			server.close();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void noRunHappensTwiceInTheUpdatesAndTheirRollbacks(InterceptMode mode) throws InterruptedException {
+		this.replicas.start(Release.ORIGINAL, mode);
 		for (Release release : List.of(Release.STEP_1, Release.STEP_2, Release.STEP_3, Release.STEP_2, Release.STEP_1,
-				Release.ORIGINAL_WITH_PROXY_SCHEDULER, Release.STEP_1, Release.STEP_2, Release.STEP_3)) {
+				Release.ORIGINAL, Release.STEP_1, Release.STEP_2, Release.STEP_3)) {
 			this.replicas.updateTo(release);
 		}
 		this.replicas.dropTable();
@@ -41,10 +70,9 @@ class LeavingShedLockTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ORIGINAL, WITHOUT_THE_PROVIDER, PT0S", "ORIGINAL, STEP_2, PT1M",
-			"STEP_1, STEP_2_WITHOUT_THE_CHECK, PT30M", "STEP_1, STEP_2_WITH_PROXY_SCHEDULER, PT0S",
-			"STEP_1, STEP_3, PT0S" })
+			"STEP_1, STEP_2_WITHOUT_THE_CHECK, PT30M", "STEP_1, STEP_3, PT0S" })
 	void aShortcutRunsTheJobTwice(Release from, Release to, Duration delay) throws InterruptedException {
-		this.replicas.start(from);
+		this.replicas.start(from, InterceptMode.PROXY_METHOD);
 		this.replicas.replaceOldest(to);
 		this.replicas.passNights();
 		assertThat(this.replicas.nights()).contains(new Night(List.of(from, from, to), delay, 2));
@@ -52,7 +80,7 @@ class LeavingShedLockTests {
 
 	@Test
 	void runsAreLostIfStepThreeDropsTheTable() throws InterruptedException {
-		this.replicas.start(Release.STEP_2);
+		this.replicas.start(Release.STEP_2, InterceptMode.PROXY_METHOD);
 		this.replicas.dropTable();
 		this.replicas.passNights();
 		assertThat(this.replicas.nights()).extracting(Night::runs).containsOnly(0);

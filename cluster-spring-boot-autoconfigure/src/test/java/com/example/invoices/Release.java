@@ -16,6 +16,7 @@ import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock.InterceptMode;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,8 +33,6 @@ enum Release {
 
 	ORIGINAL(ShortLock.class, ShedLock.class, Table.class),
 
-	ORIGINAL_WITH_PROXY_SCHEDULER(ShortLock.class, ProxyScheduler.class, Table.class),
-
 	STEP_1(LongLock.class, ShedLock.class, Table.class, Starter.class),
 
 	STEP_2(Checked.class, ShedLock.class, Table.class, Starter.class),
@@ -41,8 +40,6 @@ enum Release {
 	STEP_3(WithoutShedLock.class, Starter.class),
 
 	WITHOUT_THE_PROVIDER(ShortLock.class, ShedLock.class, Starter.class),
-
-	STEP_2_WITH_PROXY_SCHEDULER(Checked.class, ProxyScheduler.class, Table.class, Starter.class),
 
 	STEP_2_WITHOUT_THE_CHECK(Unchecked.class, ShedLock.class, Table.class, Starter.class);
 
@@ -60,8 +57,11 @@ enum Release {
 		return this.job;
 	}
 
-	List<Class<?>> configurations() {
-		return this.configurations;
+	List<Class<?>> configurations(InterceptMode mode) {
+		Class<?> shedLock = (mode == InterceptMode.PROXY_METHOD) ? ShedLock.class : ProxyScheduler.class;
+		return this.configurations.stream()
+			.<Class<?>>map((type) -> (type == ShedLock.class) ? shedLock : type)
+			.toList();
 	}
 
 	boolean hasOnOneMember() {
@@ -143,7 +143,7 @@ enum Release {
 	}
 
 	@SuppressWarnings("removal")
-	@EnableSchedulerLock(defaultLockAtMostFor = "1h", interceptMode = EnableSchedulerLock.InterceptMode.PROXY_SCHEDULER)
+	@EnableSchedulerLock(defaultLockAtMostFor = "1h", interceptMode = InterceptMode.PROXY_SCHEDULER)
 	static class ProxyScheduler {
 
 	}

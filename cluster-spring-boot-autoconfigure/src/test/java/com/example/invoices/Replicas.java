@@ -16,16 +16,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import javax.sql.DataSource;
+
 import io.clusterboot.Cluster;
 import io.clusterboot.ownership.ClusterLocks;
 import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock.InterceptMode;
 
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
@@ -51,9 +51,7 @@ final class Replicas implements AutoCloseable {
 
 	private final Clock clock = ((InstantSource) this.now::get).withZone(ZoneOffset.UTC);
 
-	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
-		.generateUniqueName(true)
-		.build();
+	private final DataSource database;
 
 	private final AnnotationConfigApplicationContext seed = new AnnotationConfigApplicationContext();
 
@@ -70,7 +68,14 @@ final class Replicas implements AutoCloseable {
 
 	private Instant due = this.now.get().plus(Duration.ofHours(14));
 
-	void start(Release release) throws InterruptedException {
+	private InterceptMode mode;
+
+	Replicas(DataSource database) {
+		this.database = database;
+	}
+
+	void start(Release release, InterceptMode mode) throws InterruptedException {
+		this.mode = mode;
 		ClockProvider.setClock(this.clock);
 		new JdbcTemplate(this.database).execute("CREATE TABLE shedlock (name VARCHAR(64) PRIMARY KEY, "
 				+ "lock_until TIMESTAMP NOT NULL, locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)");
@@ -114,7 +119,7 @@ final class Replicas implements AutoCloseable {
 	}
 
 	void dropTable() {
-		new JdbcTemplate(this.database).execute("DROP TABLE shedlock");
+		new JdbcTemplate(this.database).execute("DROP TABLE IF EXISTS shedlock");
 	}
 
 	List<Night> nights() {
@@ -181,7 +186,7 @@ final class Replicas implements AutoCloseable {
 		context.registerBean(Release.Invoices.class, () -> this::sendAll);
 		context.registerBean("invoiceJob", release.job());
 		context.register(Scheduling.class);
-		release.configurations().forEach(context::register);
+		release.configurations(this.mode).forEach(context::register);
 		context.refresh();
 		for (ClusterLocks locks : context.getBeansOfType(ClusterLocks.class).values()) {
 			locks.acquire("joined", TIMEOUT).close();
@@ -193,7 +198,7 @@ final class Replicas implements AutoCloseable {
 		ClockProvider.setClock(Clock.systemUTC());
 		this.running.forEach((replica) -> replica.context().close());
 		this.seed.close();
-		this.database.shutdown();
+		dropTable();
 	}
 
 	/**

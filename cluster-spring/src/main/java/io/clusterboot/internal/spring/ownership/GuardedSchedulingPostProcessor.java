@@ -16,17 +16,20 @@ import io.clusterboot.internal.spring.jobs.ReactiveMethodRunnable;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.StringValueResolver;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -46,6 +49,9 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private final Map<Object, List<GuardedMethod>> guarded = Collections.synchronizedMap(new IdentityHashMap<>());
 
 	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
+
+	/** ShedLock looks for the provider of a lock when all beans exist, or fails then. */
+	private final Map<Method, SingletonSupplier<Runnable>> lockedTasks = new ConcurrentHashMap<>();
 
 	private final SingletonSupplier<Boolean> fakeCluster = SingletonSupplier
 		.of(() -> SingletonBeanPostProcessor.hasFakeCluster(beans()));
@@ -119,7 +125,28 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 				: createRunnable(bean, method, scheduled.scheduler());
 		found.methods()
 			.computeIfAbsent(method, (key) -> new GuardedMethod(singletons(), method, found.beanName(), cover))
-			.read(scheduled, runnable, this.resolver);
+			.read(scheduled, withSchedulerLock(runnable, method), this.resolver);
+	}
+
+	/** ShedLock's proxy of the scheduler sees only the timers of a job, not its task. */
+	private Runnable withSchedulerLock(Runnable runnable, Method method) {
+		List<Advisor> advisors = beans().getBeanProvider(Advisor.class, false)
+			.stream((type) -> type.getName().startsWith("net.javacrumbs.shedlock."))
+			.filter((advisor) -> AopUtils.canApply(advisor, TaskScheduler.class))
+			.toList();
+		if (advisors.isEmpty() || !MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
+			return runnable;
+		}
+		ScheduledMethodRunnable task = (ScheduledMethodRunnable) runnable;
+		SingletonSupplier<Runnable> locked = SingletonSupplier.of(() -> ScheduleReader.advise(task, advisors));
+		this.lockedTasks.put(method, locked);
+		return new ScheduledMethodRunnable(task.getTarget(), task.getMethod()) {
+			@Override
+			public void run() {
+				locked.obtain().run();
+			}
+		};
 	}
 
 	/** One object may be two beans, of which only one has the annotation. */
@@ -146,6 +173,7 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		TaskScheduler scheduler = this.registrar.getScheduler();
 		if (event instanceof ContextRefreshedEvent && event.getApplicationContext() == this.context
 				&& scheduler != null) {
+			this.lockedTasks.values().forEach(SingletonSupplier::obtain);
 			singletons().onScheduler(scheduler);
 		}
 	}

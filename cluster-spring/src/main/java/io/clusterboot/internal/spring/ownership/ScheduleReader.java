@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
@@ -15,6 +16,8 @@ import io.clusterboot.internal.spring.schedule.OncePolicy;
 import io.clusterboot.internal.spring.schedule.SchedulePolicy;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -77,6 +80,15 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 				policy(task.getTask(), resolver.resolveStringValue(scheduled.zone()), place)));
 	}
 
+	/** Returns what advisors of a scheduler make of a task. */
+	static Runnable advise(Runnable task, List<Advisor> advisors) {
+		Receiver receiver = new Receiver(null);
+		ProxyFactory proxy = new ProxyFactory(receiver);
+		proxy.addAdvisors(advisors);
+		ScheduledFuture<?> unused = ((TaskScheduler) proxy.getProxy()).schedule(task, (context) -> null);
+		return Objects.requireNonNull(receiver.task);
+	}
+
 	private static Function<ZoneId, SchedulePolicy> policy(Task task, @Nullable String zone, String place) {
 		if (task instanceof CronTask cron) {
 			return (defaultZone) -> new CronPolicy(CronExpression.parse(cron.getExpression()),
@@ -115,22 +127,23 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 
 	private static final class Receiver implements TaskScheduler {
 
-		private final ScheduledFuture<?> future;
+		private final @Nullable ScheduledFuture<?> future;
 
 		private @Nullable Runnable task;
 
-		private Receiver(ScheduledFuture<?> future) {
+		private Receiver(@Nullable ScheduledFuture<?> future) {
 			this.future = future;
 		}
 
 		private ScheduledFuture<?> receive(Runnable task) {
 			this.task = task;
-			return this.future;
+			return Objects.requireNonNull(this.future);
 		}
 
 		@Override
-		public ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-			return receive(task);
+		public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
+			this.task = task;
+			return this.future;
 		}
 
 		@Override

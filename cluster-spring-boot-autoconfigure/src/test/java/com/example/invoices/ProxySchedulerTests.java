@@ -1,0 +1,138 @@
+package com.example.invoices;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.clusterboot.spring.OnOneMember;
+import net.javacrumbs.shedlock.core.LockAssert;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests jobs with {@link OnOneMember @OnOneMember} while ShedLock proxies the scheduler.
+ */
+class ProxySchedulerTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withPropertyValues("clusterboot.port=0", "clusterboot.shutdown-delay=0")
+		.withBean("taskScheduler", ThreadPoolTaskScheduler.class)
+		.withUserConfiguration(Replicas.Scheduling.class, Release.ProxyScheduler.class, Release.Starter.class);
+
+	@ParameterizedTest
+	@ValueSource(classes = { Blocking.class, Reactive.class })
+	void aRunHoldsItsLockAlsoAfterOneWasSkippedAndOneHasFailed(Class<?> job) {
+		assertEvents(job, "refused", "failed", "locked invoices", "ran", "unlocked");
+	}
+
+	@Test
+	void aJobWithoutALockNeedsNoProvider() {
+		assertEvents(Unlocked.class, "ran", "ran");
+	}
+
+	@Test
+	void theStartFailsIfTheProviderIsAmbiguous() {
+		this.runner.withUserConfiguration(Ambiguous.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@LockProviderToUse"));
+	}
+
+	private void assertEvents(Class<?> job, String... expected) {
+		this.runner.withUserConfiguration(job).run((context) -> {
+			List<String> events = context.getBean(Providers.class).events;
+			await().until(() -> events.size() >= expected.length);
+			assertThat(List.copyOf(events)).startsWith(expected);
+			assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks()).singleElement()
+				.hasToString(job.getName() + ".send");
+		});
+	}
+
+	/** The providers do not exist before the bean with the job does. */
+	abstract static class Providers {
+
+		final List<String> events = new CopyOnWriteArrayList<>();
+
+		@Bean
+		LockProvider table() {
+			return (lock) -> {
+				if (this.events.isEmpty()) {
+					this.events.add("refused");
+					return Optional.empty();
+				}
+				if (this.events.size() == 1) {
+					this.events.add("failed");
+					throw new IllegalStateException("The database is away");
+				}
+				this.events.add("locked " + lock.getName());
+				return Optional.of(() -> this.events.add("unlocked"));
+			};
+		}
+
+		@Bean
+		LockProvider other() {
+			return (lock) -> Optional.empty();
+		}
+
+	}
+
+	static class Blocking extends Providers {
+
+		@Scheduled(fixedDelay = 20)
+		@SchedulerLock(name = "invoices")
+		@LockProviderToUse("table")
+		@OnOneMember
+		void send() {
+			LockAssert.assertLocked();
+			this.events.add("ran");
+		}
+
+	}
+
+	static class Reactive extends Providers {
+
+		@Scheduled(fixedDelay = 20)
+		@SchedulerLock(name = "invoices")
+		@LockProviderToUse("table")
+		@OnOneMember
+		Mono<Long> send() {
+			return Mono.delay(Duration.ofMillis(20)).doOnNext((tick) -> this.events.add("ran"));
+		}
+
+	}
+
+	static class Unlocked extends Providers {
+
+		@Scheduled(fixedDelay = 20)
+		@OnOneMember
+		void send() {
+			this.events.add("ran");
+		}
+
+	}
+
+	static class Ambiguous extends Providers {
+
+		@Scheduled(fixedDelay = 20)
+		@SchedulerLock(name = "invoices")
+		@OnOneMember
+		void send() {
+			this.events.add("ran");
+		}
+
+	}
+
+}
