@@ -43,7 +43,7 @@ final class TurnRunner {
 		EntityInstance instance = (EntityInstance) turn.instance();
 		try {
 			return switch (turn.kind()) {
-				case ACTIVATE -> activate(instance, (ReceivedCall) turn.call());
+				case ACTIVATE -> activate(turn, instance, (ReceivedCall) turn.call());
 				case CALL -> (turn.call() instanceof ReceivedCall call) ? call(turn, instance, call) : runTimer(turn);
 				case PASSIVATE -> runAlone(turn, instance::passivate);
 				case DISCARD -> runAlone(turn, instance::destroy);
@@ -78,8 +78,8 @@ final class TurnRunner {
 		return SOUND;
 	}
 
-	private Outcome activate(EntityInstance instance, ReceivedCall cause) throws Exception {
-		enter(cause, false);
+	private Outcome activate(Turn turn, EntityInstance instance, ReceivedCall cause) throws Exception {
+		enter(turn, cause, false);
 		observe(cause, cause.type().name() + ".activate", () -> {
 			instance.activate();
 			return null;
@@ -103,7 +103,7 @@ final class TurnRunner {
 						false));
 			return SOUND;
 		}
-		enter(call, call.method().isAsynchronous());
+		enter(turn, call, call.method().isAsynchronous());
 		Object result;
 		AtomicReference<@Nullable Object> returned = new AtomicReference<>();
 		try {
@@ -135,8 +135,8 @@ final class TurnRunner {
 				});
 	}
 
-	private static void enter(ReceivedCall call, boolean asynchronous) {
-		CallChain.setFrame(new CallChain.Frame(call.content().chain().entities(), call.content().entity(), call.depth(),
+	private static void enter(Turn turn, ReceivedCall call, boolean asynchronous) {
+		CallChain.setFrame(new CallChain.Frame(call.content().chain().entities(), call.content().entity(), turn.depth(),
 				asynchronous));
 	}
 
