@@ -16,11 +16,12 @@ import org.springframework.util.unit.DataSize;
  * @param maxInstances Maximum number of instances on this member. The one that has been
  * idle longest makes room for a new one.
  * @param mailboxSize Maximum number of calls that wait for one entity.
- * @param queueSize Maximum size of the calls that wait or run on this member.
- * @param concurrency Maximum number of calls that run on this member at the same time.
- * Nested calls count separately.
- * @param activationConcurrency Maximum number of activations that run on this member at
- * the same time.
+ * @param queueSize Maximum size of the calls of one type that wait or run on this member.
+ * All types together get up to twice as much.
+ * @param concurrency Maximum number of calls of one type that run on this member at the
+ * same time. Nested calls count separately.
+ * @param activationConcurrency Maximum number of activations of one type that run on this
+ * member at the same time.
  */
 @ConfigurationProperties("clusterboot.entities")
 public record ClusterEntityProperties(@DefaultValue("15s") Duration timeout, @DefaultValue("100000") int maxInstances,
