@@ -185,15 +185,15 @@ final class EntityCaller {
 		}
 
 		private String whyNoHost() {
+			if (!EntityCaller.this.network.isMember()) {
+				return "this node is in no cluster, or the application has not started";
+			}
 			if (this.host != null && this.count == 0) {
 				return "it has waited for an earlier call of the same thread or entity";
 			}
 			if (this.host != null) {
 				return "no host has taken the call. The last choice, " + this.host.address()
 						+ ", has no lease from a leader, drains, accepts no connection, or names a holder that this node cannot reach";
-			}
-			if (!EntityCaller.this.network.isMember()) {
-				return "this node is in no cluster";
 			}
 			return hosts().all().isEmpty() ? "no member hosts that type"
 					: "no host of that type is reachable and UP, or all are on standby";

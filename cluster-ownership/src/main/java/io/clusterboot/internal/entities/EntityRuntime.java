@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeId;
@@ -72,9 +73,9 @@ public final class EntityRuntime implements AutoCloseable {
 
 	/** Creates the entities of an application without a cluster, which hosts them all. */
 	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer,
-			Watchdog watchdog) {
-		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor)), settings, executor, observer,
-				watchdog);
+			Watchdog watchdog, BooleanSupplier started) {
+		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor), started), settings, executor,
+				observer, watchdog);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
@@ -30,10 +31,13 @@ final class LocalNetwork implements EntityNetwork {
 
 	private final Executor executor;
 
+	private final BooleanSupplier started;
+
 	private volatile @Nullable EntityHost host;
 
-	LocalNetwork(Executor executor) {
+	LocalNetwork(Executor executor, BooleanSupplier started) {
 		this.executor = executor;
+		this.started = started;
 	}
 
 	@Override
@@ -50,6 +54,10 @@ final class LocalNetwork implements EntityNetwork {
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
 	public void send(NodeId to, EntityCall call, Ticket ticket, Map<String, String> headers, long timeoutMs,
 			Consumer<Reply> onReply) {
+		if (!this.started.getAsBoolean()) {
+			onReply.accept(new Reply.Redirect(null));
+			return;
+		}
 		EntityHost host = this.host;
 		if (host == null || !host.typeNames().contains(call.entity().type())) {
 			onReply.accept(new Reply.Undelivered(Reason.NO_ROUTEE,

@@ -105,8 +105,8 @@ public final class ClusterEntitiesAutoConfiguration {
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 			EntitySettings settings = properties.settings();
 			MessageObserver observer = observers.getIfAvailable();
-			return new EntityNode(Set.copyOf(cluster.roles())::contains, Duration.ZERO,
-					() -> services.createEntities(settings, threads.executor(), observer));
+			return new EntityNode(Set.copyOf(cluster.roles())::contains,
+					(started) -> services.createEntities(settings, threads.executor(), observer));
 		}
 
 		@Bean
@@ -124,9 +124,9 @@ public final class ClusterEntitiesAutoConfiguration {
 		EntityNode clusterLocalEntityNode(ConfigurableApplicationContext context, MessageThreads threads,
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer, Watchdog watchdog) {
 			EntitySettings settings = properties.settings();
-			return new EntityNode((role) -> true, settings.timeout(), () -> {
+			return new EntityNode((role) -> true, (started) -> {
 				LocalEntityLifecycle.requireNoCluster(context);
-				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(), watchdog);
+				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(), watchdog, started);
 			});
 		}
 

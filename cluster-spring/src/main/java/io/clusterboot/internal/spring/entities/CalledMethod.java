@@ -70,8 +70,9 @@ final class CalledMethod {
 
 	private CompletableFuture<byte @Nullable []> send(EntityKey entity, @Nullable Object[] arguments,
 			boolean blocking) {
-		return this.node.call(new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
-				CallChain.current(blocking)));
+		return this.node.runtime()
+			.call(new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
+					CallChain.current(blocking)));
 	}
 
 }

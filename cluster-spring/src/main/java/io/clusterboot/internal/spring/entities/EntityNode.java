@@ -1,16 +1,12 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-import io.clusterboot.internal.entities.EntityCall;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
-import io.clusterboot.messaging.UndeliveredException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +19,11 @@ public final class EntityNode implements AutoCloseable {
 
 	private final Predicate<String> roles;
 
-	private final Duration startWait;
-
-	private final Supplier<EntityRuntime> factory;
+	private final Function<BooleanSupplier, EntityRuntime> factory;
 
 	private volatile @Nullable EntityRuntime runtime;
 
-	private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+	private volatile boolean started;
 
 	private List<EntityType> types = List.of();
 
@@ -38,11 +32,9 @@ public final class EntityNode implements AutoCloseable {
 	/**
 	 * Creates a node, on the thread that starts it later.
 	 * @param roles whether it hosts the entities of a role
-	 * @param startWait how long an early call waits for the start; zero if the runtime
-	 * itself waits for a host
+	 * @param factory gets what says whether the node has started
 	 */
-	public EntityNode(Predicate<String> roles, Duration startWait, Supplier<EntityRuntime> factory) {
-		this.startWait = startWait;
+	public EntityNode(Predicate<String> roles, Function<BooleanSupplier, EntityRuntime> factory) {
 		this.roles = roles;
 		this.factory = factory;
 	}
@@ -56,33 +48,19 @@ public final class EntityNode implements AutoCloseable {
 	}
 
 	public synchronized void start() {
-		if (!this.started.isDone() && !this.types.isEmpty()) {
+		if (!this.started && !this.types.isEmpty()) {
 			runtime().host(this.types);
 		}
-		this.started.complete(true);
+		this.started = true;
 	}
 
 	/** Whether the node cannot start while the current thread waits. */
 	boolean needsCurrentThread() {
-		return !this.started.isDone() && Thread.currentThread().getId() == this.starter;
+		return !this.started && Thread.currentThread().getId() == this.starter;
 	}
 
 	synchronized boolean hosts() {
-		return this.started.isDone() && !this.types.isEmpty();
-	}
-
-	/** See {@link EntityRuntime#call}. */
-	CompletableFuture<byte @Nullable []> call(EntityCall call) {
-		EntityRuntime runtime = runtime();
-		if (this.started.isDone() || this.startWait.isZero()) {
-			return runtime.call(call);
-		}
-		return this.started.copy()
-			.completeOnTimeout(false, this.startWait.toMillis(), TimeUnit.MILLISECONDS)
-			.thenCompose((inTime) -> inTime ? runtime.call(call) : CompletableFuture
-				.failedFuture(new UndeliveredException(UndeliveredException.Reason.NO_ROUTEE, call.entity()
-						+ " was not called: the application has not started within clusterboot.entities.timeout",
-						false)));
+		return this.started && !this.types.isEmpty();
 	}
 
 	EntityRuntime runtime() {
@@ -93,7 +71,7 @@ public final class EntityNode implements AutoCloseable {
 	private synchronized EntityRuntime createRuntime() {
 		EntityRuntime runtime = this.runtime;
 		if (runtime == null) {
-			runtime = this.factory.get();
+			runtime = this.factory.apply(() -> this.started);
 			if (this.closed) {
 				runtime.close();
 			}

@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.time.Duration;
 import java.util.List;
 
 import io.clusterboot.entities.EntityCycleException;
@@ -34,8 +33,8 @@ class SuspendingEntityTests {
 	void returnsValuesAndCarriesTheChainToOtherThreads() {
 		try (MessageThreads threads = MessageThreads.create(false);
 				AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-			EntityNode node = new EntityNode((role) -> true, Duration.ZERO,
-					() -> EntityRuntime.local(EntitySettings.DEFAULT, threads.executor(), null, new Watchdog()));
+			EntityNode node = new EntityNode((role) -> true, (started) -> EntityRuntime.local(EntitySettings.DEFAULT,
+					threads.executor(), null, new Watchdog(), started));
 			context.registerBean(EntityNode.class, () -> node);
 			context.registerBean(Codecs.class, () -> new Codecs(List.of()));
 			context.register(EntityGuard.class, HostedEntities.class, DefaultClusterEntities.class, Relaying.class);
