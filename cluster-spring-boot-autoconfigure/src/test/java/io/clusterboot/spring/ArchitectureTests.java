@@ -52,21 +52,21 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "HostedMethod", "Invocation",
-					"KeyCodec", "MessageReceiver", "ReactiveCall");
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "EntityClass", "HostedMethod",
+					"Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall");
 	}
 
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.containsOnly("ApplicationLaunch", "CacheView");
+			.containsOnly("ApplicationLaunch", "CacheView", "EntityTransactions");
 	}
 
-	/** One runs only at build time, the other only for listed caches. */
+	/** One runs only at build time, the others only for caches. */
 	@Test
 	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
 		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
-			.containsOnly("EntityAotProcessor", "CacheManagerPostProcessor");
+			.containsOnly("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
 	}
 
 	/** Returns the names of the top-level classes that access a method or a field. */

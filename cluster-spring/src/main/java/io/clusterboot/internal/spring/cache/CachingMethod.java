@@ -21,10 +21,10 @@ import org.springframework.util.ReflectionUtils;
  * @param method the method
  * @param operation what the annotation declares
  */
-record CachingMethod(Method method, CacheOperation operation) {
+public record CachingMethod(Method method, CacheOperation operation) {
 
 	/** Returns those of all beans. It creates no bean. */
-	static List<CachingMethod> in(ConfigurableListableBeanFactory beans) {
+	public static List<CachingMethod> in(ConfigurableListableBeanFactory beans) {
 		CacheOperationSource source = new AnnotationCacheOperationSource(false);
 		List<CachingMethod> found = new ArrayList<>();
 		for (String name : beans.getBeanDefinitionNames()) {

@@ -60,6 +60,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			this.active.onActivate(this.target, context);
 		}
 		for (Object next = this.exposed; next instanceof Advised proxy; next = AopProxyUtils.getSingletonTarget(next)) {
+			this.type.addIdToCacheKeys(proxy, context.id());
 			if (!proxy.isFrozen() && AopProxyUtils.getSingletonTarget(proxy) == this.target) {
 				proxy.addAdvice(this);
 				this.advised = true;
@@ -79,7 +80,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	@Override
 	public void runTimer(Runnable task) {
-		run(this.type.wrapsTimers() ? () -> ((EntityLifecycle) lifecycle()).runTimer(task) : task);
+		run(this.type.wrapsTimers.obtain() ? () -> ((EntityLifecycle) lifecycle()).runTimer(task) : task);
 	}
 
 	private void run(Runnable work) {

@@ -10,12 +10,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** What the instances of one class share to tell whether their fields are sound. */
 final class EntityClass {
@@ -30,6 +37,10 @@ final class EntityClass {
 	final List<Field> fields = new ArrayList<>();
 
 	final @Nullable EntityTransactions transactions;
+
+	final SingletonSupplier<Boolean> wrapsTimers = SingletonSupplier.of(this::checkTimers);
+
+	private final Map<CacheInterceptor, EntityCaching> caching = new ConcurrentHashMap<>();
 
 	private final Map<Class<?>, Boolean> singletons = new ConcurrentHashMap<>();
 
@@ -50,9 +61,27 @@ final class EntityClass {
 		return ClassUtils.isPresent(name, EntityClass.class.getClassLoader());
 	}
 
-	/** Otherwise the interceptors of the class, such as access checks, skip timers. */
-	boolean wrapsTimers() {
-		return ClassUtils.getMethod(this.type, "runTimer", Runnable.class).getDeclaringClass() != EntityLifecycle.class;
+	void addIdToCacheKeys(Advised proxy, String id) {
+		for (Advisor advisor : proxy.getAdvisors()) {
+			if (advisor instanceof PointcutAdvisor where && advisor.getAdvice() instanceof CacheInterceptor original) {
+				EntityCaching own = this.caching.computeIfAbsent(original,
+						(key) -> new EntityCaching(key, this.type, this.beans));
+				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(where.getPointcut(), own.forId(id)));
+			}
+		}
+	}
+
+	/** Without an override, timers skip the interceptors, such as access checks. */
+	private boolean checkTimers() {
+		boolean wraps = ClassUtils.getMethod(this.type, "runTimer", Runnable.class)
+			.getDeclaringClass() != EntityLifecycle.class;
+		if (!wraps && MailboxBypasses.annotationsOf(this.type)
+			.anyMatch((annotation) -> annotation.getType().getSimpleName().equals("Transactional"))) {
+			Loggers.ENTITIES.warn(
+					"Timers run without a transaction: @Transactional of {} does not apply to their tasks. Override EntityLifecycle.runTimer, with @Transactional if they need one",
+					this.type.getName());
+		}
+		return wraps;
 	}
 
 	boolean hasCodeIn(Class<?> other) {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityDeadlines;
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,10 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -45,6 +48,7 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
 		}
 		MailboxBypasses.check(this.beanClass);
+		MailboxBypasses.annotationsOf(this.beanClass).forEach((found) -> checkRisk(found, beans));
 		if (!beans.containsBeanDefinition(this.beanName)
 				|| !(definition(beans).isPrototype() || EntityGuard.SCOPE.equals(definition(beans).getScope()))
 				|| ScopedProxyUtils.isScopedTarget(this.beanName)) {
@@ -57,6 +61,25 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		EntityInterface.check(type);
 		for (Method method : type.getMethods()) {
 			checkMethod(method, definition(beans));
+		}
+	}
+
+	/** What can also give right results only causes a warning. */
+	private void checkRisk(MergedAnnotation<?> found, ConfigurableListableBeanFactory beans) {
+		String name = found.getType().getName();
+		boolean cached = name.equals("javax.cache.annotation.CacheResult") && beans.containsBean("jCacheInterceptor");
+		if (cached && found.getSource() instanceof Method method && method.getParameterCount() == 0
+				&& found.hasDefaultValue("cacheKeyGenerator")
+				&& beans.getBeanNamesForType(CachingConfigurer.class, true, false).length == 0
+				&& !MergedAnnotations.from(method.getDeclaringClass())
+					.isPresent("javax.cache.annotation.CacheDefaults")) {
+			throw invalid("has @CacheResult on " + method.getName() + "(), whose key is the same for all ids",
+					"Use @Cacheable");
+		}
+		if (cached || name.equals("io.github.resilience4j.timelimiter.annotation.TimeLimiter")) {
+			Loggers.ENTITIES.warn("Risky annotation on an entity: @{} on {}. {}", found.getType().getSimpleName(),
+					found.getSource(), cached ? "Its key does not get the id. Use @Cacheable"
+							: "The work continues after the timeout, during the next call. Limit the time at the caller");
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -8,6 +9,7 @@ import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.OnOneMember;
 
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -63,10 +65,14 @@ final class MailboxBypasses {
 	 */
 	static void check(Class<?> entity) {
 		checkInterfaces(entity, entity);
-		checkAnnotations(entity, entity, "");
-		ReflectionUtils.doWithMethods(entity,
-				(method) -> checkAnnotations(entity, method, " on " + method.getName() + "()"),
-				ReflectionUtils.USER_DECLARED_METHODS);
+		checkAnnotations(entity);
+	}
+
+	/** Returns those of a type and of its methods, with all that they inherit. */
+	static Stream<MergedAnnotation<?>> annotationsOf(Class<?> entity) {
+		return Stream
+			.<AnnotatedElement>concat(Stream.of(entity), Stream.of(ReflectionUtils.getAllDeclaredMethods(entity)))
+			.flatMap((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream());
 	}
 
 	private static void checkInterfaces(Class<?> entity, Class<?> type) {
@@ -78,8 +84,9 @@ final class MailboxBypasses {
 			.forEach((parent) -> checkInterfaces(entity, parent));
 	}
 
-	private static void checkAnnotations(Class<?> entity, AnnotatedElement element, String place) {
-		MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).forEach((annotation) -> {
+	private static void checkAnnotations(Class<?> entity) {
+		annotationsOf(entity).forEach((annotation) -> {
+			String place = (annotation.getSource() instanceof Method method) ? " on " + method.getName() + "()" : "";
 			if (ANNOTATIONS.contains(annotation.getType().getName())) {
 				throw new InvalidEntityException(entity,
 						"has @" + annotation.getRoot().getType().getSimpleName() + place

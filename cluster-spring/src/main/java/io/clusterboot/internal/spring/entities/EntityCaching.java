@@ -1,0 +1,150 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.cache.CachingMethod;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.objenesis.SpringObjenesis;
+
+/** Replaces Spring's interceptor for a class of entities, to add the id to cache keys. */
+@SuppressWarnings("serial")
+final class EntityCaching extends CacheInterceptor {
+
+	private static final ThreadLocal<String> ID = new ThreadLocal<>();
+
+	private final Set<String> read = new HashSet<>();
+
+	/** The evictions and puts of other beans would miss a changed key. */
+	private final Set<String> writtenByOthers = new HashSet<>();
+
+	private final Set<Method> withoutId = ConcurrentHashMap.newKeySet();
+
+	/** An instance with empty fields, which shows whether a key depends on them. */
+	private final Object blank;
+
+	EntityCaching(CacheInterceptor original, Class<?> type, ConfigurableListableBeanFactory beans) {
+		this.blank = new SpringObjenesis().newInstance(type);
+		configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
+		setCacheOperationSource(original.getCacheOperationSource());
+		setBeanFactory(beans);
+		afterSingletonsInstantiated();
+		for (CachingMethod caching : CachingMethod.in(beans)) {
+			boolean own = caching.method().getDeclaringClass().isAssignableFrom(type);
+			if (caching.operation() instanceof CacheableOperation) {
+				this.read.addAll(own ? caching.operation().getCacheNames() : Set.of());
+			}
+			else if (!own && !(caching.operation() instanceof CacheEvictOperation evict && evict.isCacheWide())) {
+				this.writtenByOthers.addAll(caching.operation().getCacheNames());
+			}
+		}
+	}
+
+	MethodInterceptor forId(String id) {
+		return (invocation) -> {
+			ID.set(id);
+			try {
+				return invoke(invocation);
+			}
+			finally {
+				ID.remove();
+			}
+		};
+	}
+
+	@Override
+	protected CacheOperationContext getOperationContext(CacheOperation operation, Method method,
+			@Nullable Object[] args, Object target, Class<?> targetClass) {
+		return (operation.getCacheNames().isEmpty() || !Collections.disjoint(this.read, operation.getCacheNames()))
+				? new Keys(getCacheOperationMetadata(operation, method, targetClass), args, target,
+						Objects.requireNonNull(ID.get()))
+				: super.getOperationContext(operation, method, args, target, targetClass);
+	}
+
+	private final class Keys extends CacheOperationContext {
+
+		private final String id;
+
+		private final Supplier<Keys> ofBlank;
+
+		private @Nullable Object generated;
+
+		Keys(CacheOperationMetadata metadata, @Nullable Object[] args, Object target, String id) {
+			super(metadata, args, target);
+			this.id = id;
+			this.ofBlank = () -> new Keys(metadata, args, EntityCaching.this.blank, id);
+		}
+
+		@Override
+		protected boolean isConditionPassing(@Nullable Object result) {
+			return super.isConditionPassing(result) && (!(getOperation() instanceof CacheableOperation)
+					|| Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames())
+					|| hasId(declaredKey(result), result, "is not cached, because other beans write by that key"));
+		}
+
+		@Override
+		protected @Nullable Object generateKey(@Nullable Object result) {
+			Object key = declaredKey(result);
+			// the length keeps the texts of keys apart, which remote caches store
+			Object extended = new SimpleKey(getTarget().getClass().getName(), this.id.length(), this.id, key);
+			boolean stays = key == null || hasId(key, result,
+					"gets the id added, so evictions by other ids or through a CacheManager miss it");
+			if (key != null && !(getOperation() instanceof CacheableOperation)
+					&& !(stays && EntityCaching.this.withoutId.isEmpty())) {
+				// another method or id may have stored the entry in the other form
+				getCaches().forEach((cache) -> doEvict(cache, stays ? extended : key, false));
+			}
+			this.generated = stays ? key : extended;
+			return this.generated;
+		}
+
+		@Override
+		protected @Nullable Object getGeneratedKey() {
+			return this.generated;
+		}
+
+		private @Nullable Object declaredKey(@Nullable Object result) {
+			return super.generateKey(result);
+		}
+
+		private boolean hasId(@Nullable Object key, @Nullable Object result, String otherwise) {
+			String text = String.valueOf(key);
+			String withId = "(?s).*(?<!\\d)" + Pattern.quote(this.id) + "(?!\\d).*";
+			boolean hasId = text.equals(this.id) || (text.matches(withId) && dependsOnFields(key, result));
+			if (!hasId && getOperation() instanceof CacheableOperation
+					&& EntityCaching.this.withoutId.add(getMethod())) {
+				Loggers.ENTITIES.warn(
+						"A cache key lacks the id of its entity: the result of {} {}. Use target.id in the key, or move a result that all ids share to another bean",
+						getMethod(), otherwise);
+			}
+			return hasId;
+		}
+
+		private boolean dependsOnFields(@Nullable Object key, @Nullable Object result) {
+			try {
+				return !Objects.equals(key, this.ofBlank.get().declaredKey(result));
+			}
+			catch (RuntimeException ex) {
+				// it has read a field that is null
+				return true;
+			}
+		}
+
+	}
+
+}
