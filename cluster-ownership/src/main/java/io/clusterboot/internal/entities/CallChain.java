@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.Turn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,8 +82,9 @@ public record CallChain(List<EntityKey> entities, int depth) {
 	 * @param entity the entity that runs it
 	 * @param depth its depth
 	 * @param asynchronous see {@link EntityMethod#isAsynchronous}
+	 * @param turn tells whether it has ended
 	 */
-	public record Frame(List<EntityKey> callers, EntityKey entity, int depth, boolean asynchronous) {
+	public record Frame(List<EntityKey> callers, EntityKey entity, int depth, boolean asynchronous, Turn turn) {
 	}
 
 }

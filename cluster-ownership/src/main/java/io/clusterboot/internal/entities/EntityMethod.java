@@ -1,5 +1,6 @@
 package io.clusterboot.internal.entities;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
 import io.clusterboot.internal.messaging.Arguments;
@@ -17,6 +18,11 @@ public interface EntityMethod {
 	 * shard is lost
 	 */
 	@Nullable Object invoke(Object entity, @Nullable Object[] arguments) throws Exception;
+
+	/** Runs a call, or the activation that it causes, in the context of its caller. */
+	default @Nullable Object inContext(EntityCall call, Callable<@Nullable Object> work) throws Exception {
+		return work.call();
+	}
 
 	/** Encodes a result. A failure does not affect the instance. */
 	byte[] encode(Object result);

@@ -38,6 +38,7 @@ final class EntityWire {
 			.setTicket(ticket.number())
 			.setPreviousTicket(ticket.previous())
 			.setStartWithinMs((int) startWithinMs)
+			.putAllContext(call.context())
 			.setDepth(call.chain().depth());
 		for (byte[] argument : call.arguments().values()) {
 			request.addArguments((argument != null)
@@ -68,7 +69,7 @@ final class EntityWire {
 					.map((caller) -> new EntityKey(caller.getType(), caller.getId()))
 					.toList(), request.getDepth());
 		return new EntityCall(new EntityKey(request.getType(), request.getId()), request.getMethod(),
-				new Arguments(arguments), chain);
+				new Arguments(arguments), chain, request.getContextMap());
 	}
 
 	static EntityResponse toWire(Reply reply) {

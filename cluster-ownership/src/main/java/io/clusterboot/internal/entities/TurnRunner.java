@@ -73,7 +73,7 @@ final class TurnRunner {
 
 	private static Outcome runAlone(Turn turn, Runnable work) {
 		CallChain.setFrame(new CallChain.Frame(List.of(), new EntityKey(turn.mailbox().type(), turn.mailbox().id()),
-				turn.depth(), false));
+				turn.depth(), false, turn));
 		work.run();
 		return SOUND;
 	}
@@ -137,14 +137,15 @@ final class TurnRunner {
 
 	private static void enter(Turn turn, ReceivedCall call, boolean asynchronous) {
 		CallChain.setFrame(new CallChain.Frame(call.content().chain().entities(), call.content().entity(), turn.depth(),
-				asynchronous));
+				asynchronous, turn));
 	}
 
 	private @Nullable Object observe(ReceivedCall call, String name, Callable<@Nullable Object> work) throws Exception {
-		return (this.observer == null) ? work.call()
+		Callable<@Nullable Object> observed = () -> (this.observer == null) ? work.call()
 				: this.observer.handling(new IncomingMessage(call.content().arguments(),
 						MessageNames.of(Arguments.class), call.sender(), name, call.headers()),
 						(message) -> work.call());
+		return (call.target() != null) ? call.method().inContext(call.content(), observed) : observed.call();
 	}
 
 	private Ended reply(Turn turn, ReceivedCall call, @Nullable Object result, @Nullable Throwable failure) {

@@ -23,7 +23,7 @@ public final class Mailbox {
 
 	@Nullable Object instance;
 
-	@Nullable Turn turn;
+	volatile @Nullable Turn turn;
 
 	/** How the instance ends after the present turn; null if it stays. */
 	Turn.@Nullable Kind ending;

@@ -84,9 +84,14 @@ public final class Turn {
 		return this.startedAt;
 	}
 
+	/** Whether the turn has yet to end. Any thread may ask. */
+	public boolean isRunning() {
+		return equals(this.mailbox.turn);
+	}
+
 	/** Whether the thread that has started the turn still runs it. */
 	public boolean hasThread() {
-		return equals(this.mailbox.turn) && !this.pending;
+		return isRunning() && !this.pending;
 	}
 
 	/**

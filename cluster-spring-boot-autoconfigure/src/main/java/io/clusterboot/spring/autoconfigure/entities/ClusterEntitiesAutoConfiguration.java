@@ -105,7 +105,7 @@ public final class ClusterEntitiesAutoConfiguration {
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
 			EntitySettings settings = properties.settings();
 			MessageObserver observer = observers.getIfAvailable();
-			return new EntityNode(Set.copyOf(cluster.roles())::contains,
+			return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
 					(started) -> services.createEntities(settings, threads.executor(), observer));
 		}
 
@@ -124,7 +124,7 @@ public final class ClusterEntitiesAutoConfiguration {
 		EntityNode clusterLocalEntityNode(ConfigurableApplicationContext context, MessageThreads threads,
 				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observer, Watchdog watchdog) {
 			EntitySettings settings = properties.settings();
-			return new EntityNode((role) -> true, (started) -> {
+			return new EntityNode((role) -> true, properties.context(), (started) -> {
 				LocalEntityLifecycle.requireNoCluster(context);
 				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(), watchdog, started);
 			});

@@ -1,11 +1,13 @@
 package io.clusterboot.spring.autoconfigure.entities;
 
 import java.time.Duration;
+import java.util.Set;
 
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -22,11 +24,23 @@ import org.springframework.util.unit.DataSize;
  * same time. Nested calls count separately.
  * @param activationConcurrency Maximum number of activations of one type that run on this
  * member at the same time.
+ * @param context Keys of the Micrometer ThreadLocalAccessors whose values travel from a
+ * caller to an entity. Use 'security' for the identity of Spring Security.
  */
 @ConfigurationProperties("clusterboot.entities")
 public record ClusterEntityProperties(@DefaultValue("15s") Duration timeout, @DefaultValue("100000") int maxInstances,
 		@DefaultValue("1000") int mailboxSize, @DefaultValue("32MB") DataSize queueSize,
-		@DefaultValue("256") int concurrency, @DefaultValue("32") int activationConcurrency) {
+		@DefaultValue("256") int concurrency, @DefaultValue("32") int activationConcurrency,
+		@DefaultValue Set<String> context) {
+
+	@ConstructorBinding
+	public ClusterEntityProperties {
+	}
+
+	public ClusterEntityProperties(Duration timeout, int maxInstances, int mailboxSize, DataSize queueSize,
+			int concurrency, int activationConcurrency) {
+		this(timeout, maxInstances, mailboxSize, queueSize, concurrency, activationConcurrency, Set.of());
+	}
 
 	EntitySettings settings() {
 		return new EntitySettings(this.timeout, new MailboxLimits(this.maxInstances, this.mailboxSize,

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.entities.CallChain;
@@ -33,10 +34,11 @@ final class CalledMethod {
 	@Nullable Object invoke(EntityKey entity, @Nullable Object[] arguments) throws Throwable {
 		return switch (this.operation.style()) {
 			case BLOCKING -> await(entity, arguments);
-			case FUTURE -> start(entity, arguments);
-			case MONO -> ReactiveTurns.defer(() -> start(entity, arguments));
+			case FUTURE -> start(entity, arguments, this.node.context.capture());
+			case MONO -> ReactiveTurns.defer(this.node.context, (values) -> start(entity, arguments, values));
 			case SUSPEND ->
-				Coroutines.await(ReactiveTurns.defer(() -> start(entity, arguments)), this.service, arguments);
+				Coroutines.await(ReactiveTurns.defer(this.node.context, (values) -> start(entity, arguments, values)),
+						this.service, arguments);
 		};
 	}
 
@@ -47,7 +49,8 @@ final class CalledMethod {
 					false);
 		}
 		try {
-			Object answer = this.service.decodeAnswer(Answers.await(send(entity, arguments, true)));
+			Map<String, String> context = this.node.context.encode(this.node.context.capture());
+			Object answer = this.service.decodeAnswer(Answers.await(send(entity, arguments, context, true)));
 			return this.service.returnType().toReturnValue(() -> CompletableFuture.completedFuture(answer));
 		}
 		catch (HandlerFailedException | UndeliveredException ex) {
@@ -56,23 +59,30 @@ final class CalledMethod {
 	}
 
 	/** The callbacks belong to the current turn only if that lasts beyond its method. */
-	private CompletableFuture<@Nullable Object> start(EntityKey entity, @Nullable Object[] arguments) {
-		Frame frame = CallChain.frame();
+	private CompletableFuture<@Nullable Object> start(EntityKey entity, @Nullable Object[] arguments,
+			Map<String, Object> values) {
+		Frame current = CallChain.frame();
+		Frame frame = (current != null && current.asynchronous()) ? current : null;
+		Map<String, String> context = this.node.context.encode(values);
 		boolean holdsConnection = HeldConnections.onCurrentThread();
-		return MappedFuture.of(send(entity, arguments, false), this.service::decodeAnswer,
-				(failure) -> translate(failure, holdsConnection),
-				(frame != null && frame.asynchronous()) ? frame : null);
+		// outside that turn, other callers may share the future
+		return MappedFuture.of(send(entity, arguments, context, false), this.service::decodeAnswer,
+				(failure) -> translate(failure, holdsConnection), frame, (callbacks) -> this.node.context
+					.call((frame != null && frame.turn().isRunning()) ? context : Map.of(), callbacks));
 	}
 
 	private Throwable translate(Throwable failure, boolean holdsConnection) {
-		return this.operation.exceptions().atCaller(holdsConnection ? HeldConnections.explain(failure) : failure);
+		Throwable known = this.operation.exceptions()
+			.atCaller(holdsConnection ? HeldConnections.explain(failure) : failure);
+		return (known instanceof HandlerFailedException remote && this.node.context.hasSecurity())
+				? CallerIdentity.atCaller(remote) : known;
 	}
 
 	private CompletableFuture<byte @Nullable []> send(EntityKey entity, @Nullable Object[] arguments,
-			boolean blocking) {
+			Map<String, String> context, boolean blocking) {
 		return this.node.runtime()
 			.call(new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
-					CallChain.current(blocking)));
+					CallChain.current(blocking), context));
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class EntityNode implements AutoCloseable {
 
 	private final long starter = Thread.currentThread().getId();
+
+	final CallerContext context;
 
 	private final Predicate<String> roles;
 
@@ -34,7 +37,9 @@ public final class EntityNode implements AutoCloseable {
 	 * @param roles whether it hosts the entities of a role
 	 * @param factory gets what says whether the node has started
 	 */
-	public EntityNode(Predicate<String> roles, Function<BooleanSupplier, EntityRuntime> factory) {
+	public EntityNode(Predicate<String> roles, Set<String> contextKeys,
+			Function<BooleanSupplier, EntityRuntime> factory) {
+		this.context = new CallerContext(contextKeys);
 		this.roles = roles;
 		this.factory = factory;
 	}
@@ -48,6 +53,7 @@ public final class EntityNode implements AutoCloseable {
 	}
 
 	public synchronized void start() {
+		this.context.check();
 		if (!this.started && !this.types.isEmpty()) {
 			runtime().host(this.types);
 		}

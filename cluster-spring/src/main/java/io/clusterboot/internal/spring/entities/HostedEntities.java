@@ -38,10 +38,11 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		this.runtime = node.runtime();
 		List<EntityType> types = new ArrayList<>();
 		for (EntityDefinition entity : guard.definitions()) {
-			EntityType type = read(entity, codecs, beans);
+			EntityType type = read(entity, node.context, codecs, beans);
 			String role = entity.role(beans);
 			beans.getBeanProvider(Singletons.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
 			if (role.isEmpty() || node.hasRole(role)) {
+				SecuredMethods.check(entity, node.context.hasSecurity(), beans);
 				this.hosted.add(entity);
 				types.add(type);
 			}
@@ -56,13 +57,14 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		node.hostAtStart(types);
 	}
 
-	private static EntityType read(EntityDefinition entity, Codecs codecs, ConfigurableListableBeanFactory beans) {
+	private static EntityType read(EntityDefinition entity, CallerContext context, Codecs codecs,
+			ConfigurableListableBeanFactory beans) {
 		Class<?> type = entity.annotation().value();
 		Map<String, EntityMethod> methods = new HashMap<>();
 		for (Operation operation : EntityInterface.operations(type, codecs)) {
 			operation.service().checkImplementation(entity.beanClass());
 			operation.exceptions().check();
-			methods.put(operation.name(), new HostedMethod(operation));
+			methods.put(operation.name(), new HostedMethod(operation, context));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
 		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity.beanClass(), beans));

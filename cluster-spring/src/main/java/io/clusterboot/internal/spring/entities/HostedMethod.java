@@ -1,14 +1,20 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
+import io.clusterboot.internal.entities.EntityCall;
 import io.clusterboot.internal.entities.EntityMethod;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
 import io.clusterboot.internal.spring.entities.EntityInterface.Style;
 import io.clusterboot.internal.spring.messaging.Coroutines;
 import io.clusterboot.internal.spring.messaging.Invocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -17,7 +23,12 @@ final class HostedMethod implements EntityMethod {
 
 	private final Operation operation;
 
-	HostedMethod(Operation operation) {
+	private final CallerContext context;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+
+	HostedMethod(Operation operation, CallerContext context) {
+		this.context = context;
 		this.operation = operation;
 		ReflectionUtils.makeAccessible(operation.method());
 	}
@@ -35,11 +46,11 @@ final class HostedMethod implements EntityMethod {
 		try {
 			Object answer = switch (this.operation.style()) {
 				case BLOCKING, FUTURE -> this.operation.service().returnType().toAnswer(method.invoke(arguments));
-				case MONO -> ReactiveTurns.subscribe(method.invoke(arguments));
-				case SUSPEND -> ReactiveTurns.subscribe(Coroutines.toMono(method, arguments));
+				case MONO -> ReactiveTurns.subscribe(this.context, method.invoke(arguments));
+				case SUSPEND -> ReactiveTurns.subscribe(this.context, Coroutines.toMono(method, arguments));
 			};
 			return (answer instanceof CompletionStage<?> stage) ? MappedFuture.of(stage.toCompletableFuture(),
-					(value) -> value, this.operation.exceptions()::atHost, null) : answer;
+					(value) -> value, this.operation.exceptions()::atHost, null, Callable::call) : answer;
 		}
 		catch (Exception ex) {
 			throw Invocation.rethrow(this.operation.exceptions().atHost(ex));
@@ -47,6 +58,17 @@ final class HostedMethod implements EntityMethod {
 		finally {
 			instance.leave();
 		}
+	}
+
+	@Override
+	public @Nullable Object inContext(EntityCall call, Callable<@Nullable Object> work) throws Exception {
+		if (!call.context().keySet().equals(this.context.keys())) {
+			this.log.log(Level.WARN, "context",
+					"Members list different context for entities: a caller of " + call.method() + " has "
+							+ Printable.of(call.context().keySet().toString()) + ", and this host has "
+							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY);
+		}
+		return this.context.call(call.context(), work);
 	}
 
 	@Override

@@ -1,0 +1,71 @@
+package io.clusterboot.internal.spring.entities;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import io.clusterboot.entities.EntityLifecycle;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.messaging.ServiceMethod;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
+
+/** Finds the methods of an entity that check an identity which they cannot have. */
+final class SecuredMethods {
+
+	/** Each annotation with the prefix of the bean that enforces it. */
+	private static final Map<String, String> ANNOTATIONS = Map.of(
+			"org.springframework.security.access.prepost.PreAuthorize", "preAuthorize",
+			"org.springframework.security.access.prepost.PostAuthorize", "postAuthorize",
+			"org.springframework.security.access.prepost.PreFilter", "preFilter",
+			"org.springframework.security.access.prepost.PostFilter", "postFilter",
+			"org.springframework.security.access.annotation.Secured", "secured",
+			"jakarta.annotation.security.RolesAllowed", "jsr250");
+
+	/** Only the start of an expression is certain to be evaluated. */
+	private static final Pattern NEEDS_IDENTITY = Pattern
+		.compile("\\s*(has(Any|All)?(Role|Authorit)|is(Fully)?Authenticated|authentication\\b|principal\\b)");
+
+	private SecuredMethods() {
+	}
+
+	static void check(EntityDefinition entity, boolean carried, ListableBeanFactory beans) {
+		String carry = "Add 'security' to " + CallerContext.PROPERTY + " on callers and hosts";
+		if (!carried) {
+			ServiceMethod.methods(entity.annotation().value()).forEach((method) -> check(entity, method, carry, beans));
+		}
+		for (Method method : EntityLifecycle.class.getMethods()) {
+			// a denied activation would also fail the waiting calls of other users
+			check(entity, method,
+					"Secure only the methods of its interface. They need 'security' in " + CallerContext.PROPERTY,
+					beans);
+		}
+	}
+
+	private static void check(EntityDefinition entity, Method declared, String action, ListableBeanFactory beans) {
+		Method method = ClassUtils.getMostSpecificMethod(declared, entity.beanClass());
+		MergedAnnotations own = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+		MergedAnnotations ofClass = MergedAnnotations.from(method.getDeclaringClass(), SearchStrategy.TYPE_HIERARCHY);
+		ANNOTATIONS.forEach((name, prefix) -> {
+			boolean overridden = own.isPresent(name)
+					|| (prefix.equals("jsr250") && own.isPresent("jakarta.annotation.security.PermitAll"));
+			MergedAnnotation<?> rule = (overridden ? own : ofClass).get(name);
+			if (rule.isPresent() && beans.containsBeanDefinition(prefix + "AuthorizationMethodInterceptor")) {
+				String problem = "has @" + rule.getType().getSimpleName() + " on " + method.getName()
+						+ "(), which cannot rely on the identity of a caller";
+				if (!(rule.getValue("value").orElseThrow() instanceof String expression)
+						|| NEEDS_IDENTITY.matcher(expression).lookingAt()) {
+					throw entity.invalid(problem, action);
+				}
+				if (!expression.matches("(permit|deny)All(\\(\\))?")) {
+					Loggers.ENTITIES.warn("An access check may fail: {}", entity.invalid(problem, action).getMessage());
+				}
+			}
+		});
+	}
+
+}
