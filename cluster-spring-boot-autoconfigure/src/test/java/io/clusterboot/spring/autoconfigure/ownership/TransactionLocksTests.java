@@ -1,0 +1,414 @@
+package io.clusterboot.spring.autoconfigure.ownership;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.clusterboot.internal.ownership.DefaultClusterLocks;
+import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.runtime.WatchdogSettings;
+import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
+import io.clusterboot.internal.spring.locks.TransactionLocks;
+import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.LockNotAcquiredException;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
+import org.springframework.util.function.ThrowingSupplier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+/** Tests for {@link TransactionLocks}, with a node and a database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+class TransactionLocksTests {
+
+	private static final Duration LONG = Duration.ofSeconds(15);
+
+	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
+		.generateUniqueName(true)
+		.build();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.database);
+
+	private final ConfigurableApplicationContext member = start("clusterboot.locks.deadlock-timeout=100ms");
+
+	private final DefaultClusterLocks locks = this.member.getBean(DefaultClusterLocks.class);
+
+	private final ClusterLockRegistry registry = new ClusterLockRegistry(this.locks);
+
+	@AfterEach
+	void noLockRemains() {
+		assertThat(this.locks.held()).isZero();
+		assertThat(List.of("a", "b", "shedlock:job")).allMatch((name) -> isFree(this.locks, name, LONG));
+	}
+
+	@AfterAll
+	void stop() {
+		this.member.close();
+		this.database.shutdown();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void keepsAClosedLockUntilTheCommitOrRollback(boolean rollback) {
+		inTransaction((status) -> {
+			assertThat(use("a")).isEqualTo(use("a"));
+			assertThat(isFree("a")).isFalse();
+			assertThat(this.locks.held()).isOne();
+			if (rollback) {
+				status.setRollbackOnly();
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "REQUIRED,false", "SUPPORTS,false", "NESTED,false", "REQUIRES_NEW,true", "NOT_SUPPORTED,true" })
+	void anInnerScopeReleasesOnlyItsOwnLocks(Propagation propagation, boolean free) {
+		inTransaction((outer) -> {
+			use("a");
+			inScope(propagation, (inner) -> List.of("a", "b").forEach(this::use));
+			assertThat(isFree("a")).isFalse();
+			assertThat(isFree("b")).isEqualTo(free);
+			use("a");
+		});
+	}
+
+	@Test
+	void aScopeWithoutATransactionKeepsNothing() {
+		inScope(Propagation.SUPPORTS, (status) -> {
+			use("a");
+			assertThat(isFree("a")).isTrue();
+		});
+	}
+
+	@Test
+	void keepsALockFromBeforeTheTransactionAndLeavesAnOpenOneAlone() throws InterruptedException {
+		ClusterLock early = this.locks.acquire("a", LONG);
+		List<ClusterLock> open = new ArrayList<>();
+		inTransaction((status) -> {
+			early.close();
+			assertThat(isFree("a")).isFalse();
+			open.add(this.locks.acquire("a", LONG));
+		});
+		assertThat(isFree("a")).isFalse();
+		open.forEach(ClusterLock::close);
+	}
+
+	@Test
+	void callbacksOfEachPhaseCanUseLocks() {
+		List<Boolean> free = new ArrayList<>();
+		inTransaction(
+				(status) -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+					@Override
+					public void beforeCommit(boolean readOnly) {
+						use("a");
+						free.add(isFree("a"));
+					}
+
+					@Override
+					public void afterCommit() {
+						use("b");
+						free.add(isFree("a"));
+					}
+
+					@Override
+					public void afterCompletion(int outcome) {
+						use("a");
+						inTransaction((joined) -> use("a"));
+						free.add(isFree("a"));
+					}
+				}));
+		assertThat(free).containsExactly(false, false, true);
+	}
+
+	@Test
+	void anotherThreadCanCompleteTheTransaction() {
+		List<TransactionSynchronization> handedOver = new ArrayList<>();
+		inTransaction((status) -> {
+			use("a");
+			handedOver.addAll(TransactionSynchronizationManager.getSynchronizations());
+			TransactionSynchronizationManager.clearSynchronization();
+			TransactionSynchronizationManager.initSynchronization();
+		});
+		assertThat(isFree("a")).isFalse();
+		CompletableFuture
+			.runAsync(() -> TransactionSynchronizationUtils.invokeAfterCompletion(handedOver,
+					TransactionSynchronization.STATUS_COMMITTED))
+			.join();
+	}
+
+	@Test
+	void keepsALockOfTheRegistryWhichCannotBeUnlockedTwice() {
+		inTransaction((status) -> {
+			useWithoutTimeout("a");
+			assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(this.registry.obtain("a")::unlock);
+			assertThat(isFree("a")).isFalse();
+		});
+	}
+
+	@Test
+	void keepsALockOfShedLockAndSkipsASecondRunOnlyForItsMinimumTime() {
+		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
+		inTransaction((status) -> {
+			for (int run = 0; run < 2; run++) {
+				provider.lock(new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO)).orElseThrow().unlock();
+				assertThat(isFree("shedlock:job")).isFalse();
+			}
+			LockConfiguration rare = new LockConfiguration(Instant.now(), "rare", LONG, LONG);
+			provider.lock(rare).orElseThrow().unlock();
+			assertThat(provider.lock(rare)).isEmpty();
+		});
+		assertThat(isFree("shedlock:rare")).isFalse();
+	}
+
+	@Test
+	void closeNowOptsOutForItsOwnAcquisitionOnly() {
+		inTransaction((status) -> {
+			use("b");
+			for (String name : List.of("a", "b")) {
+				try (ClusterLock lock = this.locks.acquire(name, LONG)) {
+					lock.closeNow();
+				}
+			}
+			assertThat(isFree("a")).isTrue();
+			assertThat(isFree("b")).isFalse();
+		});
+	}
+
+	@Test
+	void thePropertyOptsOut() {
+		try (ConfigurableApplicationContext other = start("clusterboot.locks.transaction-aware=false")) {
+			DefaultClusterLocks unaware = other.getBean(DefaultClusterLocks.class);
+			inTransaction((status) -> {
+				unaware.acquire("a", LONG).close();
+				assertThat(isFree(unaware, "a", Duration.ZERO)).isTrue();
+			});
+		}
+	}
+
+	@Test
+	void theLongestTimeEndsWhenTheLockIsClosed() {
+		inTransaction((status) -> {
+			try (ClusterLock lock = this.locks.acquire("a", LONG)) {
+				lock.setMaxHoldTime(LONG);
+			}
+			LockClaim kept = TransactionLocks.current().keySet().iterator().next();
+			assertThat(kept.work().longestTime(WatchdogSettings.DEFAULT)).isGreaterThan(Duration.ofDays(365));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLostLockRollsTheTransactionBack(boolean closedBefore) {
+		this.jdbc.execute("create table if not exists sale(id int)");
+		ConfigurableApplicationContext other = start("clusterboot.shutdown-timeout=10ms");
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(() -> inTransaction((status) -> {
+			try (ClusterLock lock = other.getBean(DefaultClusterLocks.class).acquire("a", LONG)) {
+				this.jdbc.update("insert into sale values (1)");
+				if (closedBefore) {
+					lock.close();
+				}
+				other.close();
+			}
+		})).withMessageContaining("Lock 'a' was lost before the commit");
+		assertThat(this.jdbc.queryForList("select id from sale")).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	void aShutdownWaitsForTheTransaction() {
+		ConfigurableApplicationContext other = start("clusterboot.shutdown-timeout=15s");
+		Thread shutdown = new Thread(other::close);
+		inTransaction((status) -> {
+			other.getBean(DefaultClusterLocks.class).acquire("a", LONG).close();
+			shutdown.start();
+			await().during(Duration.ofSeconds(1)).until(shutdown::isAlive);
+		});
+		await().until(() -> !shutdown.isAlive());
+	}
+
+	@Test
+	@Tag("slow")
+	void locksInOppositeOrdersEndWithAnError() {
+		CyclicBarrier both = new CyclicBarrier(2);
+		List<CompletableFuture<Throwable>> outcomes = Stream.of(List.of("a", "b"), List.of("b", "a"))
+			.map((names) -> onAnotherThread(() -> catchThrowable(() -> inTransaction((status) -> {
+				useWithoutTimeout(names.get(0));
+				both.await();
+				useWithoutTimeout(names.get(1));
+			}))))
+			.toList();
+		await().until(() -> outcomes.stream().allMatch(CompletableFuture::isDone));
+		assertThat(outcomes)
+			.anySatisfy((outcome) -> assertThat(outcome.join()).isInstanceOf(CannotAcquireLockException.class)
+				.hasMessageContainingAll("deadlock", "closeNow()"));
+	}
+
+	@Test
+	@Tag("slow")
+	void aLockAgainstARowLockEndsWithAnError() {
+		this.jdbc.execute("create table seat as select 0 as taken");
+		CyclicBarrier both = new CyclicBarrier(2);
+		CompletableFuture<Throwable> rowFirst = onAnotherThread(() -> catchThrowable(() -> inTransaction((status) -> {
+			this.jdbc.update("update seat set taken = taken + 10");
+			both.await();
+			useWithoutTimeout("a");
+		})));
+		inTransaction((status) -> {
+			this.jdbc.execute("set lock_timeout 15000");
+			use("a");
+			both.await();
+			this.jdbc.update("update seat set taken = taken + 1");
+		});
+		assertThat(rowFirst.join()).hasMessageContaining("deadlock");
+		assertThat(this.jdbc.queryForObject("select taken from seat", Integer.class)).isOne();
+	}
+
+	@Test
+	@Tag("slow")
+	void anAttemptKeepsItsOwnTimeoutAndWarnsAlsoInASuspendedTransaction(CapturedOutput output) {
+		try (ClusterLock held = this.locks.acquireAsync("b", LONG).join()) {
+			inTransaction((outer) -> {
+				use("a");
+				inScope(Propagation.NOT_SUPPORTED,
+						(inner) -> assertThat(this.locks.tryAcquire(held.name(), Duration.ofMillis(1500))).isNull());
+			});
+		}
+		assertThat(output).containsPattern("WARN.*Lock 'b' was not acquired.*may be a deadlock");
+	}
+
+	@Test
+	@Tag("slow")
+	void aWaiterGivesUpTheConnectionThatTheHolderNeeds() throws Exception {
+		try (HikariDataSource pool = new HikariDataSource(); ClusterLock held = this.locks.acquire("a", LONG)) {
+			pool.setDataSource(this.database);
+			pool.setMaximumPoolSize(1);
+			TransactionTemplate pooled = new TransactionTemplate(new JdbcTransactionManager(pool));
+			CyclicBarrier both = new CyclicBarrier(2);
+			CompletableFuture<Throwable> waiter = onAnotherThread(
+					() -> catchThrowable(() -> pooled.executeWithoutResult(ThrowingConsumer.of((status) -> {
+						both.await();
+						useWithoutTimeout(held.name());
+					}))));
+			both.await();
+			pool.getConnection().close();
+			assertThat(waiter.join()).hasMessageContaining("deadlock");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aBatchThatReachesTheLimitLearnsTheCause() {
+		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> inTransaction((status) -> {
+			for (int item = 0; item < 30_000; item++) {
+				use("item-" + item);
+			}
+		})).withMessageContainingAll("limit of locks", "A transaction keeps closed locks");
+	}
+
+	@Test
+	void anAsynchronousLockWarnsOnce(CapturedOutput output) {
+		inTransaction(
+				(status) -> List.of("a", "b").forEach((name) -> this.locks.acquireAsync(name, LONG).join().close()));
+		assertThat(output).containsOnlyOnce("An asynchronous lock is requested in a transaction");
+	}
+
+	/** Acquires and closes a lock, and returns its token. */
+	private long use(String name) {
+		try (ClusterLock lock = ThrowingSupplier.of(() -> this.locks.acquire(name, LONG)).get()) {
+			return lock.token();
+		}
+	}
+
+	@SuppressWarnings("LockNotBeforeTry") // nothing runs in between
+	private void useWithoutTimeout(String name) {
+		Lock lock = this.registry.obtain(name);
+		lock.lock();
+		lock.unlock();
+	}
+
+	private boolean isFree(String name) {
+		return isFree(this.locks, name, Duration.ZERO);
+	}
+
+	private static boolean isFree(DefaultClusterLocks locks, String name, Duration timeout) {
+		return onAnotherThread(() -> {
+			try (ClusterLock lock = locks.tryAcquire(name, timeout)) {
+				return lock != null;
+			}
+		}).join();
+	}
+
+	private static <T> CompletableFuture<T> onAnotherThread(ThrowingSupplier<T> work) {
+		return CompletableFuture.supplyAsync(work, (task) -> new Thread(task).start());
+	}
+
+	private void inTransaction(ThrowingConsumer<TransactionStatus> work) {
+		inScope(Propagation.REQUIRED, work);
+	}
+
+	private void inScope(Propagation propagation, ThrowingConsumer<TransactionStatus> work) {
+		TransactionTemplate template = new TransactionTemplate(new JdbcTransactionManager(this.database));
+		template.setPropagationBehavior(propagation.value());
+		template.executeWithoutResult(work);
+	}
+
+	private static ConfigurableApplicationContext start(String property) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.run("--clusterboot.port=0", "--" + property);
+		assertThat(isFree(context.getBean(DefaultClusterLocks.class), "a", LONG)).isTrue();
+		return context;
+	}
+
+	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
+			ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
+			ClusterLocksAutoConfiguration.class })
+	static class Application {
+
+	}
+
+}
