@@ -7,6 +7,6 @@ public interface TrackedEntity {
 	boolean wasRefused();
 
 	/** Returns false if its code may have run in a transaction that did not commit. */
-	boolean endTurn();
+	boolean isSound();
 
 }

@@ -63,7 +63,7 @@ final class TurnRunner {
 	}
 
 	private static Ended end(Turn turn) {
-		if (((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity && !entity.endTurn()) {
+		if (((EntityInstance) turn.instance()).entity() instanceof TrackedEntity entity && !entity.isSound()) {
 			Loggers.ENTITIES.debug("Entity discarded: {}, because of a rollback in {}",
 					Printable.of(turn.mailbox().toString()), turn);
 			return new Ended(new Reply.Failure("Rollback", "A transaction has rolled back"));

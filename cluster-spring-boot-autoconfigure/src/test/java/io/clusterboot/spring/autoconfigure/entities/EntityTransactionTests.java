@@ -13,6 +13,7 @@ import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
+import jakarta.annotation.PreDestroy;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,8 +85,7 @@ class EntityTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "callback", "thread", "operator",
-			"compensation" })
+	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "callback", "thread", "operator" })
 	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
@@ -116,18 +116,36 @@ class EntityTransactionTests {
 	}
 
 	@Test
-	void annotatedRetryRunsOnlyWithUnchangedFields() {
+	void annotatedRetryRunsWithNewlyLoadedFields(CapturedOutput output) {
 		Tally tally = this.entities.get(Tally.class, "retried");
-		assertThat(tally.addAtSecondAttempt(0)).isZero();
-		this.journal.lines.clear();
-		assertThatThrownBy(() -> tally.addAtSecondAttempt(1)).hasMessageContaining("Retry at the caller");
-		assertThat(this.journal.lines).containsExactly("attempt");
+		assertThat(tally.addAtSecondAttempt(5)).isEqualTo(5);
+		assertThat(tally.addAtSecondAttempt(1)).isOne();
+		assertThat(this.journal.lines).containsExactly("activate", "attempt", "activate", "attempt", "destroy",
+				"destroy", "activate", "attempt");
+		assertThat(output).doesNotContain("writes after its own rollback");
 	}
 
 	@Test
-	void loopDoesNotRepeatATransactionWithChangedFields() {
-		assertThatThrownBy(() -> this.basket.addAndRollBack("loop")).hasMessageContaining("Retry at the caller");
+	void reactiveRetryIsRefusedAfterARollback(CapturedOutput output) {
+		assertThatExceptionOfType(HandlerFailedException.class)
+			.isThrownBy(this.entities.get(Tally.class, "reactive").addLater(5)::block);
+		assertThat(output).contains("is not retried after a rollback");
+		assertThat(this.journal.lines).containsOnlyOnce("attempt");
+	}
+
+	@Test
+	void furtherTransactionAfterACaughtRollbackRunsWithAWarning(CapturedOutput output) {
+		this.basket.addAndRollBack("compensation");
+		assertThat(this.journal.lines).contains("noted");
+		assertThat(output).contains("An entity writes after its own rollback");
 		assertThat(this.basket.size()).isZero();
+	}
+
+	@Test
+	void activationMayCatchItsOwnRollback() {
+		Basket existing = this.entities.get(Basket.class, "exists");
+		existing.add(2);
+		assertThat(existing.size()).isEqualTo(2);
 	}
 
 	@Test
@@ -198,6 +216,9 @@ class EntityTransactionTests {
 		@Transactional(JDBC)
 		public void activate(EntityContext context) {
 			this.context = context;
+			if (context.id().equals("exists")) {
+				this.template.executeWithoutResult((status) -> status.rollbackToSavepoint(status.createSavepoint()));
+			}
 			if (context.id().equals("undone")) {
 				mark();
 			}
@@ -240,11 +261,7 @@ class EntityTransactionTests {
 					rollBack();
 					this.template.executeWithoutResult((status) -> this.journal.lines.add("noted"));
 				}
-				case "loop" -> {
-					for (; this.size < 5; this.size++) {
-						rollBack();
-					}
-				}
+
 				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
 				case "template of a bean" -> this.stock.tryOut();
@@ -288,15 +305,39 @@ class EntityTransactionTests {
 
 		int addAtSecondAttempt(int amount);
 
+		Mono<Integer> addLater(int amount);
+
 	}
 
 	@ClusterEntity(Tally.class)
-	static class RunningTally implements Tally {
+	static class RunningTally implements Tally, EntityLifecycle {
 
 		@Autowired
 		private Journal journal;
 
 		private int count;
+
+		private String id;
+
+		@Override
+		public void activate(EntityContext context) {
+			this.id = context.id();
+			this.journal.lines.add("activate");
+		}
+
+		@PreDestroy
+		void destroy() {
+			if (this.id.equals("retried")) {
+				this.journal.lines.add("destroy");
+			}
+		}
+
+		@Override
+		@Transactional("reactive")
+		@Retryable(delay = 1)
+		public Mono<Integer> addLater(int amount) {
+			return Mono.fromCallable(() -> addAtSecondAttempt(amount));
+		}
 
 		@Override
 		@Transactional(transactionManager = "reactive", rollbackFor = IOException.class)
@@ -311,7 +352,7 @@ class EntityTransactionTests {
 		public int addAtSecondAttempt(int amount) {
 			this.count += amount;
 			this.journal.lines.add("attempt");
-			if (this.journal.lines.size() == 1) {
+			if (this.journal.lines.size() == 2) {
 				throw new ConcurrencyFailureException("conflict");
 			}
 			return this.count;

@@ -1,8 +1,8 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
@@ -13,15 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.util.Assert;
-import org.springframework.util.ReflectionUtils;
 
 /** One instance of an entity, and the innermost advice of its proxy. */
 final class EntityBean implements EntityLifecycle, TrackedEntity, MethodInterceptor {
-
-	static final String RETRY_REFUSED = "A retry after a rollback is refused, as the fields of the entity may have "
-			+ "changed. Retry at the caller, or move the transaction and its retry to another bean";
 
 	private static final boolean REACTOR = EntityClass.isPresent("reactor.core.publisher.Mono");
 
@@ -36,16 +33,19 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	/** Lists the instance; null outside the test kit. */
 	private final @Nullable ActiveEntities active;
 
-	/** The fields at each place where this turn has entered a method or a transaction. */
-	private final Map<Object, List<@Nullable Object>> attempts = new HashMap<>(2);
+	/** The objects on which retries have run. They end with this instance. */
+	private final List<EntityBean> substitutes = new ArrayList<>();
+
+	/** Null until the activation has ended. */
+	private volatile @Nullable EntityContext context;
 
 	private boolean advised;
 
-	private boolean entered;
+	private volatile boolean entered;
 
-	private boolean rolledBack;
+	private volatile boolean rolledBack;
 
-	private long rollbacksBeforeTurn;
+	private volatile long rollbacksBeforeTurn;
 
 	EntityBean(Object exposed, Object target, EntityClass type, @Nullable ActiveEntities active) {
 		this.exposed = exposed;
@@ -64,18 +64,22 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			if (!proxy.isFrozen() && AopProxyUtils.getSingletonTarget(proxy) == this.target) {
 				proxy.addAdvice(this);
 				this.advised = true;
+				if (REACTOR && this.type.transactions != null) {
+					new ReactiveRollback(this).refuseRetries(proxy);
+				}
 			}
 		}
 		EntityTransactions transactions = this.type.transactions;
 		if (transactions != null) {
-			this.type.fields.forEach((field) -> transactions.onField(ReflectionUtils.getField(field, this.target)));
+			transactions.inspect(this.target);
 		}
 		if (lifecycle() instanceof EntityLifecycle lifecycle) {
 			run(() -> lifecycle.activate(context));
 		}
-		Assert.state(!this.rolledBack, "A transaction of activate has rolled back, which does not restore fields. "
-				+ "If you expect that rollback, move the transaction to another bean");
-		endTurn();
+		Assert.state(!(this.rolledBack && this.advised && this.exposed instanceof EntityLifecycle),
+				"The transaction around activate has rolled back, which does not restore fields");
+		this.rolledBack = false;
+		this.context = context;
 	}
 
 	@Override
@@ -94,7 +98,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	/** Starts a turn on the current thread. Only a call can be refused. */
-	synchronized void enter(boolean call) {
+	void enter(boolean call) {
 		this.entered = !(call && this.advised);
 		this.rollbacksBeforeTurn = this.type.unattributedRollbacks.get();
 		this.type.current.set(this);
@@ -106,37 +110,56 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		Assert.state(mayAttempt(invocation.getMethod()), RETRY_REFUSED);
-		if (this.type.transactions == null) {
+		this.entered = true;
+		EntityTransactions transactions = this.type.transactions;
+		if (transactions == null) {
 			return invocation.proceed();
 		}
-		this.type.transactions.join();
-		return REACTOR ? new ReactiveRollback(this).watch(invocation.proceed()) : invocation.proceed();
+		transactions.join();
+		Object result = isDirty() ? retry(invocation) : invocation.proceed();
+		if (this.context == null) {
+			// an activation may catch a rollback, as of an insert that finds its row
+			this.rolledBack = false;
+		}
+		return REACTOR ? new ReactiveRollback(this).watch(result) : result;
 	}
 
-	/** After a rollback, code may run again only with the fields that it had before. */
-	synchronized boolean mayAttempt(Object place) {
-		this.entered = true;
-		List<@Nullable Object> fields = this.type.snapshot(this.target);
-		Object before = this.rolledBack ? this.attempts.putIfAbsent(place, fields) : this.attempts.put(place, fields);
-		return !this.rolledBack || before == null || before.equals(fields);
+	/** An interceptor repeats a call after a rollback, so it gets newly loaded fields. */
+	private @Nullable Object retry(MethodInvocation invocation) throws Throwable {
+		Assert.state(!invocation.getMethod().getName().equals("runTimer"),
+				"A timer is not retried after a rollback, as its task would see the changed fields");
+		EntityBean substitute = this.type.create(null);
+		this.substitutes.add(substitute);
+		if (substitute.lifecycle() instanceof EntityLifecycle lifecycle) {
+			lifecycle.activate(Objects.requireNonNull(this.context));
+		}
+		return AopUtils.invokeJoinpointUsingReflection(substitute.target, invocation.getMethod(),
+				invocation.getArguments());
 	}
 
-	synchronized void onRollback() {
-		this.rolledBack |= this.entered;
+	/** Whether the fields may contain a change that has rolled back. */
+	private boolean isDirty() {
+		return this.rolledBack && this.context != null;
+	}
+
+	boolean continuesAfterRollback() {
+		return isDirty() && this.substitutes.isEmpty();
+	}
+
+	void onRollback() {
+		if (this.entered) {
+			this.rolledBack = true;
+		}
 	}
 
 	@Override
-	public synchronized boolean wasRefused() {
+	public boolean wasRefused() {
 		return !this.entered;
 	}
 
 	@Override
-	public synchronized boolean endTurn() {
-		boolean suspect = this.entered && this.type.unattributedRollbacks.get() != this.rollbacksBeforeTurn;
-		this.entered = false;
-		this.attempts.clear();
-		return !this.rolledBack && !suspect;
+	public boolean isSound() {
+		return !this.rolledBack && (!this.entered || this.type.unattributedRollbacks.get() == this.rollbacksBeforeTurn);
 	}
 
 	@Override
@@ -147,6 +170,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	void destroy(String beanName, ConfigurableBeanFactory beans) {
+		this.substitutes.forEach((substitute) -> substitute.destroy(beanName, beans));
 		beans.destroyBean(beanName, this.target);
 		if (this.active != null) {
 			this.active.onDestroyed(this.target);

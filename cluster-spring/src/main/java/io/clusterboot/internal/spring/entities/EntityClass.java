@@ -1,14 +1,9 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +16,6 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** What the instances of one class share to tell whether their fields are sound. */
@@ -34,8 +28,6 @@ final class EntityClass {
 	/** Counts those on other threads. Each may concern any running turn. */
 	final AtomicLong unattributedRollbacks = new AtomicLong();
 
-	final List<Field> fields = new ArrayList<>();
-
 	final @Nullable EntityTransactions transactions;
 
 	final SingletonSupplier<Boolean> wrapsTimers = SingletonSupplier.of(this::checkTimers);
@@ -44,17 +36,23 @@ final class EntityClass {
 
 	private final Map<Class<?>, Boolean> singletons = new ConcurrentHashMap<>();
 
-	private final Class<?> type;
+	final Class<?> type;
+
+	private final String beanName;
 
 	private final ConfigurableListableBeanFactory beans;
 
-	EntityClass(Class<?> type, ConfigurableListableBeanFactory beans) {
-		this.type = type;
+	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans) {
+		this.type = definition.beanClass();
+		this.beanName = definition.beanName();
 		this.beans = beans;
-		ReflectionUtils.doWithFields(type, this.fields::add,
-				(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+
 		this.transactions = isPresent("org.springframework.transaction.TransactionManager")
 				? new EntityTransactions(this, beans) : null;
+	}
+
+	EntityBean create(@Nullable ActiveEntities active) {
+		return EntityGuard.create(this.beanName, this.beans, this, active);
 	}
 
 	static boolean isPresent(String name) {
@@ -91,19 +89,6 @@ final class EntityClass {
 	boolean isSingleton(Class<?> other) {
 		return !other.getName().startsWith("java.") && this.singletons.computeIfAbsent(other,
 				(key) -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, key, false, false).length > 0);
-	}
-
-	/** Returns what equals a later snapshot only if no state can have changed. */
-	List<@Nullable Object> snapshot(Object target) {
-		List<@Nullable Object> values = new ArrayList<>();
-		for (Field field : this.fields) {
-			Object value = ReflectionUtils.getField(field, target);
-			boolean simple = value != null && ClassUtils.isSimpleValueType(value.getClass());
-			boolean stateless = value == null || value instanceof EntityContext || isSingleton(value.getClass());
-			// some simple values are mutable, such as an AtomicLong
-			values.add(simple ? String.valueOf(value) : stateless ? value : new Object());
-		}
-		return values;
 	}
 
 }

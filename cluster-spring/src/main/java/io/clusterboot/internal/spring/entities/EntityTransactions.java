@@ -1,11 +1,14 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Field;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -20,7 +23,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
 
 /** Finds the rollbacks that concern a class of entities. It needs spring-tx. */
 final class EntityTransactions implements TransactionExecutionListener, TransactionSynchronization {
@@ -29,6 +32,8 @@ final class EntityTransactions implements TransactionExecutionListener, Transact
 
 	private final EntityClass entity;
 
+	private final AtomicBoolean warned = new AtomicBoolean();
+
 	private volatile boolean hasOperator;
 
 	EntityTransactions(EntityClass entity, BeanFactory beans) {
@@ -36,8 +41,13 @@ final class EntityTransactions implements TransactionExecutionListener, Transact
 		beans.getBeanProvider(TransactionManager.class).forEach(this::listenTo);
 	}
 
-	/** Notes the value of a field, whose manager may be no bean. */
-	void onField(@Nullable Object value) {
+	/** Reads the fields of an instance, whose managers may be no beans. */
+	void inspect(Object target) {
+		ReflectionUtils.doWithFields(this.entity.type, (field) -> onField(ReflectionUtils.getField(field, target)),
+				Field::trySetAccessible);
+	}
+
+	private void onField(@Nullable Object value) {
 		listenTo((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
 		if (value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager) {
 			this.hasOperator = true;
@@ -57,19 +67,17 @@ final class EntityTransactions implements TransactionExecutionListener, Transact
 	}
 
 	@Override
-	public void beforeBegin(TransactionExecution transaction) {
-		EntityBean instance = this.entity.current.get();
-		if (instance != null && !instance.wasRefused()) {
-			STACK.walk((frames) -> frames.filter(this::isOwn).findFirst())
-				.ifPresent((frame) -> Assert.state(instance.mayAttempt(frame.toString()) || isInAnotherBean(),
-						EntityBean.RETRY_REFUSED));
-		}
-	}
-
-	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-		if (this.entity.current.get() != null) {
-			join();
+		EntityBean instance = this.entity.current.get();
+		if (instance == null) {
+			return;
+		}
+		join();
+		if (instance.continuesAfterRollback() && !transaction.isReadOnly() && isInOwnCode()
+				&& !this.warned.getAndSet(true)) {
+			Loggers.ENTITIES.warn(
+					"An entity writes after its own rollback: {} begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit",
+					this.entity.type.getName());
 		}
 	}
 
@@ -112,7 +120,7 @@ final class EntityTransactions implements TransactionExecutionListener, Transact
 
 	private void onRollback() {
 		EntityBean instance = this.entity.current.get();
-		boolean inside = STACK.walk((frames) -> frames.anyMatch(this::isOwn));
+		boolean inside = isInOwnCode();
 		if (inside && isInAnotherBean()) {
 			return;
 		}
@@ -122,6 +130,10 @@ final class EntityTransactions implements TransactionExecutionListener, Transact
 		else if (inside) {
 			this.entity.unattributedRollbacks.incrementAndGet();
 		}
+	}
+
+	private boolean isInOwnCode() {
+		return STACK.walk((frames) -> frames.anyMatch(this::isOwn));
 	}
 
 	private boolean isOwn(StackFrame frame) {

@@ -67,9 +67,9 @@ public final class HostedEntities implements SmartInitializingSingleton {
 			methods.put(operation.name(), new HostedMethod(operation, context));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
-		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity.beanClass(), beans));
+		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity, beans));
 		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
-				() -> EntityGuard.create(entity.beanName(), beans, shared.obtain(), active),
+				() -> shared.obtain().create(active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
 				entity.deadlines(beans));
 	}
