@@ -177,8 +177,14 @@ final class EntityCaller {
 			}
 			else {
 				this.ticket = EntityCaller.this.order.onSending(this.place, this.host);
-				EntityCaller.this.network.send(this.host, this.call, this.ticket,
-						(this.observation != null) ? this.observation.headers() : Map.of(), left, this);
+				try {
+					EntityCaller.this.network.send(this.host, this.call, this.ticket,
+							(this.observation != null) ? this.observation.headers() : Map.of(), left, this);
+				}
+				catch (RuntimeException ex) {
+					// later calls would wait for this one indefinitely
+					fail(ex);
+				}
 				return EntityCaller.this.order.onSent(this.place);
 			}
 			return null;

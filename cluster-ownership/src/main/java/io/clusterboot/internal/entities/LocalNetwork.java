@@ -66,14 +66,14 @@ final class LocalNetwork implements EntityNetwork {
 			return;
 		}
 		CompletableFuture<Reply> reply = new CompletableFuture<>();
-		reply
-			.completeOnTimeout(new Reply.Undelivered(Reason.TIMEOUT, call.entity() + " did not answer in time", true),
-					timeoutMs, TimeUnit.MILLISECONDS)
-			.thenAcceptAsync(onReply, this.executor);
 		// the wire copies the arrays, which the caller and the entity must not share
 		host.onCall(SELF, EntityWire.fromWire(EntityWire.toWire(call, ticket, timeoutMs)), ticket, headers,
 				EntityNetwork.startWithin(timeoutMs),
 				(answer) -> reply.complete(EntityWire.fromWire(EntityWire.toWire(answer))));
+		reply
+			.completeOnTimeout(new Reply.Undelivered(Reason.TIMEOUT, call.entity() + " did not answer in time", true),
+					timeoutMs, TimeUnit.MILLISECONDS)
+			.thenAcceptAsync(onReply, this.executor);
 	}
 
 	@Override

@@ -93,6 +93,15 @@ class EntityCallOrderTests {
 		assertThat(caller.entities).extracting("caller.order.last").hasToString("{}");
 	}
 
+	@Test
+	void aCallThatCannotBeSentHoldsNoLaterOneBack() {
+		Node host = this.nodes.startHost();
+		assertThat(host.entities
+			.call(new EntityCall(new EntityKey(EntityNodes.TYPE, "a"), null, new Arguments(List.of()), CallChain.NONE)))
+			.isCompletedExceptionally();
+		assertInOrder(send(host, 0, 2));
+	}
+
 	private List<CompletableFuture<String>> send(Node caller, int from, int to) {
 		return IntStream.range(from, to).mapToObj((i) -> caller.send("a", (probe) -> this.started.add(i))).toList();
 	}
