@@ -74,8 +74,14 @@ final class SimulatedCall {
 		}
 		NodeId self = this.caller.node.id();
 		long left = this.begun + TIMEOUT_MS - simulation.cluster.now();
-		simulation.send(this.caller.node, host, (target) -> target.onCall(this, ticket, left,
-				(reply) -> simulation.send(target.node, self, (back) -> onReply(ticket, reply))));
+		if (simulation.unreliable && simulation.random.nextInt(50) == 0) {
+			// a connection fails, and the next one carries the later calls
+			this.caller.after(2, () -> onReply(ticket, new Reply.Redirect(null)));
+		}
+		else {
+			simulation.send(this.caller.node, host, (target) -> target.onCall(this, ticket, left,
+					(reply) -> simulation.send(target.node, self, (back) -> onReply(ticket, reply))));
+		}
 		resume(this.caller.order.onSent(this.place));
 	}
 
