@@ -28,17 +28,17 @@ public final class ShutdownSequence {
 
 	private final Duration timeout;
 
-	private final Duration workTimeout;
+	private final Supplier<Duration> workTimeout;
 
 	/** Completes with the start of the stage WORK in ns, when that stage has ended. */
 	private volatile CompletableFuture<Long> work = CompletableFuture.completedFuture(System.nanoTime());
 
 	public ShutdownSequence(Cluster cluster, Duration timeout) {
-		this(cluster, timeout, timeout);
+		this(cluster, timeout, () -> timeout);
 	}
 
 	/** Creates a sequence with a time for each stage, and one for running work. */
-	public ShutdownSequence(Cluster cluster, Duration timeout, Duration workTimeout) {
+	public ShutdownSequence(Cluster cluster, Duration timeout, Supplier<Duration> workTimeout) {
 		this.workTimeout = workTimeout;
 		this.timeout = timeout;
 		add(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
@@ -61,7 +61,7 @@ public final class ShutdownSequence {
 	}
 
 	public Duration workTimeout() {
-		return this.workTimeout;
+		return this.workTimeout.get();
 	}
 
 	/** Adds a step whose failure is only logged. */
@@ -95,10 +95,10 @@ public final class ShutdownSequence {
 		long workBegan = this.work.join();
 		long now = System.nanoTime();
 		long limitMs = switch (stage) {
-			case WORK -> this.workTimeout.toMillis();
+			case WORK -> workTimeout().toMillis();
 			// the rest of the time for work, or enough for interrupted work to end
-			case LOCKS -> Math.max(this.workTimeout.minusNanos(now - workBegan).toMillis(),
-					Math.min(this.timeout.toMillis(), this.workTimeout.toMillis()));
+			case LOCKS -> Math.max(workTimeout().minusNanos(now - workBegan).toMillis(),
+					Math.min(this.timeout.toMillis(), workTimeout().toMillis()));
 			default -> this.timeout.toMillis();
 		};
 		CompletableFuture<Void> ended = runSteps(stage,

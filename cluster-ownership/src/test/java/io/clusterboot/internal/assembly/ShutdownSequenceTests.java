@@ -94,7 +94,7 @@ class ShutdownSequenceTests {
 	private ShutdownSequence sequence(Duration timeout, Duration workTimeout) {
 		Cluster cluster = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { Cluster.class }, (proxy, method, arguments) -> start(MEMBERSHIP));
-		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout, workTimeout);
+		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout, () -> workTimeout);
 		for (ShutdownStage stage : List.of(MESSAGES, LOCKS, WORK, TRAFFIC)) {
 			sequence.add(stage, () -> start(stage), this.failures::add);
 		}

@@ -1,12 +1,12 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.DeputyLeaseStore;
@@ -25,6 +25,7 @@ import io.clusterboot.internal.spring.address.IsolationWarnings;
 import io.clusterboot.internal.spring.address.LocalMachine;
 import io.clusterboot.internal.spring.address.OwnAddress;
 import io.clusterboot.internal.spring.address.SeedNameWatch;
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
@@ -38,8 +39,10 @@ import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -49,6 +52,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * Configuration of the {@link Cluster}. The node starts to listen before the web server
@@ -164,21 +169,34 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings, Environment environment) {
-		Binder binder = Binder.get(environment);
+	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings,
+			ConfigurableApplicationContext context) {
+		Binder binder = Binder.get(context.getEnvironment());
 		Duration timeout = settings.shutdownTimeout();
 		boolean set = binder.bind("clusterboot.shutdown-timeout", Duration.class).isBound()
 				|| !timeout.equals(ClusterSettings.builder().build().shutdownTimeout());
-		return new ShutdownSequence(cluster, timeout, set ? timeout : timeOfPlainTask(binder));
+		Duration configured = Stream.of("scheduling", "execution")
+			.map((pool) -> binder.bind("spring.task." + pool + ".shutdown.await-termination-period", Duration.class)
+				.orElseGet(() -> Duration.ZERO))
+			.reduce(binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+				.orElseGet(() -> Duration.ofSeconds(30)), BinaryOperator.maxBy(Duration::compareTo));
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		return new ShutdownSequence(cluster, timeout, () -> set ? timeout : timeOfPlainTask(configured, beans));
 	}
 
-	/** A pool awaits its period even without await-termination. A hand-over gets 1 s. */
-	private static Duration timeOfPlainTask(Binder binder) {
-		BiFunction<String, Integer, Duration> time = (name, defaultSeconds) -> binder.bind(name, Duration.class)
-			.orElseGet(() -> Duration.ofSeconds(defaultSeconds));
-		return Collections.max(List.of(time.apply("spring.lifecycle.timeout-per-shutdown-phase", 30),
-				time.apply("spring.task.scheduling.shutdown.await-termination-period", 0),
-				time.apply("spring.task.execution.shutdown.await-termination-period", 0), Duration.ofSeconds(1)));
+	/** The application may configure its executors in code. A hand-over gets 1 s. */
+	private static Duration timeOfPlainTask(Duration configured, ConfigurableListableBeanFactory beans) {
+		long millis = Math.max(configured.toMillis(), 1000);
+		for (String name : beans.getSingletonNames()) {
+			Object bean = beans.getSingleton(name);
+			SpringInternal wait = (bean instanceof ExecutorConfigurationSupport) ? SpringInternal.POOL_TERMINATION
+					: (bean instanceof SimpleAsyncTaskExecutor) ? SpringInternal.THREAD_TERMINATION : null;
+			if (bean != null && wait != null && wait.isPresentOrWarn() && wait
+				.get(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean)) instanceof Long time) {
+				millis = Math.max(millis, time);
+			}
+		}
+		return Duration.ofMillis(millis);
 	}
 
 	@Bean

@@ -76,7 +76,7 @@ public final class ClusterOwnershipAutoConfiguration {
 	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterRuntime cluster,
 			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end,
 			ShutdownSequence shutdown) {
-		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end, shutdown.workTimeout());
+		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end, shutdown::workTimeout);
 	}
 
 	@Bean

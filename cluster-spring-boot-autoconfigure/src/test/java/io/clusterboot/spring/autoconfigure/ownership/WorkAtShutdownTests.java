@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -19,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,6 +39,19 @@ class WorkAtShutdownTests {
 		GuardedApplication.runner()
 			.withPropertyValues(property)
 			.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(seconds));
+	}
+
+	@Test
+	void followsASchedulerThatIsConfiguredInCode() {
+		ThreadPoolTaskScheduler pool = new ThreadPoolTaskScheduler();
+		pool.setAwaitTerminationSeconds(90);
+		SimpleAsyncTaskScheduler threads = new SimpleAsyncTaskScheduler();
+		threads.setTaskTerminationTimeout(90_000);
+		for (TaskScheduler scheduler : List.of(pool, threads)) {
+			GuardedApplication.runner()
+				.withBean("reports", TaskScheduler.class, () -> scheduler)
+				.run((context) -> assertThat(context.getBean(ShutdownSequence.class).workTimeout()).hasSeconds(90));
+		}
 	}
 
 	@Test

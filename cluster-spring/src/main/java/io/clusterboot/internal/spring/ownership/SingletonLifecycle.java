@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultOwnership;
@@ -31,7 +32,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	private final ContextEnd end;
 
-	private final Duration timeout;
+	private final Supplier<Duration> timeout;
 
 	private final RoleWatch roles;
 
@@ -42,7 +43,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	private volatile boolean awaited;
 
 	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
-			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end, Duration timeout) {
+			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end, Supplier<Duration> timeout) {
 		this.singletons = singletons;
 		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs);
 		this.cluster = cluster;
@@ -116,7 +117,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		}
 		return this.singletons.stop()
 			.copy()
-			.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
+			.orTimeout(this.timeout.get().toMillis(), TimeUnit.MILLISECONDS)
 			.exceptionally((timedOut) -> {
 				this.node.claims().interrupt();
 				return null;

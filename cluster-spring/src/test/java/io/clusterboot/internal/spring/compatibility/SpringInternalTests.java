@@ -35,7 +35,9 @@ class SpringInternalTests {
 				"org.springframework.context.event.SimpleApplicationEventMulticaster.invokeListener()",
 				"org.springframework.context.support.DefaultLifecycleProcessor.getLifecycleBeans()",
 				"org.springframework.integration.channel.AbstractExecutorChannel.executor",
-				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain");
+				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain",
+				"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport.awaitTerminationMillis",
+				"org.springframework.core.task.SimpleAsyncTaskExecutor.taskTerminationTimeout");
 	}
 
 	@ParameterizedTest
