@@ -90,6 +90,27 @@ class EntityAnnotationTests {
 	}
 
 	@Test
+	void idsThatOccurInAKeyByChanceShareNoEntry() {
+		assertThat(book("12").reader("2026-12-24")).isNotEqualTo(book("24").reader("2026-12-24"));
+		assertThat(book("4").reader("today")).isNotEqualTo(book("5").reader("today"))
+			.isEqualTo(book("4").reader("today"));
+	}
+
+	@Test
+	void keyWithTheIdFromAnArgumentMissesNoEviction() {
+		String reader = book("9").reader("9");
+		this.caches.getCache("readers").evict("a4b5/9");
+		assertThat(book("9").reader("9")).isNotEqualTo(reader);
+	}
+
+	@Test
+	void keyWithTheIdFromAFieldStays() {
+		String sales = book("9").sales(9);
+		assertThat(book("9").sales(9)).isEqualTo(sales);
+		assertThat(this.caches.getCache("sales").get("9/9", String.class)).isEqualTo(sales);
+	}
+
+	@Test
 	void putIntoTheCacheOfOtherBeansKeepsItsKey() {
 		assertThat(book("1").advertise("sale")).isEqualTo(this.caches.getCache("adverts").get("sale", String.class));
 	}
@@ -118,6 +139,10 @@ class EntityAnnotationTests {
 
 		String title();
 
+		String reader(String day);
+
+		String sales(int month);
+
 		String cover();
 
 		String picture(String name);
@@ -131,11 +156,28 @@ class EntityAnnotationTests {
 	@ClusterEntity(Book.class)
 	static class OpenBook implements Book, EntityLifecycle {
 
+		public String shelf = "a4b5";
+
+		public long id;
+
 		private EntityContext context;
 
 		@Override
 		public void activate(EntityContext context) {
 			this.context = context;
+			this.id = Long.parseLong(context.id());
+		}
+
+		@Override
+		@Cacheable(cacheNames = "readers", key = "target.shelf + '/' + #p0")
+		public String reader(String day) {
+			return UUID.randomUUID().toString();
+		}
+
+		@Override
+		@Cacheable(cacheNames = "sales", key = "target.id + '/' + #p0")
+		public String sales(int month) {
+			return UUID.randomUUID().toString();
 		}
 
 		@Override
