@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 /** One instance of an entity, and the innermost advice of its proxy. */
 final class EntityBean implements EntityLifecycle, TrackedEntity, MethodInterceptor {
@@ -39,8 +41,10 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	/** Null until the activation has ended. */
 	private volatile @Nullable EntityContext context;
 
+	/** Whether the proxy calls {@link #invoke}. */
 	private boolean advised;
 
+	/** Whether the current turn may have reached the code of the entity. */
 	private volatile boolean entered;
 
 	private volatile boolean rolledBack;
@@ -116,6 +120,9 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			return invocation.proceed();
 		}
 		transactions.join();
+		Method method = invocation.getMethod();
+		Assert.state(!this.rolledBack || !ClassUtils.hasMethod(EntityLifecycle.class, method),
+				() -> method.getName() + " is not retried after a rollback, as it would see the changed fields");
 		Object result = isDirty() ? retry(invocation) : invocation.proceed();
 		if (this.context == null) {
 			// an activation may catch a rollback, as of an insert that finds its row
@@ -126,8 +133,6 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	/** An interceptor repeats a call after a rollback, so it gets newly loaded fields. */
 	private @Nullable Object retry(MethodInvocation invocation) throws Throwable {
-		Assert.state(!invocation.getMethod().getName().equals("runTimer"),
-				"A timer is not retried after a rollback, as its task would see the changed fields");
 		EntityBean substitute = this.type.create(null);
 		this.substitutes.add(substitute);
 		if (substitute.lifecycle() instanceof EntityLifecycle lifecycle) {

@@ -25,7 +25,7 @@ final class EntityClass {
 	@SuppressWarnings("ThreadLocalUsage") // each class has its own listener
 	final ThreadLocal<@Nullable EntityBean> current = new ThreadLocal<>();
 
-	/** Counts those on other threads. Each may concern any running turn. */
+	/** Counts the rollbacks on other threads. Each may concern any running turn. */
 	final AtomicLong unattributedRollbacks = new AtomicLong();
 
 	final @Nullable EntityTransactions transactions;
