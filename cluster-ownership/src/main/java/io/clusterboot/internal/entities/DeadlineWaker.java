@@ -126,18 +126,16 @@ final class DeadlineWaker {
 		}
 	}
 
-	/**
-	 * An instance without a timer does not know its deadline, so the next one reads it.
-	 */
+	/** Without a near timer, an instance is replaced by one that reads the deadline. */
 	private void onWoken(EntityKey entity, EntityInstance instance) {
-		if (instance.hasTimers()) {
+		if (instance.hasTimerWithin(3 * this.intervalMs)) {
 			this.withoutTimer.remove(entity.id());
 			return;
 		}
 		instance.passivateAfterCall();
 		if (!this.withoutTimer.add(entity.id())) {
 			this.log.log(Level.WARN, "timer", "Deadline has no timer: " + entity
-					+ " is named as due, but its activation sets none. Call EntityContext.schedule in activate, also for a time that has passed");
+					+ " is named as due, but its activation sets none for that time. Call EntityContext.schedule in activate, also for a time that has passed");
 		}
 	}
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.entities.EntityContext;
@@ -34,7 +34,7 @@ final class EntityInstance implements EntityContext {
 	private @Nullable Object entity;
 
 	/** Null until the first timer. The lock of the workers guards it. */
-	private @Nullable Map<Timer, Future<?>> timers;
+	private @Nullable Map<Timer, ScheduledFuture<?>> timers;
 
 	private boolean destroyed;
 
@@ -96,8 +96,9 @@ final class EntityInstance implements EntityContext {
 							: "Store a deadline that must fire, and set 'deadlines' in @ClusterEntity. Cancel other timers in passivate")));
 	}
 
-	boolean hasTimers() {
-		return this.workers.call((now) -> this.timers != null && !this.timers.isEmpty());
+	boolean hasTimerWithin(long millis) {
+		return this.workers.call((now) -> this.timers != null
+				&& this.timers.values().stream().anyMatch((alarm) -> alarm.getDelay(TimeUnit.MILLISECONDS) <= millis));
 	}
 
 	@Override
@@ -147,7 +148,7 @@ final class EntityInstance implements EntityContext {
 	/** Returns false if the timer has run or was cancelled before. */
 	private boolean remove(Timer timer) {
 		return this.workers.call((now) -> {
-			Future<?> alarm = (this.timers != null) ? this.timers.remove(timer) : null;
+			ScheduledFuture<?> alarm = (this.timers != null) ? this.timers.remove(timer) : null;
 			if (alarm != null) {
 				alarm.cancel(false);
 			}

@@ -80,6 +80,15 @@ class EntityDeadlineTests {
 	}
 
 	@Test
+	void firesIfAnotherProgramHasMovedItBeforeTheTimer() {
+		local().withPropertyValues("idle=1s").run((context) -> {
+			reservation(context, "a").holdFor(3_600_000);
+			this.table.ends.put("a", Instant.now());
+			awaitExpired("a");
+		});
+	}
+
+	@Test
 	void backlogFitsThroughSmallLimits() {
 		IntStream.range(0, Integer.getInteger("deadlines.backlog", 1000))
 			.forEach((id) -> this.table.ends.put("id-" + id, Instant.EPOCH));
@@ -141,7 +150,8 @@ class EntityDeadlineTests {
 			reservation(context, "a").holdFor(60_000);
 			await().until(() -> statistics(context).entities() == 0);
 			assertThat(statistics(context).timersDropped()).isOne();
-			assertThat(output).containsPattern("WARN.*Timers dropped: the instance of Reservation 'a'");
+			await().untilAsserted(
+					() -> assertThat(output).containsPattern("WARN.*Timers dropped: the instance of Reservation 'a'"));
 		});
 	}
 
