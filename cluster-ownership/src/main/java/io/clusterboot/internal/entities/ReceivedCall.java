@@ -27,6 +27,11 @@ record ReceivedCall(NodeId sender, EntityCall content, Ticket ticket, Map<String
 	}
 
 	@Override
+	public Map<String, String> context() {
+		return this.content.context();
+	}
+
+	@Override
 	public int depth() {
 		return this.content.chain().depth();
 	}

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.entities.protocol;
 
+import java.util.Map;
+
 /** A call or a timer in a mailbox. */
 public interface Call {
 
@@ -26,6 +28,11 @@ public interface Call {
 
 	default Ticket ticket() {
 		return Ticket.NONE;
+	}
+
+	/** Returns what travels with the call, such as its user. */
+	default Map<String, String> context() {
+		return Map.of();
 	}
 
 	/** The call will not run. Must return at once. */

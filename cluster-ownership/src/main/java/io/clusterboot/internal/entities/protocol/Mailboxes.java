@@ -361,7 +361,9 @@ public final class Mailboxes {
 		// after an interrupt, the calls get their chance at the next holder
 		if (!turn.isAborted()) {
 			type.backoff.onFailed(mailbox.id, now);
-			take(mailbox, (call) -> true).forEach((call) -> call.refuse(failure));
+			// the failure may be the denial of one user, so other callers try again
+			take(mailbox, (call) -> call.context().equals(turn.call().context()))
+				.forEach((call) -> call.refuse(failure));
 		}
 	}
 

@@ -44,6 +44,7 @@ import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.AuthenticationCredentialsNotFoundException;
 import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.authorization.AuthorizationDeniedException;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.config.annotation.method.configuration.EnableReactiveMethodSecurity;
 import org.springframework.security.core.Authentication;
@@ -164,6 +165,19 @@ class EntityContextPropagationTests {
 			desk(context).prefetch().join();
 			logIn("bob");
 			assertThat(desk(context).usePrefetched().join()).isEqualTo("null@null");
+		});
+	}
+
+	@Test
+	void activationThatIsDeniedToOneUserFailsNoOther() {
+		local(Office.class).withPropertyValues(KEYS).run((context) -> {
+			logIn("guest");
+			CompletableFuture<String> denied = desk(context).viaMono(0).toFuture();
+			logIn("ann");
+			CompletableFuture<String> allowed = desk(context).viaMono(0).toFuture();
+			context.getBean(Journal.class).lines.add("callback");
+			assertThatException().isThrownBy(denied::join).withCauseInstanceOf(AccessDeniedException.class);
+			assertThat(allowed.join()).isEqualTo("ann@ann-co");
 		});
 	}
 
@@ -291,6 +305,10 @@ class EntityContextPropagationTests {
 
 		@Override
 		public void activate(EntityContext context) {
+			if (who().startsWith("guest")) {
+				awaitCallback().join();
+				throw new AuthorizationDeniedException("No guests");
+			}
 			this.next = this.entities.get(Desk.class, context.id() + "+");
 			this.journal.lines.add(context.id() + " activated " + who());
 			context.schedule(Duration.ZERO, () -> this.journal.lines.add(context.id() + " timer " + who()));
