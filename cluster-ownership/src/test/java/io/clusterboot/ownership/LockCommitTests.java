@@ -1,5 +1,7 @@
 package io.clusterboot.ownership;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.FutureTask;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests the check of a lock before a commit. */
@@ -33,7 +36,13 @@ class LockCommitTests {
 			claim.confirm();
 			holder.cluster().leave().get();
 			TestNodes.await("the lease is in doubt", () -> !claim.isHeld() && !claim.isLost());
+			ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+			long cpuBefore = threads.getCurrentThreadCpuTime();
+			Thread.currentThread().interrupt();
 			assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(claim::confirm);
+			assertThat(Thread.interrupted()).isTrue();
+			assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - cpuBefore)).as("time on the processor")
+				.isLessThan(Duration.ofSeconds(1));
 			claim.close();
 		}
 	}

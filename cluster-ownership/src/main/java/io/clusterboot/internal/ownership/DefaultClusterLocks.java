@@ -3,6 +3,7 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	/** The locks that transactions keep, which their threads can acquire again. */
 	private final Map<Holder, LockClaim> kept = new ConcurrentHashMap<>();
 
-	private volatile Supplier<@Nullable Map<LockClaim, Runnable>> transaction = () -> null;
+	private volatile Supplier<@Nullable Set<LockClaim>> transactionLocks = () -> null;
 
 	private volatile long deadlockNanos;
 
@@ -61,15 +62,15 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		return this.start;
 	}
 
-	/** Sets how to find the releases that wait for the current transaction, if any. */
-	public void useTransactions(Supplier<@Nullable Map<LockClaim, Runnable>> transaction, Duration deadlockTimeout) {
+	/** Sets how to find the locks that the current transaction keeps, if there is one. */
+	public void useTransactions(Supplier<@Nullable Set<LockClaim>> transactionLocks, Duration deadlockTimeout) {
 		this.deadlockNanos = TimeUnit.NANOSECONDS.convert(deadlockTimeout);
-		this.transaction = transaction;
+		this.transactionLocks = transactionLocks;
 	}
 
 	/** A suspended transaction counts if it keeps locks. */
 	private boolean isInTransaction() {
-		return this.transaction.get() != null
+		return this.transactionLocks.get() != null
 				|| this.kept.keySet().stream().anyMatch((holder) -> holder.thread() == Thread.currentThread());
 	}
 
@@ -125,7 +126,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	@Override
 	public CompletableFuture<AsyncClusterLock> acquireAsync(String name, Duration timeout) {
-		if (this.transaction.get() != null && !this.warnedOfAsync.getAndSet(true)) {
+		if (this.transactionLocks.get() != null && !this.warnedOfAsync.getAndSet(true)) {
 			Loggers.OWNERSHIP.warn("An asynchronous lock is requested in a transaction, and can be free before the "
 					+ "commit: '{}'. Use acquire, or begin the transaction under the lock", Printable.of(name));
 		}
@@ -192,21 +193,18 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (claim != null && claim.isLost()) {
 			claim.release();
 		}
-		return (claim != null && claim.retain()) ? claim : null;
+		return (claim != null && claim.reopen()) ? claim : null;
 	}
 
 	/** Lets the current transaction, if any, keep a lock that is about to be closed. */
 	public void keepInTransaction(LockClaim claim) {
-		Map<LockClaim, Runnable> releases = this.transaction.get();
-		if (releases != null && !releases.containsKey(claim) && (claim.retain() || claim.isLost())) {
+		Set<LockClaim> locks = this.transactionLocks.get();
+		if (locks != null && claim.belongsToCurrentThread() && locks.add(claim)) {
 			Holder holder = new Holder(claim.name(), Thread.currentThread());
-			boolean outermost = !claim.isLost() && this.kept.put(holder, claim) != claim;
-			releases.put(claim, () -> {
-				if (outermost) {
-					this.kept.remove(holder, claim);
-				}
-				claim.close();
-			});
+			claim.onKeptByTransaction(() -> this.kept.remove(holder, claim));
+			if (!claim.isLost()) {
+				this.kept.put(holder, claim);
+			}
 		}
 	}
 

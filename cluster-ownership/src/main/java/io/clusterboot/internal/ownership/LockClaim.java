@@ -2,6 +2,7 @@ package io.clusterboot.internal.ownership;
 
 import java.util.ConcurrentModificationException;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -52,8 +53,12 @@ public final class LockClaim implements ClaimListener {
 
 	private volatile boolean released;
 
-	/** Counts the holder and the transactions that keep the lock. */
-	private int users = 1;
+	private boolean closed;
+
+	/** How many transactions keep the lock. All but one are suspended. */
+	private int transactions;
+
+	private @Nullable Runnable afterTransactions;
 
 	private boolean mayBeDeadlocked;
 
@@ -93,7 +98,8 @@ public final class LockClaim implements ClaimListener {
 			this.mayBeDeadlocked = held && this.timeout.forHolder() > 0 && inTransaction.getAsBoolean();
 			if (this.mayBeDeadlocked && this.timeout.forHolder() == Long.MAX_VALUE
 					&& waitedNanos() - heldSince >= deadlockNanos) {
-				throw LockRefusal.DEADLOCK.toException(this.name, waitedNanos(), "");
+				throw LockRefusal.DEADLOCK.toException(this.name, waitedNanos(),
+						" (clusterboot.locks.deadlock-timeout)");
 			}
 			LockSupport.parkNanos(this, Math.min(left, LockTimeout.ANSWER_NANOS));
 			heldSince = held ? heldSince : waitedNanos();
@@ -297,7 +303,7 @@ public final class LockClaim implements ClaimListener {
 
 	@Override
 	public synchronized boolean isWorking() {
-		return this.working || this.users > 1;
+		return this.working || this.transactions > 0;
 	}
 
 	/** Returns whether another process may have acquired the lock in the meantime. */
@@ -305,19 +311,44 @@ public final class LockClaim implements ClaimListener {
 		return this.lost;
 	}
 
-	/** Adds a user, if the current thread still works under the lock. */
-	synchronized boolean retain() {
-		boolean usable = this.thread == Thread.currentThread() && this.working && this.users > 0 && !this.released
-				&& !this.lost;
-		this.users += usable ? 1 : 0;
+	boolean belongsToCurrentThread() {
+		return this.thread == Thread.currentThread();
+	}
+
+	/** Undoes {@link #close}, if a transaction still keeps the lock. */
+	synchronized boolean reopen() {
+		boolean usable = this.closed && this.transactions > 0 && this.working && !this.released && !this.lost;
+		this.closed &= !usable;
 		return usable;
 	}
 
-	/** Removes a user. The last one releases the lock. */
+	synchronized void onKeptByTransaction(Runnable afterTransactions) {
+		this.transactions++;
+		this.afterTransactions = afterTransactions;
+	}
+
+	public void onTransactionEnded() {
+		synchronized (this) {
+			if (--this.transactions == 0) {
+				Objects.requireNonNull(this.afterTransactions).run();
+			}
+		}
+		releaseIfUnused();
+	}
+
+	/** Releases the lock as soon as no transaction keeps it. */
 	public void close() {
+		synchronized (this) {
+			this.closed = true;
+		}
+		releaseIfUnused();
+	}
+
+	private void releaseIfUnused() {
 		Runnable next;
 		synchronized (this) {
-			next = (--this.users > 0) ? this.runtime::finishUnlessWorking : this::release;
+			boolean unused = this.closed && (this.transactions == 0 || this.lost);
+			next = unused ? this::release : this.runtime::finishUnlessWorking;
 		}
 		next.run();
 	}
@@ -325,7 +356,8 @@ public final class LockClaim implements ClaimListener {
 	/** Waits while the lease is in doubt, and fails a commit if the lock is lost. */
 	public void confirm() {
 		while (!this.runtime.isValid() && !this.lost && !this.released) {
-			LockSupport.parkNanos(this, LockTimeout.FUTILE_NANOS);
+			// unlike parking, this also pauses a thread that is interrupted
+			new CompletableFuture<>().completeOnTimeout(this, LockTimeout.FUTILE_NANOS, TimeUnit.NANOSECONDS).join();
 		}
 		if (this.lost || this.released) {
 			throw new ConcurrentModificationException(

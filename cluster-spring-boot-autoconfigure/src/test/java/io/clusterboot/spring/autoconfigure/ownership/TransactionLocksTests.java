@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.internal.runtime.WatchdogSettings;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
 import io.clusterboot.internal.spring.locks.TransactionLocks;
@@ -23,6 +24,7 @@ import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -194,7 +196,10 @@ class TransactionLocksTests {
 		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
 		inTransaction((status) -> {
 			for (int run = 0; run < 2; run++) {
-				provider.lock(new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO)).orElseThrow().unlock();
+				LockConfiguration job = new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO);
+				SimpleLock lock = provider.lock(job).orElseThrow();
+				assertThat(provider.lock(job)).as("a second lock while the first is open").isEmpty();
+				lock.unlock();
 				assertThat(isFree("shedlock:job")).isFalse();
 			}
 			LockConfiguration rare = new LockConfiguration(Instant.now(), "rare", LONG, LONG);
@@ -202,6 +207,38 @@ class TransactionLocksTests {
 			assertThat(provider.lock(rare)).isEmpty();
 		});
 		assertThat(isFree("shedlock:rare")).isFalse();
+	}
+
+	@Test
+	void aFailedExtensionLeavesTheLockOfAnEarlierRunToTheTransaction() {
+		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
+		inTransaction((status) -> {
+			provider.lock(new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO)).orElseThrow().unlock();
+			LockConfiguration expired = new LockConfiguration(Instant.EPOCH, "job", LONG, Duration.ZERO);
+			assertThat(provider.lock(expired).orElseThrow().extend(LONG, Duration.ZERO)).isEmpty();
+			assertThat(isFree("shedlock:job")).isFalse();
+		});
+	}
+
+	@Test
+	void aTransactionCountsAsWorkAfterTheMinimumTimeOfItsLock() {
+		inTransaction((status) -> {
+			LockClaim claim = this.locks.tryClaim(LockName.ofKey("a"), LONG, Duration.ZERO);
+			this.locks.keepInTransaction(claim);
+			claim.keep();
+			claim.close();
+			assertThat(claim.isWorking()).isTrue();
+		});
+	}
+
+	@Test
+	void closeNowAfterCloseHasNoEffect() {
+		inTransaction((status) -> {
+			ClusterLock lock = this.locks.acquire("a", LONG);
+			lock.close();
+			lock.closeNow();
+			assertThat(isFree("a")).isFalse();
+		});
 	}
 
 	@Test
@@ -235,7 +272,7 @@ class TransactionLocksTests {
 			try (ClusterLock lock = this.locks.acquire("a", LONG)) {
 				lock.setMaxHoldTime(LONG);
 			}
-			LockClaim kept = TransactionLocks.current().keySet().iterator().next();
+			LockClaim kept = TransactionLocks.current().iterator().next();
 			assertThat(kept.work().longestTime(WatchdogSettings.DEFAULT)).isGreaterThan(Duration.ofDays(365));
 		});
 	}
@@ -284,7 +321,7 @@ class TransactionLocksTests {
 		await().until(() -> outcomes.stream().allMatch(CompletableFuture::isDone));
 		assertThat(outcomes)
 			.anySatisfy((outcome) -> assertThat(outcome.join()).isInstanceOf(CannotAcquireLockException.class)
-				.hasMessageContainingAll("deadlock", "closeNow()"));
+				.hasMessageContainingAll("may be a deadlock", "closeNow()", "clusterboot.locks.deadlock-timeout"));
 	}
 
 	@Test

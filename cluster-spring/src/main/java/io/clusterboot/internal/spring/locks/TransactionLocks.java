@@ -1,7 +1,7 @@
 package io.clusterboot.internal.spring.locks;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 
 import io.clusterboot.internal.ownership.LockClaim;
 import org.jspecify.annotations.Nullable;
@@ -12,22 +12,22 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** The locks that were closed in one transaction, and are released when it ends. */
 public final class TransactionLocks implements TransactionSynchronization {
 
-	private final Map<LockClaim, Runnable> releases = new HashMap<>();
+	private final Set<LockClaim> claims = new HashSet<>();
 
-	/** Returns the releases of the current transaction; null if there is none. */
-	public static @Nullable Map<LockClaim, Runnable> current() {
+	/** Returns the locks of the current transaction; null if there is none. */
+	public static @Nullable Set<LockClaim> current() {
 		if (!TransactionSynchronizationManager.isSynchronizationActive()
 				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
 			return null;
 		}
 		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
 			if (registered instanceof TransactionLocks locks) {
-				return locks.releases;
+				return locks.claims;
 			}
 		}
 		TransactionLocks locks = new TransactionLocks();
 		TransactionSynchronizationManager.registerSynchronization(locks);
-		return locks.releases;
+		return locks.claims;
 	}
 
 	/** Follows the invalidation of caches, and precedes transactional listeners. */
@@ -38,12 +38,12 @@ public final class TransactionLocks implements TransactionSynchronization {
 
 	@Override
 	public void beforeCommit(boolean readOnly) {
-		this.releases.keySet().forEach(LockClaim::confirm);
+		this.claims.forEach(LockClaim::confirm);
 	}
 
 	@Override
 	public void afterCompletion(int status) {
-		this.releases.values().forEach(Runnable::run);
+		this.claims.forEach(LockClaim::onTransactionEnded);
 	}
 
 }

@@ -127,7 +127,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 				return Optional.of(new ClusterSimpleLock(configuration, this.claim));
 			}
 			// the thread that ends expired locks may not have done so yet
-			this.claim.release();
+			this.claim.close();
 			return Optional.empty();
 		}
 
