@@ -58,21 +58,22 @@ public final class OwnershipServices implements AutoCloseable {
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
 		this.locks = new DefaultClusterLocks(this.runtime);
 		shutdown.add(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
-			warnNotEnded(shutdown.workTimeout());
+			warnNotEnded();
 			this.ownership.interrupt();
 		});
-		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(shutdown.workTimeout()));
+		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded());
+		shutdown.giveLocksTheTimeForWorkIf(this.runtime::hasOtherWorkingThread);
 		// after a leave command, the application continues without its cluster
 		this.runtime.whenLeaving(shutdown::handOver);
 		this.standby = new NodeStandby(cluster, messenger, this.ownership);
 		this.drain = new NodeDrain(cluster, messenger, shutdown);
 	}
 
-	private static void warnNotEnded(Duration timeout) {
+	private void warnNotEnded() {
 		Loggers.OWNERSHIP.warn(
 				"Singletons or locks of this member have not ended within {} ms "
 						+ "(clusterboot.shutdown-timeout). Other members wait for the end of this process",
-				timeout.toMillis());
+				this.shutdown.stageLimitMs());
 	}
 
 	public DefaultOwnership ownership() {

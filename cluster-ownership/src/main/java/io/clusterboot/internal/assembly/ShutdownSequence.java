@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,6 +33,10 @@ public final class ShutdownSequence {
 
 	/** Completes with the start of the stage WORK in ns, when that stage has ended. */
 	private volatile CompletableFuture<Long> work = CompletableFuture.completedFuture(System.nanoTime());
+
+	private volatile BooleanSupplier threadsHoldLocks = () -> true;
+
+	private volatile long stageLimitMs;
 
 	public ShutdownSequence(Cluster cluster, Duration timeout) {
 		this(cluster, timeout, () -> timeout);
@@ -62,6 +67,16 @@ public final class ShutdownSequence {
 
 	public Duration workTimeout() {
 		return this.workTimeout.get();
+	}
+
+	/** Returns the time of the stage that has begun last. */
+	long stageLimitMs() {
+		return this.stageLimitMs;
+	}
+
+	/** Other locks may stay open until beans are destroyed, which must not be late. */
+	void giveLocksTheTimeForWorkIf(BooleanSupplier threadsHoldLocks) {
+		this.threadsHoldLocks = threadsHoldLocks;
 	}
 
 	/** Adds a step whose failure is only logged. */
@@ -97,10 +112,12 @@ public final class ShutdownSequence {
 		long limitMs = switch (stage) {
 			case WORK -> workTimeout().toMillis();
 			// the rest of the time for work, or enough for interrupted work to end
-			case LOCKS -> Math.max(workTimeout().minusNanos(now - workBegan).toMillis(),
+			case LOCKS -> Math.max(
+					this.threadsHoldLocks.getAsBoolean() ? workTimeout().minusNanos(now - workBegan).toMillis() : 0,
 					Math.min(this.timeout.toMillis(), workTimeout().toMillis()));
 			default -> this.timeout.toMillis();
 		};
+		this.stageLimitMs = limitMs;
 		CompletableFuture<Void> ended = runSteps(stage,
 				(step) -> step.start().orTimeout(limitMs, TimeUnit.MILLISECONDS).exceptionally((failure) -> {
 					step.onFailure()

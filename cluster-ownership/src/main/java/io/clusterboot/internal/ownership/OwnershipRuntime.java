@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
@@ -32,6 +33,7 @@ import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.LeaseClock;
 import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
@@ -107,8 +109,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
 		this.alarm = new Alarm(cluster::now, this::tick, Watchdog.of(cluster));
-		Watchdog.of(cluster)
-			.watchWork(() -> this.listeners.values().stream().map(ClaimListener::work).filter(Objects::nonNull));
+		Watchdog.of(cluster).watchWork(this::work);
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
@@ -231,6 +232,16 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.finishing = true;
 		finishUnlessWorking();
 		return this.released;
+	}
+
+	private Stream<WatchedWork> work() {
+		return this.listeners.values().stream().map(ClaimListener::work).filter(Objects::nonNull);
+	}
+
+	/** Returns whether a live thread other than the current one works under a key. */
+	public boolean hasOtherWorkingThread() {
+		return work().map(WatchedWork::thread)
+			.anyMatch((thread) -> thread != null && thread.isAlive() && thread != Thread.currentThread());
 	}
 
 	void finishUnlessWorking() {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Cluster;
@@ -85,6 +86,25 @@ class WorkAtShutdownTests {
 				assertThat(closed).succeedsWithin(Duration.ofSeconds(20));
 				assertThat(work.endedWithKey).isCompletedWithValue(true);
 			});
+	}
+
+	@Tag("slow")
+	@Test
+	void locksForTheLifetimeOfTheApplicationDoNotGetTheTimeForWork() {
+		GuardedApplication.runner().run((context) -> {
+			ClusterLocks locks = context.getBean(ClusterLocks.class);
+			Duration timeout = Duration.ofSeconds(20);
+			FutureTask<ClusterLock> runner = new FutureTask<>(() -> locks.acquire("of an ended thread", timeout));
+			Thread main = new Thread(runner);
+			main.start();
+			main.join();
+			List<ClusterLock> open = List.of(runner.get(), locks.acquireAsync("of no thread", timeout).join(),
+					locks.acquire("of the closing thread", timeout));
+			assertThat(open).allMatch(ClusterLock::isHeld);
+			long begun = System.nanoTime();
+			context.close();
+			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(25));
+		});
 	}
 
 	static class Work {
