@@ -34,6 +34,9 @@ class EntityAheadOfTimeTests {
 			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(EntityCallTests.Room.class, "walk"))
 			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(EntityCallTests.Guest.class, "name"))
 			.matches(RuntimeHintsPredicates.reflection().onType(EntityCallTests.FullException.class));
+		assertThat(RuntimeHintsPredicates.reflection()
+			.onFieldAccess(bean.getDeclaredFields()[0])
+			.test(generation.getRuntimeHints())).isEqualTo(bean != Caller.class);
 	}
 
 	@Test

@@ -52,8 +52,13 @@ final class EntityAotProcessor implements BeanRegistrationAotProcessor {
 				types.addAll(interfacesNamedBy(type));
 			}
 		}
-		return types.isEmpty() ? null
-				: (generation, code) -> types.forEach((type) -> register(type, generation.getRuntimeHints()));
+		return types.isEmpty() ? null : (generation, code) -> {
+			types.forEach((type) -> register(type, generation.getRuntimeHints()));
+			if (entity != null) {
+				// a host searches them for transaction managers and for the id
+				ReflectionUtils.doWithFields(beanClass, generation.getRuntimeHints().reflection()::registerField);
+			}
+		};
 	}
 
 	private static boolean usesEntities(Class<?> bean) {
