@@ -52,8 +52,8 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "EntityTransactions",
-					"HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall");
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "EntityCaching",
+					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall");
 	}
 
 	@Test
