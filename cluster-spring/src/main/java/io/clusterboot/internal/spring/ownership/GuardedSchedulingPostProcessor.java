@@ -130,12 +130,15 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 
 	/** ShedLock's proxy of the scheduler sees only the timers of a job, not its task. */
 	private Runnable withSchedulerLock(Runnable runnable, Method method) {
+		if (!MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
+			return runnable;
+		}
 		List<Advisor> advisors = beans().getBeanProvider(Advisor.class, false)
 			.stream((type) -> type.getName().startsWith("net.javacrumbs.shedlock."))
 			.filter((advisor) -> AopUtils.canApply(advisor, TaskScheduler.class))
 			.toList();
-		if (advisors.isEmpty() || !MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
+		if (advisors.isEmpty()) {
 			return runnable;
 		}
 		ScheduledMethodRunnable task = (ScheduledMethodRunnable) runnable;
