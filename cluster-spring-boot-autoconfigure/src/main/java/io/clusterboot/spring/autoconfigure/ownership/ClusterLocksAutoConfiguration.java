@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.spring.locks.ApplicationStartListener;
 import io.clusterboot.internal.spring.locks.TransactionLocks;
+import io.clusterboot.internal.stores.jdbc.SnapshotWarning;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,7 +32,10 @@ public final class ClusterLocksAutoConfiguration {
 				&& binder.bind("clusterboot.locks.transaction-aware", Boolean.class).orElseGet(() -> true)) {
 			Duration timeout = binder.bind("clusterboot.locks.deadlock-timeout", Duration.class)
 				.orElseGet(() -> Duration.ofSeconds(30));
-			services.locks().useTransactions(TransactionLocks::current, timeout);
+			Runnable check = ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder",
+					context.getClassLoader()) ? new SnapshotWarning()::check : () -> {
+					};
+			services.locks().useTransactions(() -> TransactionLocks.current(check), timeout);
 		}
 		return new ApplicationStartListener(services.locks().start(), context);
 	}

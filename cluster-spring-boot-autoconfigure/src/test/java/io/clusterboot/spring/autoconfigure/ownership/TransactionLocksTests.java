@@ -272,7 +272,8 @@ class TransactionLocksTests {
 			try (ClusterLock lock = this.locks.acquire("a", LONG)) {
 				lock.setMaxHoldTime(LONG);
 			}
-			LockClaim kept = TransactionLocks.current().iterator().next();
+			LockClaim kept = TransactionLocks.current(() -> {
+			}).iterator().next();
 			assertThat(kept.work().longestTime(WatchdogSettings.DEFAULT)).isGreaterThan(Duration.ofDays(365));
 		});
 	}

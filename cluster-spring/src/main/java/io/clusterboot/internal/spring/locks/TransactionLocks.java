@@ -14,8 +14,11 @@ public final class TransactionLocks implements TransactionSynchronization {
 
 	private final Set<LockClaim> claims = new HashSet<>();
 
-	/** Returns the locks of the current transaction; null if there is none. */
-	public static @Nullable Set<LockClaim> current() {
+	/**
+	 * Returns the locks of the current transaction; null if there is none.
+	 * @param onFirstUse runs once in each transaction
+	 */
+	public static @Nullable Set<LockClaim> current(Runnable onFirstUse) {
 		if (!TransactionSynchronizationManager.isSynchronizationActive()
 				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
 			return null;
@@ -27,6 +30,7 @@ public final class TransactionLocks implements TransactionSynchronization {
 		}
 		TransactionLocks locks = new TransactionLocks();
 		TransactionSynchronizationManager.registerSynchronization(locks);
+		onFirstUse.run();
 		return locks.claims;
 	}
 

@@ -2,15 +2,22 @@ package io.clusterboot.internal.stores.jdbc;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.stores.lease.ServerProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The contract of {@link LeaseTable} and {@link JdbcContactPoints} on a temporary server
@@ -45,6 +52,19 @@ abstract class MySqlContract extends JdbcContactPointsContract {
 		if (this.server != null) {
 			this.server.close();
 		}
+	}
+
+	@Test
+	void warnsOnceOfALockInATransactionWithASnapshot(CapturedOutput output) {
+		SnapshotWarning warning = new SnapshotWarning();
+		TransactionTemplate transaction = new TransactionTemplate(
+				new DataSourceTransactionManager(jdbc().getDataSource()));
+		for (String isolation : List.of("ISOLATION_READ_COMMITTED", "ISOLATION_DEFAULT", "ISOLATION_DEFAULT")) {
+			transaction.setName(isolation);
+			transaction.setIsolationLevelName(isolation);
+			transaction.executeWithoutResult((status) -> warning.check());
+		}
+		assertThat(output).containsOnlyOnce("A lock is used in").contains("READ: ISOLATION_DEFAULT");
 	}
 
 	@Override
