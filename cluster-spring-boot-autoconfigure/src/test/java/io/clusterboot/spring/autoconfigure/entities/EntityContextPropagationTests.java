@@ -32,6 +32,9 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.interceptor.SimpleTraceInterceptor;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
@@ -224,6 +227,14 @@ class EntityContextPropagationTests {
 	void checkOfAnIdentityFailsTheStartWithoutTheProperty(Class<?> entity) {
 		local(entity, Checks.class).run((context) -> assertThat(context).getFailure()
 			.hasMessageContaining("Add 'security' to clusterboot.entities.context"));
+	}
+
+	@Test
+	void checkOnlyWarnsIfAnAspectMaySetTheIdentity(CapturedOutput output) {
+		local(RoleTask.class, Checks.class)
+			.withBean(Advisor.class, () -> new NameMatchMethodPointcutAdvisor(new SimpleTraceInterceptor()))
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("An access check may fail");
 	}
 
 	@Test

@@ -3,12 +3,15 @@ package io.clusterboot.internal.spring.entities;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.messaging.ServiceMethod;
 
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.aop.Advisor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -33,7 +36,7 @@ final class SecuredMethods {
 	private SecuredMethods() {
 	}
 
-	static void check(EntityDefinition entity, boolean carried, ListableBeanFactory beans) {
+	static void check(EntityDefinition entity, boolean carried, ConfigurableListableBeanFactory beans) {
 		String carry = "Add 'security' to " + CallerContext.PROPERTY + " on callers and hosts";
 		if (!carried) {
 			ServiceMethod.methods(entity.annotation().value()).forEach((method) -> check(entity, method, carry, beans));
@@ -46,7 +49,8 @@ final class SecuredMethods {
 		}
 	}
 
-	private static void check(EntityDefinition entity, Method declared, String action, ListableBeanFactory beans) {
+	private static void check(EntityDefinition entity, Method declared, String action,
+			ConfigurableListableBeanFactory beans) {
 		Method method = ClassUtils.getMostSpecificMethod(declared, entity.beanClass());
 		MergedAnnotations own = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
 		MergedAnnotations ofClass = MergedAnnotations.from(method.getDeclaringClass(), SearchStrategy.TYPE_HIERARCHY);
@@ -57,15 +61,26 @@ final class SecuredMethods {
 			if (rule.isPresent() && beans.containsBeanDefinition(prefix + "AuthorizationMethodInterceptor")) {
 				String problem = "has @" + rule.getType().getSimpleName() + " on " + method.getName()
 						+ "(), which cannot rely on the identity of a caller";
-				if (!(rule.getValue("value").orElseThrow() instanceof String expression)
-						|| NEEDS_IDENTITY.matcher(expression).lookingAt()) {
+				Object value = rule.getValue("value").orElseThrow();
+				boolean needsIdentity = !(value instanceof String expression)
+						|| NEEDS_IDENTITY.matcher(expression).lookingAt();
+				if (needsIdentity
+						&& Stream.of(beans.getBeanDefinitionNames()).noneMatch((bean) -> isOwnAspect(bean, beans))) {
 					throw entity.invalid(problem, action);
 				}
-				if (!expression.matches("(permit|deny)All(\\(\\))?")) {
+				if (!value.toString().matches("(permit|deny)All(\\(\\))?")) {
 					Loggers.ENTITIES.warn("An access check may fail: {}", entity.invalid(problem, action).getMessage());
 				}
 			}
 		});
+	}
+
+	/** An aspect of the application may set an identity. */
+	private static boolean isOwnAspect(String name, ConfigurableListableBeanFactory beans) {
+		Class<?> type = beans.getType(name, false);
+		return type != null && beans.getBeanDefinition(name).getRole() == BeanDefinition.ROLE_APPLICATION
+				&& (Advisor.class.isAssignableFrom(type)
+						|| MergedAnnotations.from(type).isPresent("org.aspectj.lang.annotation.Aspect"));
 	}
 
 }
