@@ -15,6 +15,7 @@ import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 
+import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
@@ -76,7 +77,13 @@ public final class HostedEntities implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.hosted.forEach((entity) -> entity.checkDependencies(this.beans));
+		for (EntityDefinition entity : this.hosted) {
+			entity.checkDependencies(this.beans);
+			// all calls of the first shards would wait for the class of the proxy
+			this.beans.getBeansOfType(AbstractAutoProxyCreator.class, false, false)
+				.values()
+				.forEach((proxies) -> proxies.determineBeanType(entity.beanClass(), entity.beanName()));
+		}
 	}
 
 	/**
