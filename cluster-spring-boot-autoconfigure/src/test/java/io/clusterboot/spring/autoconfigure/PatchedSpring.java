@@ -32,7 +32,9 @@ final class PatchedSpring implements InvocationInterceptor {
 			"org.springframework.context.support.DefaultLifecycleProcessor", List.of("getLifecycleBeans"),
 			"org.springframework.cache.interceptor.SimpleKey", List.of("params"),
 			"org.springframework.integration.endpoint.", List.of("adviceChain"),
-			"org.springframework.integration.channel.", List.of("executor"));
+			"org.springframework.integration.channel.", List.of("executor"),
+			"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport", List.of("awaitTerminationMillis"),
+			"org.springframework.core.task.SimpleAsyncTaskExecutor", List.of("taskTerminationTimeout"));
 
 	private static final List<String> CLASSES = List.of(
 			"org/springframework/cache/jcache/interceptor/CachePutInterceptor",

@@ -99,8 +99,10 @@ class PatchedSpringTests {
 			prices(context).put("a", 1);
 			prices(context).evict("a");
 			assertThat(prices(context).get("a")).isNull();
+			assertThat(warnings.lines).isEmpty();
 		});
-		assertThat(warnings.lines).isEmpty();
+		// the scheduler of the job is read at the stop
+		assertThat(warnings.lines).allMatch((line) -> line.contains("The wait for running work at a stop"));
 	}
 
 	@Test
