@@ -82,6 +82,7 @@ class LockReasonsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClosedLockIsFreeOnEachMember() throws Exception {
 		List<ClusterNode> members = List.of(this.nodes.start(), this.nodes.start(), this.nodes.start());
 		for (ClusterNode member : members) {

@@ -10,6 +10,7 @@ import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests jobs with {@link OnOneMember @OnOneMember} while ShedLock proxies the scheduler.
  */
+@Tag("slow")
 class ProxySchedulerTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
