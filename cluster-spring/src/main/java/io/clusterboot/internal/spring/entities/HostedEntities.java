@@ -79,10 +79,11 @@ public final class HostedEntities implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		for (EntityDefinition entity : this.hosted) {
 			entity.checkDependencies(this.beans);
-			// all calls of the first shards would wait for the class of the proxy
+			// The first calls would wait for the class of the proxy. With the name of the
+			// bean, that class would hide the entity from a search by type.
 			this.beans.getBeansOfType(AbstractAutoProxyCreator.class, false, false)
 				.values()
-				.forEach((proxies) -> proxies.determineBeanType(entity.beanClass(), entity.beanName()));
+				.forEach((proxies) -> proxies.determineBeanType(entity.beanClass(), ""));
 		}
 	}
 
