@@ -111,6 +111,7 @@ class ContactPointsInDatabaseTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nodesOnFreePortsFindEachOtherAndDeleteTheirRowsWhenTheyLeaveOrStop() {
 		ApplicationContextRunner node = this.runner.withBean(DataSource.class, () -> this.database);
 		node.run((first) -> {
