@@ -135,6 +135,33 @@ class EntitiesTests {
 
 	@Test
 	@Tag("slow")
+	void aRebalanceWaitsForTheFirstActivationOfItsTarget() {
+		forSeeds(1, 4, () -> {
+			EntityProcess added = addColdHost();
+			int shards = added.type.statistics().shards();
+			this.cluster.runFor(12_000);
+			assertThat(added.type.statistics().shards()).isEqualTo(shards);
+			added.cold = false;
+			assertConverges();
+			assertThat(added.type.statistics().shards()).isGreaterThan(shards);
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void aDrainDoesNotWaitForTheFirstActivationOfItsTarget() {
+		forSeeds(1, 4, () -> {
+			EntityProcess added = addColdHost();
+			int shards = added.type.statistics().shards();
+			EntityProcess leaving = this.entities.process(this.cluster.node(2));
+			leaving.placement.drain(8000, leaving.now());
+			this.cluster.runUntil("moved", 1000, () -> added.type.statistics().shards() > shards);
+			assertThat(added.type.statistics().activations()).isZero();
+		});
+	}
+
+	@Test
+	@Tag("slow")
 	void entitiesAreUniqueUnderRandomFaults() {
 		forSeeds(2, 4, this::injectRandomFaults);
 	}
@@ -196,6 +223,22 @@ class EntitiesTests {
 		node.start();
 		awaitAgreement();
 		this.cluster.runFor(pause);
+	}
+
+	/**
+	 * Returns when its first activation runs, and the moves that it had accepted have
+	 * ended.
+	 */
+	private EntityProcess addColdHost() {
+		SimulatedNode node = this.cluster.node(3);
+		node.leave();
+		this.cluster.runUntil("left", 60_000, () -> !node.isRunning());
+		node.start();
+		EntityProcess added = this.entities.process(node);
+		added.cold = true;
+		this.cluster.runUntil("activating", 60_000, () -> !added.instances.isEmpty());
+		this.cluster.runFor(QUICK_MS);
+		return added;
 	}
 
 	private void awaitAgreement() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
@@ -58,6 +59,9 @@ final class EntityProcess implements Placement.Output {
 	Hosts hosts;
 
 	int postponed;
+
+	/** Whether activations wait, as for a connection pool that starts. */
+	boolean cold;
 
 	private final Map<String, Turn> turns = new HashMap<>();
 
@@ -241,12 +245,15 @@ final class EntityProcess implements Placement.Output {
 					|| (call.call().outcome instanceof Reply.Undelivered unknown && unknown.mayBeHandled()),
 					"a call starts after a later one of its sender", call);
 			if (this.simulation.blocked.contains(id)) {
-				endWhenUnblocked(turn);
+				endAfter(() -> this.simulation.blocked.contains(id), turn);
 				return;
 			}
 		}
 		if (turn.kind() == Turn.Kind.PASSIVATE && this.simulation.passivationMs > 0) {
 			after(this.simulation.passivationMs, () -> end(turn));
+		}
+		else if (turn.kind() == Turn.Kind.ACTIVATE && this.cold) {
+			endAfter(() -> this.cold, turn);
 		}
 		else if (turn.kind() != Turn.Kind.DISCARD && id.startsWith("id-") && random.nextInt(5) == 0) {
 			String total = "total-" + random.nextInt(3);
@@ -262,9 +269,8 @@ final class EntityProcess implements Placement.Output {
 		}
 	}
 
-	private void endWhenUnblocked(Turn turn) {
-		after(TICK_MS,
-				this.simulation.blocked.contains(turn.mailbox().id()) ? () -> endWhenUnblocked(turn) : () -> end(turn));
+	private void endAfter(BooleanSupplier waits, Turn turn) {
+		after(TICK_MS, waits.getAsBoolean() ? () -> endAfter(waits, turn) : () -> end(turn));
 	}
 
 	private void end(Turn turn) {

@@ -301,9 +301,20 @@ public final class Placement {
 		else if (!wants(shard, now)) {
 			release(shard, now, now);
 		}
-		else if (shard.probe == null && this.peers.isOffered(shard.number)) {
+		else if (shard.probe == null && this.peers.isOffered(shard.number) && isReadyFor(shard)) {
 			shard.probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
 		}
+	}
+
+	/**
+	 * The first activation may take seconds to load classes and to open a connection
+	 * pool. Meanwhile, a shard is better served by its holder, unless that must give it
+	 * up.
+	 */
+	private boolean isReadyFor(Shard shard) {
+		boolean warmsUp = this.type.activations == 0 && this.type.instances > 0;
+		NodeId holder = this.peers.holder(shard.number);
+		return !warmsUp || holder == null || this.peers.of(holder).refusing();
 	}
 
 	private void stepServing(Shard shard, long now) {
