@@ -140,7 +140,7 @@ class EntitiesTests {
 			EntityProcess added = addColdHost();
 			int shards = added.type.statistics().shards();
 			this.cluster.runFor(12_000);
-			assertThat(added.type.statistics().shards()).isEqualTo(shards);
+			assertThat(added.type.statistics().shards()).isEqualTo(shards).isLessThanOrEqualTo(3);
 			added.cold = false;
 			assertConverges();
 			assertThat(added.type.statistics().shards()).isGreaterThan(shards);

@@ -58,6 +58,12 @@ public final class Placement {
 	/** Spreads the activations of a rebalance, whose target has often just started. */
 	private static final long OFFER_PAUSE_MS = 50;
 
+	/**
+	 * How long a new host waits for its first call before it accepts a second shard. With
+	 * more shards, that call comes sooner in proportion.
+	 */
+	private static final long FIRST_CALL_MS = 1000;
+
 	private static final int MAX_MOVES = 8;
 
 	private final HostedType type;
@@ -76,6 +82,8 @@ public final class Placement {
 	private long candidatesSince;
 
 	private long offerAt = Long.MIN_VALUE;
+
+	private long acceptAt = Long.MIN_VALUE;
 
 	/** When this host last had a lease, or needed none. */
 	private long leaseAt;
@@ -301,7 +309,8 @@ public final class Placement {
 		else if (!wants(shard, now)) {
 			release(shard, now, now);
 		}
-		else if (shard.probe == null && this.peers.isOffered(shard.number) && isReadyFor(shard)) {
+		else if (shard.probe == null && this.peers.isOffered(shard.number) && isReadyFor(shard, now)) {
+			this.acceptAt = now + FIRST_CALL_MS / (1 + shards(Shard::isOwned).cardinality());
 			shard.probe = this.output.claim(this.type.name + "/" + shard.number + "/" + this.peers.hosts().self());
 		}
 	}
@@ -311,8 +320,8 @@ public final class Placement {
 	 * pool. Meanwhile, a shard is better served by its holder, unless that must give it
 	 * up.
 	 */
-	private boolean isReadyFor(Shard shard) {
-		boolean warmsUp = this.type.activations == 0 && this.type.instances > 0;
+	private boolean isReadyFor(Shard shard, long now) {
+		boolean warmsUp = this.type.activations == 0 && (this.type.instances > 0 || now < this.acceptAt);
 		NodeId holder = this.peers.holder(shard.number);
 		return !warmsUp || holder == null || this.peers.of(holder).refusing();
 	}

@@ -1,8 +1,12 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +25,10 @@ class MailboxesTests {
 	private final List<Reply> refusals = new ArrayList<>();
 
 	private final List<Lock> locks = new ArrayList<>();
+
+	private final Set<String> heldElsewhere = new HashSet<>();
+
+	private ShardAnnouncement.Content announced;
 
 	private Mailboxes mailboxes;
 
@@ -298,6 +306,30 @@ class MailboxesTests {
 		assertThat(next()).isNull();
 	}
 
+	@Test
+	void aNewHostAcceptsOffersOneByOneUntilAnActivationHasEnded() {
+		NodeId self = new NodeId(new NodeAddress("a", 1), 1);
+		NodeId holder = new NodeId(new NodeAddress("b", 1), 1);
+		this.placement.onHosts(new Hosts(self, false, false, Set.of(self, holder),
+				Map.of(self.address(), self, holder.address(), holder), List.of(self, holder)), this.now);
+		BitSet offered = new BitSet();
+		offered.set(0, 8);
+		offered.stream().forEach((shard) -> this.heldElsewhere.add("Account/" + shard));
+		this.placement.onAnnouncement(holder, new ShardAnnouncement(1, 0, false,
+				new ShardAnnouncement.Content(false, offered, offered, new BitSet())), this.now);
+		advance(0);
+		advance(999);
+		assertThat(this.announced.accepted().cardinality()).isOne();
+		advance(1);
+		assertThat(this.announced.accepted().cardinality()).isEqualTo(2);
+		Turn activation = begin("a", 0);
+		advance(5000);
+		assertThat(this.announced.accepted().cardinality()).isEqualTo(2);
+		this.mailboxes.onEnded(activation, null, this.now);
+		advance(0);
+		assertThat(this.announced.accepted()).isEqualTo(offered);
+	}
+
 	/** Returns another id in the shard of "a". */
 	private static String neighbour(int number) {
 		return IntStream.range(0, 100_000)
@@ -390,13 +422,15 @@ class MailboxesTests {
 		@Override
 		public ShardLock claim(String name) {
 			Lock lock = new Lock();
+			lock.waits = MailboxesTests.this.heldElsewhere.contains(name);
 			MailboxesTests.this.locks.add(lock);
 			return lock;
 		}
 
 		@Override
 		public void send(NodeId to, ShardAnnouncement announcement) {
-			throw new AssertionError("There is no other host");
+			assertThat(MailboxesTests.this.heldElsewhere).as("the shards of another host").isNotEmpty();
+			MailboxesTests.this.announced = announcement.content();
 		}
 
 		@Override
@@ -410,13 +444,15 @@ class MailboxesTests {
 
 		private final long token = MailboxesTests.this.locks.size() + 1L;
 
+		private boolean waits;
+
 		private boolean lost;
 
 		private boolean released;
 
 		@Override
 		public long token() {
-			return this.token;
+			return this.waits ? 0 : this.token;
 		}
 
 		@Override
