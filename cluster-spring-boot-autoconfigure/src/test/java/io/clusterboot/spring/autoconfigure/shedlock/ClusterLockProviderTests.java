@@ -67,6 +67,20 @@ class ClusterLockProviderTests {
 		}
 	}
 
+	/** ShedLock's clock has whole milliseconds, so that of a caller is usually ahead. */
+	@Test
+	void aLockWithoutAMinimumTimeIsFreeAtOnceWhateverTheClockOfItsCaller() throws Exception {
+		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--clusterboot.port=0",
+				"--spring.main.web-application-type=none")) {
+			awaitLocks(context);
+			LockProvider provider = context.getBean(LockProvider.class);
+			Duration minute = Duration.ofMinutes(1);
+			LockConfiguration ahead = new LockConfiguration(Instant.now().plus(minute), "job", minute, Duration.ZERO);
+			provider.lock(ahead).orElseThrow().unlock();
+			assertThat(provider.lock(ahead)).hasValueSatisfying(SimpleLock::unlock);
+		}
+	}
+
 	@Test
 	void backsOffIfTheApplicationDefinesAProvider() {
 		LockProvider own = (configuration) -> Optional.empty();

@@ -68,12 +68,16 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 				configuration.getLockAtLeastFor());
 	}
 
-	/** Returns the end of a time, which may be beyond the range of an instant. */
+	/**
+	 * Returns the end of a time, which may be beyond the range of an instant. A time of
+	 * zero is over, even if its caller's clock is ahead of ShedLock's, which has whole
+	 * milliseconds.
+	 */
 	private static Instant end(Duration time, Supplier<Instant> end) {
 		if (time.compareTo(ENDLESS) > 0) {
 			return Instant.MAX;
 		}
-		return (time.compareTo(ENDLESS.negated()) < 0) ? Instant.MIN : end.get();
+		return (time.compareTo(Duration.ZERO) > 0) ? end.get() : Instant.MIN;
 	}
 
 	/** A lock that is released between its minimum and its maximum time. */
