@@ -317,8 +317,9 @@ public final class LockClaim implements ClaimListener {
 
 	/** Undoes {@link #close}, if a transaction still keeps the lock. */
 	synchronized boolean reopen() {
-		boolean usable = this.closed && this.transactions > 0 && this.working && !this.released && !this.lost;
+		boolean usable = this.closed && this.transactions > 0 && !this.released && !this.lost;
 		this.closed &= !usable;
+		this.working |= usable;
 		return usable;
 	}
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.locks.Lock;
@@ -213,11 +214,39 @@ class TransactionLocksTests {
 	void aFailedExtensionLeavesTheLockOfAnEarlierRunToTheTransaction() {
 		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
 		inTransaction((status) -> {
-			provider.lock(new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO)).orElseThrow().unlock();
+			provider.lock(job(Duration.ZERO)).orElseThrow().unlock();
 			LockConfiguration expired = new LockConfiguration(Instant.EPOCH, "job", LONG, Duration.ZERO);
 			assertThat(provider.lock(expired).orElseThrow().extend(LONG, Duration.ZERO)).isEmpty();
 			assertThat(isFree("shedlock:job")).isFalse();
 		});
+	}
+
+	@Test
+	void aJobRunsAgainInItsTransactionAfterItsMinimumTime() {
+		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
+		inTransaction((status) -> {
+			provider.lock(job(Duration.ofMillis(200))).orElseThrow().unlock();
+			SimpleLock again = awaitLock(provider);
+			assertThat(provider.lock(job(Duration.ZERO))).isEmpty();
+			again.unlock();
+			assertThat(isFree("shedlock:job")).isFalse();
+		});
+	}
+
+	@Test
+	void anExpiredRunDoesNotCloseTheLockOfALaterRun() {
+		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
+		List<SimpleLock> open = new ArrayList<>();
+		inTransaction((status) -> {
+			provider.lock(job(Duration.ZERO)).orElseThrow().unlock();
+			SimpleLock expired = provider.lock(new LockConfiguration(Instant.EPOCH, "job", LONG, Duration.ZERO))
+				.orElseThrow();
+			open.add(awaitLock(provider));
+			assertThat(expired.extend(LONG, Duration.ZERO)).isEmpty();
+		});
+		boolean free = isFree("shedlock:job");
+		open.forEach(SimpleLock::unlock);
+		assertThat(free).isFalse();
 	}
 
 	@Test
@@ -392,6 +421,16 @@ class TransactionLocksTests {
 		inTransaction(
 				(status) -> List.of("a", "b").forEach((name) -> this.locks.acquireAsync(name, LONG).join().close()));
 		assertThat(output).containsOnlyOnce("An asynchronous lock is requested in a transaction");
+	}
+
+	private static LockConfiguration job(Duration atLeast) {
+		return new LockConfiguration(Instant.now(), "job", LONG, atLeast);
+	}
+
+	private static SimpleLock awaitLock(LockProvider provider) {
+		return await().pollInSameThread()
+			.until(() -> provider.lock(job(Duration.ZERO)), Optional::isPresent)
+			.orElseThrow();
 	}
 
 	/** Acquires and closes a lock, and returns its token. */

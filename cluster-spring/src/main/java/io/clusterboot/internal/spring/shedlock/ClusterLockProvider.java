@@ -92,6 +92,8 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		/** Completes at the end of the maximum time; cancelled before that. */
 		private final CompletableFuture<Void> timeout;
 
+		private boolean closed;
+
 		private ClusterSimpleLock(LockConfiguration configuration, LockClaim claim) {
 			super(configuration);
 			this.claim = claim;
@@ -105,9 +107,17 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 
 		private CompletableFuture<Void> releaseAt(Instant time) {
 			CompletableFuture<Void> end = new CompletableFuture<>();
-			end.thenRunAsync(this.claim::close);
+			end.thenRunAsync(this::close);
 			return end.completeOnTimeout(null,
 					TimeUnit.MILLISECONDS.convert(Duration.between(ClockProvider.now(), time)), TimeUnit.MILLISECONDS);
+		}
+
+		/** Acts once, because a later run in the transaction may reopen the claim. */
+		private synchronized void close() {
+			if (!this.closed) {
+				this.closed = true;
+				this.claim.close();
+			}
 		}
 
 		@Override
@@ -119,7 +129,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 					releaseAt(this.atLeastUntil);
 				}
 				else {
-					this.claim.close();
+					close();
 				}
 			}
 		}
@@ -131,7 +141,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 				return Optional.of(new ClusterSimpleLock(configuration, this.claim));
 			}
 			// the thread that ends expired locks may not have done so yet
-			this.claim.close();
+			close();
 			return Optional.empty();
 		}
 
