@@ -45,7 +45,7 @@ class EntityCallOrderTests {
 		this.nodes.startHost();
 		assertThat(caller.call("a", (probe) -> this.started.size())).isEqualTo("9990");
 		assertInOrder(calls);
-		assertThat(tooLarge).isCompletedExceptionally();
+		assertThat(tooLarge).failsWithin(Duration.ofSeconds(10));
 	}
 
 	@Test

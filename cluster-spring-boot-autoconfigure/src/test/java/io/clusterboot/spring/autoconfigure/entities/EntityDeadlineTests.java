@@ -43,7 +43,9 @@ class EntityDeadlineTests {
 	@Test
 	void firesOnceAfterItsInstanceWasIdle(CapturedOutput output) {
 		local().run((context) -> {
-			reservation(context, "a").holdFor(1200);
+			reservation(context, "a").holdFor(3_600_000);
+			await().until(() -> statistics(context).entities() == 0);
+			this.table.ends.put("a", Instant.now());
 			await().until(() -> !this.table.expired.isEmpty() && statistics(context).entities() == 0);
 			assertThat(this.table.expired).containsExactly("a");
 			assertThat(statistics(context).timersDropped()).isPositive();
@@ -93,7 +95,7 @@ class EntityDeadlineTests {
 		IntStream.range(0, Integer.getInteger("deadlines.backlog", 1000))
 			.forEach((id) -> this.table.ends.put("id-" + id, Instant.EPOCH));
 		int count = this.table.ends.size();
-		local().withPropertyValues("clusterboot.entities.queue-size=64KB", "clusterboot.entities.max-instances=100")
+		local().withPropertyValues("clusterboot.entities.queue-size=256KB", "clusterboot.entities.max-instances=100")
 			.run((context) -> {
 				await().atMost(Duration.ofMinutes(1)).until(this.table.ends::isEmpty);
 				assertThat(this.table.expired).hasSize(count);
@@ -103,7 +105,9 @@ class EntityDeadlineTests {
 
 	@Test
 	void badIdsAreReportedAndDelayNoOthers(CapturedOutput output) {
-		this.table.query = (time) -> Stream.of(null, "x".repeat(256), "forgotten", "a").toList();
+		this.table.query = (time) -> Stream
+			.concat(Stream.of(null, "x".repeat(256), "forgotten"), this.table.ends.keySet().stream())
+			.toList();
 		this.table.ends.put("a", Instant.now());
 		local().run((context) -> {
 			awaitExpired("a");

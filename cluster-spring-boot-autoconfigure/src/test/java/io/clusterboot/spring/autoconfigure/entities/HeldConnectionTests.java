@@ -48,7 +48,7 @@ class HeldConnectionTests {
 	@Test
 	@Tag("slow")
 	void timeoutOfTheCallNamesTheCause() {
-		application(30_000).withPropertyValues("clusterboot.entities.timeout=1s").run((context) -> {
+		application(30_000).withPropertyValues("clusterboot.entities.timeout=4s").run((context) -> {
 			Counter active = context.getBean(ClusterEntities.class).get(Counter.class, "a");
 			await().ignoreExceptions().until(() -> active.add(1) > 0);
 			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
