@@ -149,7 +149,7 @@ class EntityDeadlineTests {
 
 	@Test
 	void droppedTimerIsCountedAndLoggedUnlessItWasCancelled(CapturedOutput output) {
-		EntityApplications.local(Unstored.class).withBean(Table.class).run((context) -> {
+		EntityApplications.local(Unstored.class).run((context) -> {
 			reservation(context, "cancelled").holdFor(60_000);
 			reservation(context, "a").holdFor(60_000);
 			await().until(() -> statistics(context).entities() == 0);
@@ -164,6 +164,28 @@ class EntityDeadlineTests {
 		EntityApplications.local(Stored.class)
 			.withBean("misspelt", Table.class)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("has the deadlines 'table'"));
+	}
+
+	@Test
+	void beanThatItsEntityDoesNotNameFailsTheStart() {
+		EntityApplications.local(Unstored.class)
+			.withBean("table", Table.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("No entity names the EntityDeadlines bean 'table'", "deadlines = \"table\""));
+	}
+
+	@Test
+	void beanMayBeNamedByAnAlias() {
+		EntityApplications.local(Stored.class, EntityApplications.Counting.class)
+			.withBean("rows", Table.class)
+			.withInitializer((context) -> context.getBeanFactory().registerAlias("rows", "table"))
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void spareBeanIsAcceptedIfEachEntityHasDeadlines() {
+		local().withBean("spare", EntityDeadlines.class, () -> (time) -> List.of())
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	private ApplicationContextRunner member() {
@@ -268,8 +290,8 @@ class EntityDeadlineTests {
 	@ClusterEntity(value = Reservation.class, idleTimeout = "50ms")
 	static class Unstored extends Stored {
 
-		Unstored(Table table) {
-			super(table);
+		Unstored() {
+			super(new Table());
 		}
 
 	}

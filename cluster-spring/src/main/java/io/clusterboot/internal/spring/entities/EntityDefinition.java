@@ -145,6 +145,18 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		}
 	}
 
+	/** A spare bean is harmless if each entity has deadlines, as in a test of one. */
+	static void checkUnnamedDeadlines(List<EntityDefinition> entities, ConfigurableListableBeanFactory beans) {
+		List<String> named = entities.stream().map((entity) -> entity.annotation.deadlines()).toList();
+		for (String name : beans.getBeanNamesForType(EntityDeadlines.class, false, false)) {
+			if (named.contains("") && !named.contains(name)
+					&& Stream.of(beans.getAliases(name)).noneMatch(named::contains)) {
+				throw new InvalidEntityException("No entity names the EntityDeadlines bean '" + name + "'",
+						"Add deadlines = \"" + name + "\" to the @ClusterEntity that it wakes, or remove the bean");
+			}
+		}
+	}
+
 	/** Returns the role of the hosts; empty for all members. */
 	String role(ConfigurableListableBeanFactory beans) {
 		return resolve("role", this.annotation.role(), beans);

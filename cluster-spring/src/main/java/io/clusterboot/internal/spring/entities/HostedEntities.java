@@ -37,6 +37,7 @@ public final class HostedEntities implements SmartInitializingSingleton {
 	public HostedEntities(EntityGuard guard, EntityNode node, Codecs codecs, ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
 		this.runtime = node.runtime();
+		EntityDefinition.checkUnnamedDeadlines(guard.definitions(), beans);
 		List<EntityType> types = new ArrayList<>();
 		for (EntityDefinition entity : guard.definitions()) {
 			EntityType type = read(entity, node.context, codecs, beans);
