@@ -105,6 +105,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 			this.timeout = releaseAt(this.atMostUntil);
 		}
 
+		@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome
 		private CompletableFuture<Void> releaseAt(Instant time) {
 			CompletableFuture<Void> end = new CompletableFuture<>();
 			end.thenRunAsync(this::close);
@@ -121,6 +122,7 @@ public final class ClusterLockProvider implements ExtensibleLockProvider {
 		}
 
 		@Override
+		@SuppressWarnings("FutureReturnValueIgnored") // nothing cancels a minimum time
 		protected void doUnlock() {
 			if (this.timeout.cancel(false)) {
 				ClusterLockProvider.this.locks.keepInTransaction(this.claim);
