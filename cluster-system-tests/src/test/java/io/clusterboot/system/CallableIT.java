@@ -60,6 +60,8 @@ class CallableIT {
 			ClusterProcess heir = replica("stale-heir", names.usedBy(old), old.address(), List.of(seed));
 			try (Fleet fleet = new Fleet(List.of(caller, member, heir))) {
 				caller.start();
+				fleet.awaitCluster(List.of(caller), TIMEOUT);
+				Fleet.until(() -> call(caller, "/lock").equals("free"), TIMEOUT, () -> "the first leader grants locks");
 				restartAndCall(member, caller, "is current");
 				names.moveTo(network.host(2));
 				member.close();
