@@ -13,7 +13,6 @@ import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests that an attempt to acquire a lock reports why it has failed.
@@ -31,8 +29,6 @@ class LockReasonsTests {
 	private static final Duration LONG = Duration.ofSeconds(30);
 
 	private final TestNodes nodes = new TestNodes();
-
-	private int stalls;
 
 	@AfterEach
 	void stop() {
@@ -93,22 +89,10 @@ class LockReasonsTests {
 			member.locks().acquire("stock", LONG).close();
 		}
 		for (int round = 0; round < 150; round++) {
-			ClusterLocks first = members.get(round % 3).locks();
+			members.get(round % 3).locks().acquire("stock", Duration.ZERO).close();
 			ClusterLocks next = members.get(round / 3 % 3).locks();
-			assertNotRefusedAtOnce(() -> first.acquire("stock", Duration.ZERO).close());
-			assertNotRefusedAtOnce(
-					() -> next.withLock("stock", Duration.ZERO, CompletableFuture::completedFuture).get());
-		}
-	}
-
-	/** A lock counts as held if its former holder stalls for 0.5 s. */
-	private void assertNotRefusedAtOnce(ThrowingCallable attempt) {
-		long begun = System.nanoTime();
-		Throwable refusal = catchThrowable(attempt);
-		if (refusal != null) {
-			assertThat(Duration.ofNanos(System.nanoTime() - begun)).as("the time until %s", refusal)
-				.isGreaterThan(Duration.ofMillis(450));
-			assertThat(++this.stalls).as("refusals after a stall").isLessThan(3);
+			assertThat(next.withLock("stock", Duration.ZERO, (lock) -> CompletableFuture.completedFuture("done")))
+				.succeedsWithin(LONG);
 		}
 	}
 

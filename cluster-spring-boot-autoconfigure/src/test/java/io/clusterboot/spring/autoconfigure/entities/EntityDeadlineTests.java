@@ -43,9 +43,7 @@ class EntityDeadlineTests {
 	@Test
 	void firesOnceAfterItsInstanceWasIdle(CapturedOutput output) {
 		local().run((context) -> {
-			reservation(context, "a").holdFor(3_600_000);
-			await().until(() -> statistics(context).entities() == 0);
-			this.table.ends.put("a", Instant.now());
+			reservation(context, "a").holdFor(2400);
 			await().until(() -> !this.table.expired.isEmpty() && statistics(context).entities() == 0);
 			assertThat(this.table.expired).containsExactly("a");
 			assertThat(statistics(context).timersDropped()).isPositive();
@@ -95,7 +93,7 @@ class EntityDeadlineTests {
 		IntStream.range(0, Integer.getInteger("deadlines.backlog", 1000))
 			.forEach((id) -> this.table.ends.put("id-" + id, Instant.EPOCH));
 		int count = this.table.ends.size();
-		local().withPropertyValues("clusterboot.entities.queue-size=256KB", "clusterboot.entities.max-instances=100")
+		local().withPropertyValues("clusterboot.entities.queue-size=64KB", "clusterboot.entities.max-instances=100")
 			.run((context) -> {
 				await().atMost(Duration.ofMinutes(1)).until(this.table.ends::isEmpty);
 				assertThat(this.table.expired).hasSize(count);

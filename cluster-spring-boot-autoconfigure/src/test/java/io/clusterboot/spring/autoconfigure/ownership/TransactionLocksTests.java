@@ -114,7 +114,7 @@ class TransactionLocksTests {
 			use("a");
 			inScope(propagation, (inner) -> List.of("a", "b").forEach(this::use));
 			assertThat(isFree("a")).isFalse();
-			assertThat(isFree(this.locks, "b", free ? LONG : Duration.ZERO)).isEqualTo(free);
+			assertThat(isFree("b")).isEqualTo(free);
 			use("a");
 		});
 	}
@@ -123,7 +123,7 @@ class TransactionLocksTests {
 	void aScopeWithoutATransactionKeepsNothing() {
 		inScope(Propagation.SUPPORTS, (status) -> {
 			use("a");
-			assertThat(isFree(this.locks, "a", LONG)).isTrue();
+			assertThat(isFree("a")).isTrue();
 		});
 	}
 
@@ -161,7 +161,7 @@ class TransactionLocksTests {
 					public void afterCompletion(int outcome) {
 						use("a");
 						inTransaction((joined) -> use("a"));
-						free.add(isFree(TransactionLocksTests.this.locks, "a", LONG));
+						free.add(isFree("a"));
 					}
 				}));
 		assertThat(free).containsExactly(false, false, true);
@@ -279,7 +279,7 @@ class TransactionLocksTests {
 					lock.closeNow();
 				}
 			}
-			assertThat(isFree(this.locks, "a", LONG)).isTrue();
+			assertThat(isFree("a")).isTrue();
 			assertThat(isFree("b")).isFalse();
 		});
 	}
@@ -290,7 +290,7 @@ class TransactionLocksTests {
 			DefaultClusterLocks unaware = other.getBean(DefaultClusterLocks.class);
 			inTransaction((status) -> {
 				unaware.acquire("a", LONG).close();
-				assertThat(isFree(unaware, "a", LONG)).isTrue();
+				assertThat(isFree(unaware, "a", Duration.ZERO)).isTrue();
 			});
 		}
 	}
