@@ -174,16 +174,16 @@ class EntityDeadlineTests {
 
 	@Test
 	void beanMayBeNamedByAnAlias() {
-		EntityApplications.local(Stored.class, EntityApplications.Counting.class)
+		EntityApplications.local(Stored.class)
 			.withBean("rows", Table.class)
 			.withInitializer((context) -> context.getBeanFactory().registerAlias("rows", "table"))
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
-	void spareBeanIsAcceptedIfEachEntityHasDeadlines() {
+	void secondBeanForOneEntityFailsTheStart() {
 		local().withBean("spare", EntityDeadlines.class, () -> (time) -> List.of())
-			.run((context) -> assertThat(context).hasNotFailed());
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("EntityDeadlines bean 'spare'"));
 	}
 
 	private ApplicationContextRunner member() {

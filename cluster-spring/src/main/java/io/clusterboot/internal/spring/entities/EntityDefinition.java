@@ -145,12 +145,11 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		}
 	}
 
-	/** A spare bean is harmless if each entity has deadlines, as in a test of one. */
+	/** Refuses a bean whose deadlines no host would read. */
 	static void checkUnnamedDeadlines(List<EntityDefinition> entities, ConfigurableListableBeanFactory beans) {
 		List<String> named = entities.stream().map((entity) -> entity.annotation.deadlines()).toList();
 		for (String name : beans.getBeanNamesForType(EntityDeadlines.class, false, false)) {
-			if (named.contains("") && !named.contains(name)
-					&& Stream.of(beans.getAliases(name)).noneMatch(named::contains)) {
+			if (!named.contains(name) && Stream.of(beans.getAliases(name)).noneMatch(named::contains)) {
 				throw new InvalidEntityException("No entity names the EntityDeadlines bean '" + name + "'",
 						"Add deadlines = \"" + name + "\" to the @ClusterEntity that it wakes, or remove the bean");
 			}

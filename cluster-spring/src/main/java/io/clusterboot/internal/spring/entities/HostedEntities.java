@@ -26,6 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class HostedEntities implements SmartInitializingSingleton {
 
+	private final List<EntityDefinition> declared;
+
 	private final List<EntityDefinition> hosted = new ArrayList<>();
 
 	private final List<String> typeNames;
@@ -37,9 +39,9 @@ public final class HostedEntities implements SmartInitializingSingleton {
 	public HostedEntities(EntityGuard guard, EntityNode node, Codecs codecs, ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
 		this.runtime = node.runtime();
-		EntityDefinition.checkUnnamedDeadlines(guard.definitions(), beans);
+		this.declared = guard.definitions();
 		List<EntityType> types = new ArrayList<>();
-		for (EntityDefinition entity : guard.definitions()) {
+		for (EntityDefinition entity : this.declared) {
 			EntityType type = read(entity, node.context, codecs, beans);
 			String role = entity.role(beans);
 			beans.getBeanProvider(Singletons.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
@@ -86,6 +88,7 @@ public final class HostedEntities implements SmartInitializingSingleton {
 				.values()
 				.forEach((proxies) -> proxies.determineBeanType(entity.beanClass(), ""));
 		}
+		EntityDefinition.checkUnnamedDeadlines(this.declared, this.beans);
 	}
 
 	/**
