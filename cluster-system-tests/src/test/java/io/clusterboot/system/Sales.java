@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The part of a {@link Replica} that counts sales under a lock, which it takes and closes
  * inside the transaction. A holder that reads before the former one has committed loses a
- * sale. The timeout that {@link Bank} sets for idle transactions ends that of a holder
- * which freezes just before its commit.
+ * sale. A holder may freeze just before its commit, so {@link Bank} sets a timeout for
+ * idle transactions.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(Sales.ENABLED)

@@ -49,8 +49,7 @@ class ClusterLockProviderTests {
 
 	@Test
 	void acceptsAllNamesAndTimesThatShedLockAccepts() throws Exception {
-		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--clusterboot.port=0",
-				"--spring.main.web-application-type=none")) {
+		try (ConfigurableApplicationContext context = start()) {
 			awaitLocks(context);
 			LockProvider provider = context.getBean(LockProvider.class);
 			for (String name : List.of(" ", "n".repeat(255), "n".repeat(5000))) {
@@ -67,11 +66,10 @@ class ClusterLockProviderTests {
 		}
 	}
 
-	/** ShedLock's clock has whole milliseconds, so that of a caller is usually ahead. */
+	/** ShedLock's clock has whole milliseconds, so Instant.now() is usually ahead. */
 	@Test
 	void aLockWithoutAMinimumTimeIsFreeAtOnceWhateverTheClockOfItsCaller() throws Exception {
-		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--clusterboot.port=0",
-				"--spring.main.web-application-type=none")) {
+		try (ConfigurableApplicationContext context = start()) {
 			awaitLocks(context);
 			LockProvider provider = context.getBean(LockProvider.class);
 			Duration minute = Duration.ofMinutes(1);
@@ -92,6 +90,11 @@ class ClusterLockProviderTests {
 				"--spring.main.web-application-type=none")) {
 			assertThat(context.getBean(LockProvider.class)).isSameAs(own);
 		}
+	}
+
+	private static ConfigurableApplicationContext start() {
+		return SpringApplication.run(Application.class, "--clusterboot.port=0",
+				"--spring.main.web-application-type=none");
 	}
 
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
