@@ -46,7 +46,6 @@
 		<shedlock.version>7.10.1</shedlock.version>
 		<!-- The last one with contract tests. -->
 		<shedlock-test-support.version>6.6.1</shedlock-test-support.version>
-		<scalecube.version>2.7.10</scalecube.version>
 
 		<archunit.version>1.5.0</archunit.version>
 		<axe.version>4.10.1</axe.version>
@@ -317,7 +316,6 @@
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
 				<module>cluster-benchmarks</module>
-				<module>cluster-benchmarks/scalecube</module>
 			</modules>
 			<properties>
 				<packing.skip>false</packing.skip>
@@ -330,7 +328,6 @@
 				<module>cluster-system-tests/kotlin-application</module>
 				<module>cluster-benchmarks/application-start</module>
 				<module>cluster-benchmarks</module>
-				<module>cluster-benchmarks/scalecube</module>
 			</modules>
 			<properties>
 				<groups>slow</groups>
@@ -350,7 +347,6 @@
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
 				<module>cluster-benchmarks</module>
-				<module>cluster-benchmarks/scalecube</module>
 			</modules>
 			<properties>
 				<packing.skip>false</packing.skip>

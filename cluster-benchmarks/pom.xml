@@ -15,7 +15,6 @@
 		<batik.version>1.19</batik.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
 		<jfreechart.version>1.5.6</jfreechart.version>
-		<jgroups.version>5.5.7.Final</jgroups.version>
 		<jmh.version>1.37</jmh.version>
 		<jnats.version>2.26.4</jnats.version>
 		<pekko.version>1.7.0</pekko.version>
@@ -76,25 +75,6 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
-		<!-- Needed for compilation only. ScaleCube runs with its own class path, see the folder scalecube. -->
-		<dependency>
-			<groupId>io.scalecube</groupId>
-			<artifactId>scalecube-cluster</artifactId>
-			<version>${scalecube.version}</version>
-			<scope>provided</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.scalecube</groupId>
-			<artifactId>scalecube-transport-netty</artifactId>
-			<version>${scalecube.version}</version>
-			<scope>provided</scope>
-			<exclusions>
-				<exclusion>
-					<groupId>io.projectreactor.netty</groupId>
-					<artifactId>reactor-netty</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
 		<dependency>
 			<groupId>org.apache.pekko</groupId>
 			<artifactId>pekko-cluster_2.13</artifactId>
@@ -118,11 +98,6 @@
 		<dependency>
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.jgroups</groupId>
-			<artifactId>jgroups</artifactId>
-			<version>${jgroups.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.jfree</groupId>
@@ -193,7 +168,7 @@
 					</execution>
 				</executions>
 			</plugin>
-			<!-- The manifest lists the libraries in lib/, because JMH and the membership command start processes with the same class path. -->
+			<!-- The manifest lists the libraries in lib/, because JMH and several commands start processes with the same class path. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>

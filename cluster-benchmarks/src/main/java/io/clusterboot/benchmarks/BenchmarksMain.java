@@ -1,11 +1,9 @@
 package io.clusterboot.benchmarks;
 
 import io.clusterboot.benchmarks.cache.CacheHitCommand;
-import io.clusterboot.benchmarks.compare.CompareCommand;
 import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.hotpath.JmhCommand;
-import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
@@ -20,10 +18,9 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, CacheHitCommand.class, CompareCommand.class,
-				EntitiesCommand.class, EventsCommand.class, JmhCommand.class, MembershipCommand.class,
-				MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, ScaleCommand.class,
-				TakeoverCommand.class })
+		subcommands = { ApplicationStartCommand.class, CacheHitCommand.class, EntitiesCommand.class,
+				EventsCommand.class, JmhCommand.class, MessagingCommand.class, MessagingRatioCommand.class,
+				OwnershipCommand.class, ScaleCommand.class, TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

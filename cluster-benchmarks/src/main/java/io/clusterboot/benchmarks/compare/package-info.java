@@ -1,8 +1,0 @@
-/**
- * The comparison of systems: runs, results and the report. Start with
- * {@code CompareCommand}.
- */
-@NullMarked
-package io.clusterboot.benchmarks.compare;
-
-import org.jspecify.annotations.NullMarked;
