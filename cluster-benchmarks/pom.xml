@@ -12,9 +12,7 @@
 	<description>Measures Cluster Boot and comparable systems</description>
 
 	<properties>
-		<batik.version>1.19</batik.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
-		<jfreechart.version>1.5.6</jfreechart.version>
 		<jmh.version>1.37</jmh.version>
 		<jnats.version>2.26.4</jnats.version>
 		<pekko.version>1.7.0</pekko.version>
@@ -91,18 +89,8 @@
 			<version>${pekko.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>org.apache.xmlgraphics</groupId>
-			<artifactId>batik-svggen</artifactId>
-			<version>${batik.version}</version>
-		</dependency>
-		<dependency>
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.jfree</groupId>
-			<artifactId>jfreechart</artifactId>
-			<version>${jfreechart.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>

@@ -8,7 +8,6 @@ import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
 import io.clusterboot.benchmarks.ownership.TakeoverCommand;
-import io.clusterboot.benchmarks.scale.ScaleCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Command;
 		mixinStandardHelpOptions = true,
 		subcommands = { ApplicationStartCommand.class, CacheHitCommand.class, EntitiesCommand.class,
 				EventsCommand.class, JmhCommand.class, MessagingCommand.class, MessagingRatioCommand.class,
-				OwnershipCommand.class, ScaleCommand.class, TakeoverCommand.class })
+				OwnershipCommand.class, TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
