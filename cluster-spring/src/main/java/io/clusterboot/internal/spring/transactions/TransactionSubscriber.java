@@ -1,0 +1,154 @@
+package io.clusterboot.internal.spring.transactions;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+import reactor.core.CoreSubscriber;
+import reactor.core.Fuseable;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Operators;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+
+import org.springframework.transaction.reactive.TransactionContext;
+
+/**
+ * Binds the transaction in the context of an operator to the thread, for the duration of
+ * each signal. An operator without a transaction binds none, because the thread of a
+ * transaction may also serve it, as with {@code cache()}. It refuses fusion, which would
+ * bypass the signals.
+ */
+final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscription<Object> {
+
+	private static final String HOOK = TransactionSubscriber.class.getName();
+
+	private static final ThreadLocal<@Nullable TransactionContext> CURRENT = new ThreadLocal<>();
+
+	private static int users;
+
+	private final CoreSubscriber<? super Object> actual;
+
+	private final Context context;
+
+	private final @Nullable TransactionContext transaction;
+
+	private Subscription upstream = Operators.emptySubscription();
+
+	private TransactionSubscriber(CoreSubscriber<? super Object> actual) {
+		this.actual = actual;
+		this.context = actual.currentContext();
+		this.transaction = this.context.getOrDefault(TransactionContext.class, null);
+	}
+
+	/**
+	 * Installs the hooks, which all applications of the JVM share. A {@code Callable}
+	 * stays as it is, because an event loop may call its {@code block()}.
+	 */
+	static synchronized Runnable install() {
+		if (users++ == 0) {
+			Hooks.onEachOperator(HOOK, Operators.liftPublisher((source) -> !(source instanceof Callable),
+					(source, actual) -> new TransactionSubscriber(actual)));
+			// With subscribeOn, the code of defer and fromRunnable precedes all signals.
+			Schedulers.onScheduleHook(HOOK, (task) -> {
+				TransactionContext transaction = CURRENT.get();
+				return (transaction != null) ? () -> call(transaction, task, task, (same, none) -> same.run()) : task;
+			});
+		}
+		AtomicBoolean installed = new AtomicBoolean(true);
+		return () -> uninstall(installed);
+	}
+
+	private static synchronized void uninstall(AtomicBoolean installed) {
+		if (installed.getAndSet(false) && --users == 0) {
+			Hooks.resetOnEachOperator(HOOK);
+			Schedulers.resetOnScheduleHook(HOOK);
+		}
+	}
+
+	static @Nullable TransactionContext current() {
+		return CURRENT.get();
+	}
+
+	/** Takes the target and the argument, so that a signal allocates no lambda. */
+	private static <T, A> void call(@Nullable TransactionContext transaction, T target, A argument,
+			BiConsumer<T, A> signal) {
+		TransactionContext previous = CURRENT.get();
+		if (previous == transaction) {
+			signal.accept(target, argument);
+			return;
+		}
+		CURRENT.set(transaction);
+		try {
+			signal.accept(target, argument);
+		}
+		finally {
+			CURRENT.set(previous);
+		}
+	}
+
+	@Override
+	public Context currentContext() {
+		return this.context;
+	}
+
+	@Override
+	public void onSubscribe(Subscription subscription) {
+		this.upstream = subscription;
+		call(this.transaction, this.actual, this, Subscriber::onSubscribe);
+	}
+
+	@Override
+	public void onNext(Object value) {
+		call(this.transaction, this.actual, value, Subscriber::onNext);
+	}
+
+	@Override
+	public void onError(Throwable failure) {
+		call(this.transaction, this.actual, failure, Subscriber::onError);
+	}
+
+	@Override
+	public void onComplete() {
+		call(this.transaction, this.actual, this, (subscriber, none) -> subscriber.onComplete());
+	}
+
+	@Override
+	public void request(long count) {
+		call(this.transaction, this.upstream, count, Subscription::request);
+	}
+
+	@Override
+	public void cancel() {
+		call(this.transaction, this.upstream, this, (subscription, none) -> subscription.cancel());
+	}
+
+	@Override
+	public int requestFusion(int mode) {
+		return Fuseable.NONE;
+	}
+
+	@Override
+	public @Nullable Object poll() {
+		return null;
+	}
+
+	@Override
+	public int size() {
+		return 0;
+	}
+
+	@Override
+	public boolean isEmpty() {
+		return true;
+	}
+
+	@Override
+	public void clear() {
+		// Without fusion, there is no queue.
+	}
+
+}
