@@ -6,10 +6,11 @@ import java.util.List;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions.Transaction;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
 import org.slf4j.event.Level;
-import reactor.core.publisher.Mono;
 
 import org.springframework.core.Ordered;
 import org.springframework.transaction.reactive.TransactionContext;
@@ -37,23 +38,24 @@ final class AfterCommit {
 	/**
 	 * Holds an event back until the current transaction commits.
 	 * @param event sends the event, or a gap in its place
-	 * @param source the source of the application event, which is the only access to a
-	 * reactive transaction
+	 * @param source the source of the application event, which may name a reactive
+	 * transaction
 	 * @return whether there is a transaction
 	 * @throws UndeliveredException if this node is leaving, so that the transaction fails
 	 */
 	boolean defer(Runnable event, Object source) {
-		if (source instanceof TransactionContext reactive && reactive.isActualTransactionActive()
-				&& reactive.getSynchronizations() != null) {
-			ReactiveEvent.register(this, event, reactive);
-			return true;
-		}
+		Transaction reactive = ReactiveTransactions.current(source);
 		if (TransactionSynchronizationManager.isSynchronizationActive()
-				&& TransactionSynchronizationManager.isActualTransactionActive()) {
+				&& TransactionSynchronizationManager.isActualTransactionActive()
+				&& !(reactive != null && source instanceof TransactionContext)) {
 			pendingEvents().events.add(event);
 			return true;
 		}
-		return false;
+		if (reactive != null) {
+			Runnable release = this.topic.reserve();
+			reactive.afterCompletion((status) -> complete(List.of(event), status, release));
+		}
+		return reactive != null;
 	}
 
 	private PendingEvents pendingEvents() {
@@ -151,39 +153,6 @@ final class AfterCommit {
 		public void afterCompletion(int status) {
 			suspend();
 			complete(this.events, status, this.release);
-		}
-
-	}
-
-	/** An event of a reactive transaction. Separate, as Reactor is optional. */
-	private static final class ReactiveEvent
-			implements org.springframework.transaction.reactive.TransactionSynchronization, Ordered {
-
-		private final AfterCommit owner;
-
-		private final Runnable event;
-
-		private final Runnable release;
-
-		private ReactiveEvent(AfterCommit owner, Runnable event) {
-			this.owner = owner;
-			this.event = event;
-			this.release = owner.topic.reserve();
-		}
-
-		static void register(AfterCommit owner, Runnable event, TransactionContext transaction) {
-			new org.springframework.transaction.reactive.TransactionSynchronizationManager(transaction)
-				.registerSynchronization(new ReactiveEvent(owner, event));
-		}
-
-		@Override
-		public int getOrder() {
-			return Ordered.HIGHEST_PRECEDENCE;
-		}
-
-		@Override
-		public Mono<Void> afterCompletion(int status) {
-			return Mono.fromRunnable(() -> this.owner.complete(List.of(this.event), status, this.release));
 		}
 
 	}

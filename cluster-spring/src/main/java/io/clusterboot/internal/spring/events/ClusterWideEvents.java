@@ -7,6 +7,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.PreparedMessage;
@@ -204,7 +205,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		synchronized (this) {
 			open = this.channel;
 			if (open == null) {
-				open = new Channel(engine, this.listeners);
+				open = new Channel(engine, this.listeners, this.context);
 				this.channel = open;
 			}
 			return open;
@@ -232,6 +233,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		Channel open = this.channel;
 		if (open != null) {
 			open.subscription.close();
+			open.stopFollowing.run();
 		}
 	}
 
@@ -281,12 +283,15 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 		private final TopicSubscription subscription;
 
-		Channel(Engine engine, ListenerContexts listeners) {
+		private final Runnable stopFollowing;
+
+		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context) {
 			ListenerContexts.requireAccessToMulticasters();
 			this.types = new EventTypes(engine.codecs());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;
 			this.subscription = this.topic.subscribe(listeners);
+			this.stopFollowing = ReactiveTransactions.follow(context);
 		}
 
 		/** Returns whether there is a transaction, after whose commit the action runs. */
