@@ -25,8 +25,13 @@ public sealed interface Request {
 	 *
 	 * @param from the requesting node
 	 * @param summary its group; null if it is in none
+	 * @param lateWrite whether a node that has left may have changed cached data
 	 */
-	record Query(Greeting from, @Nullable GroupSummary summary) implements Request {
+	record Query(Greeting from, @Nullable GroupSummary summary, boolean lateWrite) implements Request {
+
+		public Query(Greeting from, @Nullable GroupSummary summary) {
+			this(from, summary, false);
+		}
 	}
 
 	/**

@@ -64,6 +64,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 
 	final SplitWatch split;
 
+	final LateWrites lateWrites;
+
 	private final DatabaseGate gate;
 
 	private volatile ClusterSettings settings;
@@ -167,6 +169,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.contactPoints = new ContactPointLookup(settings, database, leases, this, this.loop::offer, this.gate,
 				this.split, this::now);
 		this.publisher.subscribe(this.split::onEvent);
+		this.lateWrites = new LateWrites(this, transport, this.publisher);
+		this.publisher.subscribe(this.lateWrites::onEvent);
 		this.problems.add(this.split::problems);
 		this.problems.add(this.gate::problems);
 		this.problems.add(this.watchdog::problems);
@@ -185,8 +189,9 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 			throw new IllegalStateException("This node has stopped");
 		}
 		if (this.bound == null) {
+			Consumer<Input> inputs = this.lateWrites::onInput;
 			NodeAddress address = this.transport.bind(this.settings.address(), this.settings.bindHost(),
-					this.settings.bindPort(), this.gate::receive);
+					this.settings.bindPort(), inputs.andThen(this.gate::receive));
 			this.bound = address;
 			this.boundAt = now();
 			ClusterSettings settings = this.settings.toBuilder().address(address).build();
@@ -461,6 +466,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
 		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
 		this.contactPoints.awaitDeregistration();
+		this.lateWrites.close();
 	}
 
 	/**

@@ -46,6 +46,9 @@ public final class SplitWatch {
 
 	private static final long REPORT_PAUSE_MS = 60_000;
 
+	/** For how long after a notice of {@link LateWrites} further writes are assumed. */
+	private static final long LATE_WRITES_MS = 30_000;
+
 	private static final String SHARED = " is the address of this node and of another one";
 
 	private static final int MAX_NAMED = 5;
@@ -72,6 +75,8 @@ public final class SplitWatch {
 	private @Nullable Entry rival;
 
 	private long rivalLosses;
+
+	private long lateWritesUntil;
 
 	private long lastView;
 
@@ -171,6 +176,18 @@ public final class SplitWatch {
 		return Optional.empty();
 	}
 
+	/** Returns whether no earlier notice still counts. */
+	synchronized boolean onLateWrite(NodeAddress sender) {
+		long now = this.clock.getAsLong();
+		boolean first = now >= this.lateWritesUntil;
+		this.lateWritesUntil = now + LATE_WRITES_MS;
+		if (first) {
+			Loggers.MEMBERSHIP.info("A node may write after it has left: reported by {}. Listed caches are cleared "
+					+ "once per max-staleness, until {} ms after the last report", sender, LATE_WRITES_MS);
+		}
+		return first;
+	}
+
 	synchronized boolean isInside(NodeAddress address) {
 		return this.outsiders.isInside(address);
 	}
@@ -191,9 +208,12 @@ public final class SplitWatch {
 		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
 	}
 
-	/** Returns a number that rises when a node outside this group has ended or joined. */
+	/**
+	 * Returns a number that rises when a node outside this group has ended or joined, and
+	 * for as long as one that has left may write.
+	 */
 	public synchronized long losses() {
-		return this.outsiders.losses() + this.rivalLosses;
+		return this.outsiders.losses() + this.rivalLosses + Math.min(this.clock.getAsLong(), this.lateWritesUntil);
 	}
 
 	/** Returns why this node, if it does not serve yet, must not begin to. */

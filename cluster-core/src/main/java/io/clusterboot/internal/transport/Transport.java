@@ -2,11 +2,13 @@ package io.clusterboot.internal.transport;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.clusterboot.BindFailedException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.node.AnnouncedAddresses;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,12 @@ public interface Transport extends AutoCloseable {
 	 * @param output the output
 	 */
 	void perform(Output.Network output);
+
+	/** Calls on a connection of its own, also after {@link #close}. Never blocks. */
+	default CompletableFuture<Input> callDetached(Output.Call call) {
+		return CompletableFuture
+			.completedFuture(new Input.CallFailed(call.call(), Disconnect.UNREACHABLE, "no network"));
+	}
 
 	/**
 	 * Reports that the node has handled a frame, so that the next one can be read. A busy

@@ -24,7 +24,7 @@ final class CallCodec {
 			wire.setDatabase(write(mark));
 		}
 		if (request instanceof Request.Query query) {
-			Wire.Query.Builder question = Wire.Query.newBuilder();
+			Wire.Query.Builder question = Wire.Query.newBuilder().setLateWrite(query.lateWrite());
 			if (query.summary() != null) {
 				question.setSummary(ValueCodec.write(query.summary()));
 			}
@@ -53,7 +53,8 @@ final class CallCodec {
 		Greeting from = ValueCodec.read(wire.getFrom());
 		Request request = switch (wire.getKindCase()) {
 			case QUERY -> new Request.Query(from,
-					wire.getQuery().hasSummary() ? ValueCodec.read(wire.getQuery().getSummary()) : null);
+					wire.getQuery().hasSummary() ? ValueCodec.read(wire.getQuery().getSummary()) : null,
+					wire.getQuery().getLateWrite());
 			case JOIN -> join(from, wire.getJoin());
 			case KIND_NOT_SET -> throw new MalformedFrameException("Unknown kind of request");
 		};

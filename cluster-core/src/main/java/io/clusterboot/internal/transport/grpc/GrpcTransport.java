@@ -64,6 +64,8 @@ public final class GrpcTransport implements Transport {
 
 	private final EventLoopLagMonitor lagMonitor;
 
+	private final ChannelFactory factory;
+
 	private final ChannelPool channels;
 
 	private final Routes routes;
@@ -120,7 +122,8 @@ public final class GrpcTransport implements Transport {
 		this.loops = EventLoops.acquire();
 		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
 				this.monitors);
-		this.channels = new ChannelPool(new ChannelFactory(this.tls, channelCustomizer), this.loops);
+		this.factory = new ChannelFactory(this.tls, channelCustomizer);
+		this.channels = new ChannelPool(this.factory, this.loops);
 		this.routes = new Routes(this.channels, names);
 		this.conversations = new GrpcConversations(this.channels, this.routes, this.monitors, payloadBytes);
 		GrpcLogs.quieten();
@@ -321,6 +324,19 @@ public final class GrpcTransport implements Transport {
 			return;
 		}
 		OutgoingCall.start(call, connection, this::emit);
+	}
+
+	@Override
+	public CompletableFuture<Input> callDetached(Output.Call call) {
+		CompletableFuture<Input> outcome = new CompletableFuture<>();
+		ChannelPool pool = new ChannelPool(this.factory, EventLoops.acquire());
+		try {
+			OutgoingCall.start(call, pool.open(this.routes.to(call.address())), outcome::complete);
+		}
+		catch (RuntimeException ex) {
+			outcome.complete(new Input.CallFailed(call.call(), Disconnect.UNREACHABLE, ex.toString()));
+		}
+		return outcome.whenComplete((input, failure) -> EventLoops.release());
 	}
 
 	@Override
