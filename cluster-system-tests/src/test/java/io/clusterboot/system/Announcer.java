@@ -27,7 +27,7 @@ abstract class Announcer implements SmartLifecycle {
 
 	static final long PROCESS = ProcessHandle.current().pid();
 
-	/** Stops immediately before the topics of the node do. */
+	/** Starts after the node has begun to join, and stops before its topics do. */
 	private static final int PHASE = Integer.MAX_VALUE - 1519;
 
 	private static final long INTERVAL_MILLIS = 200;

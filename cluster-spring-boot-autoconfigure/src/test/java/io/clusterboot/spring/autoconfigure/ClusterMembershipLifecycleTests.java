@@ -28,6 +28,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -51,13 +52,15 @@ class ClusterMembershipLifecycleTests {
 	@Test
 	void bindsBeforeTheWebServerStartsAndJoinsAfterwards() {
 		assertThat(ClusterTransportLifecycle.PHASE).isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
-		assertThat(phase(ShutdownStage.MEMBERSHIP))
+		assertThat(membership(Duration.ZERO).getPhase())
 			.isGreaterThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
 	}
 
 	@Test
-	void leavesOnceTheWebServerHasFinishedItsRequests() {
-		assertThat(phase(ShutdownStage.MEMBERSHIP)).isLessThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE);
+	void onlyTopicsAndTheMembershipWaitForExecutorsAndEndBeforeConnectionFactories() {
+		assertThat(phase(ShutdownStage.LOCKS)).isGreaterThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
+		assertThat(phase(ShutdownStage.TOPICS)).isLessThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
+		assertThat(phase(ShutdownStage.MESSAGES)).isPositive();
 	}
 
 	@Test
@@ -70,7 +73,7 @@ class ClusterMembershipLifecycleTests {
 	}
 
 	@Test
-	void leavesBeforeTheWebServerStopsAndClosesAfterIt() {
+	void closesAfterTheWebServerHasStopped() {
 		this.contextRunner.withBean("transport", ClusterTransportLifecycle.class, this::transport)
 			.withBean("web", SmartLifecycle.class,
 					() -> new Step("web", WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE))
@@ -201,7 +204,10 @@ class ClusterMembershipLifecycleTests {
 	}
 
 	private int phase(ShutdownStage stage) {
-		return new StageLifecycle(new ShutdownSequence(this.cluster, Duration.ZERO), stage, this.end).getPhase();
+		StageLifecycle lifecycle = new StageLifecycle(new ShutdownSequence(this.cluster, Duration.ZERO), stage,
+				this.end);
+		lifecycle.start();
+		return lifecycle.getPhase();
 	}
 
 	private ClusterEventPublisher events() {

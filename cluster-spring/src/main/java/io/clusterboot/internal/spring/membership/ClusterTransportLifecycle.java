@@ -2,19 +2,20 @@ package io.clusterboot.internal.spring.membership;
 
 import java.util.concurrent.CountDownLatch;
 
+import io.clusterboot.internal.assembly.ShutdownStage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Listens for other members, from before the web server starts until after it has
- * stopped. During this time, a non-daemon thread keeps an application without a web
- * server running.
+ * Listens for other members, from before the web server starts until the node has left.
+ * During this time, a non-daemon thread keeps an application without a web server
+ * running.
  */
 public final class ClusterTransportLifecycle implements SmartLifecycle, DisposableBean {
 
-	/** Starts before the web server and stops after it. */
+	/** The phase at the start, which precedes that of the web server. */
 	public static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 3072;
 
 	private final Runnable bind;
@@ -95,7 +96,7 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 
 	@Override
 	public int getPhase() {
-		return PHASE;
+		return isRunning() ? StageLifecycle.phaseOf(ShutdownStage.MESSAGES) - 1 : PHASE;
 	}
 
 	/** A closed transport cannot be reopened, so a paused context must not stop it. */

@@ -15,6 +15,9 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class StageLifecycle implements SmartLifecycle {
 
+	/** Follows the start of the web server in {@code DEFAULT_PHASE - 2048}. */
+	private static final int JOIN_PHASE = DEFAULT_PHASE - 1536;
+
 	private final ShutdownSequence shutdown;
 
 	private final ShutdownStage stage;
@@ -22,6 +25,9 @@ public final class StageLifecycle implements SmartLifecycle {
 	private final ContextEnd end;
 
 	private final Runnable onStart;
+
+	private Runnable beforeStop = () -> {
+	};
 
 	private volatile boolean running;
 
@@ -35,6 +41,12 @@ public final class StageLifecycle implements SmartLifecycle {
 		this.stage = stage;
 		this.end = end;
 		this.onStart = onStart;
+	}
+
+	/** Sets what has to end before the stage begins. It may block. */
+	public StageLifecycle after(Runnable wait) {
+		this.beforeStop = wait;
+		return this;
 	}
 
 	@Override
@@ -56,6 +68,7 @@ public final class StageLifecycle implements SmartLifecycle {
 			return;
 		}
 		this.running = false;
+		this.beforeStop.run();
 		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
 		if (this.stage == ShutdownStage.LOCKS) {
 			ended.join();
@@ -67,15 +80,17 @@ public final class StageLifecycle implements SmartLifecycle {
 		return this.running;
 	}
 
+	/** Spring asks again at the stop, so a node joins late and also leaves late. */
 	@Override
 	public int getPhase() {
-		return phaseOf(this.stage);
+		return this.running ? phaseOf(this.stage) : Math.max(phaseOf(this.stage), JOIN_PHASE);
 	}
 
 	/**
 	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, when they can
-	 * still use locks and call other members. It starts and stops in
-	 * {@code DEFAULT_PHASE - 2048}, so a member always has its web server.
+	 * still use locks and call other members. Executors and pollers stop in
+	 * {@code DEFAULT_PHASE / 2}, when they can still publish. Connection factories stop
+	 * in phase 0, when the last messages have been handled.
 	 */
 	public static int phaseOf(ShutdownStage stage) {
 		return switch (stage) {
@@ -83,9 +98,9 @@ public final class StageLifecycle implements SmartLifecycle {
 			case WORK -> DEFAULT_PHASE;
 			case ENTITIES -> DEFAULT_PHASE - 1400;
 			case LOCKS -> DEFAULT_PHASE - 1500;
-			case TOPICS -> DEFAULT_PHASE - 1520;
-			case MEMBERSHIP -> DEFAULT_PHASE - 1536;
-			case MESSAGES -> DEFAULT_PHASE - 1537;
+			case TOPICS -> 4;
+			case MEMBERSHIP -> 3;
+			case MESSAGES -> 2;
 		};
 	}
 
