@@ -1,7 +1,6 @@
 package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
@@ -25,7 +24,7 @@ import io.clusterboot.internal.spring.address.IsolationWarnings;
 import io.clusterboot.internal.spring.address.LocalMachine;
 import io.clusterboot.internal.spring.address.OwnAddress;
 import io.clusterboot.internal.spring.address.SeedNameWatch;
-import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
@@ -39,7 +38,6 @@ import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -52,13 +50,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * Configuration of the {@link Cluster}. The node starts to listen before the web server
  * starts, and joins when the web server accepts requests. At shutdown, it leaves when the
- * web server has finished its requests, and closes after the web server has stopped.
+ * web server and the executors have stopped, and then closes.
  * <p>
  * A {@link Cluster} bean of the application must start to listen and join on its own. It
  * leaves in the same way.
@@ -186,17 +182,8 @@ class ClusterMembershipConfiguration {
 
 	/** The application may configure its executors in code. A hand-over gets 1 s. */
 	private static Duration timeOfPlainTask(Duration configured, ConfigurableListableBeanFactory beans) {
-		long millis = Math.max(configured.toMillis(), 1000);
-		for (String name : beans.getSingletonNames()) {
-			Object bean = beans.getSingleton(name);
-			SpringInternal wait = (bean instanceof ExecutorConfigurationSupport) ? SpringInternal.POOL_TERMINATION
-					: (bean instanceof SimpleAsyncTaskExecutor) ? SpringInternal.THREAD_TERMINATION : null;
-			if (bean != null && wait != null && wait.isPresentOrWarn() && wait
-				.get(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean)) instanceof Long time) {
-				millis = Math.max(millis, time);
-			}
-		}
-		return Duration.ofMillis(millis);
+		long millis = Math.max(configured.toMillis(), new ApplicationExecutors(beans).longestTerminationMs());
+		return Duration.ofMillis(Math.max(millis, 1000));
 	}
 
 	@Bean

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.topics;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -11,6 +12,8 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.runtime.LateWrites;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
@@ -44,9 +47,15 @@ public final class ClusterTopicsAutoConfiguration {
 		return topics;
 	}
 
+	/** A task that still runs may write, and its process may end before it evicts. */
 	@Bean
-	StageLifecycle clusterTopicsLifecycle(ShutdownSequence shutdown, ContextEnd end) {
-		return new StageLifecycle(shutdown, ShutdownStage.TOPICS, end);
+	StageLifecycle clusterTopicsLifecycle(ShutdownSequence shutdown, ContextEnd end, DefaultClusterTopics topics,
+			Cluster cluster, ConfigurableListableBeanFactory beans) {
+		return new StageLifecycle(shutdown, ShutdownStage.TOPICS, end).after(() -> {
+			if (!topics.statistics().isEmpty() && !new ApplicationExecutors(beans).awaitTasks(shutdown.workTimeout())) {
+				LateWrites.of(cluster).ifPresent(LateWrites::report);
+			}
+		});
 	}
 
 	@Bean

@@ -1,0 +1,95 @@
+package io.clusterboot.internal.spring.membership;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+
+/**
+ * The executors and schedulers of an application at its stop. Spring waits for some of
+ * them only when it destroys them, which is too late for their tasks to publish.
+ */
+public final class ApplicationExecutors {
+
+	/** The time for the tasks of an executor for which Spring does not wait. */
+	private static final long DEFAULT_WAIT_MS = 5000;
+
+	/** What remains of Spring's wait, for a task that ends on {@code @PreDestroy}. */
+	private static final long LAST_WAIT_MS = 1000;
+
+	private static final long POLL_MS = 10;
+
+	private final List<Object> singletons = new ArrayList<>();
+
+	public ApplicationExecutors(SingletonBeanRegistry beans) {
+		for (String name : beans.getSingletonNames()) {
+			Object bean = beans.getSingleton(name);
+			if (bean != null) {
+				this.singletons.add(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean));
+			}
+		}
+	}
+
+	/** Returns the longest time for which Spring waits when it destroys one of them. */
+	public long longestTerminationMs() {
+		return this.singletons.stream().mapToLong(ApplicationExecutors::terminationMs).max().orElse(0);
+	}
+
+	/** Waits for their tasks in Spring's place, and returns whether all have ended. */
+	public boolean awaitTasks(Duration limit) {
+		long began = System.nanoTime();
+		while (true) {
+			long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+			List<Object> busy = this.singletons.stream().filter(ApplicationExecutors::isBusy).toList();
+			if (waitedMs >= limit.toMillis() || Thread.currentThread().isInterrupted()
+					|| busy.stream().allMatch((executor) -> waitedMs >= waitMs(executor))) {
+				busy.forEach((executor) -> deduct(executor, waitedMs));
+				return busy.isEmpty();
+			}
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+		}
+	}
+
+	private static long terminationMs(Object bean) {
+		SpringInternal wait = (bean instanceof ExecutorConfigurationSupport) ? SpringInternal.POOL_TERMINATION
+				: (bean instanceof SimpleAsyncTaskExecutor) ? SpringInternal.THREAD_TERMINATION : null;
+		return (wait != null && wait.isPresentOrWarn() && wait.get(bean) instanceof Long time) ? time : 0;
+	}
+
+	/** A pool that has stopped has had the time of its phase. */
+	private static long waitMs(Object executor) {
+		if (executor instanceof ExecutorConfigurationSupport pool && !pool.isRunning()) {
+			return 0;
+		}
+		return (terminationMs(executor) > 0) ? terminationMs(executor) : DEFAULT_WAIT_MS;
+	}
+
+	private static boolean isBusy(Object bean) {
+		Object executor = (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
+				: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
+		return executor instanceof ThreadPoolExecutor pool && (pool.getActiveCount() > 0
+				|| !(pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty()));
+	}
+
+	/** Keeps Spring from waiting the same time again. */
+	private static void deduct(Object executor, long waitedMs) {
+		long time = terminationMs(executor);
+		if (executor instanceof ExecutorConfigurationSupport pool && time > LAST_WAIT_MS) {
+			pool.setAwaitTerminationMillis(Math.max(time - waitedMs, LAST_WAIT_MS));
+		}
+	}
+
+}
