@@ -69,10 +69,10 @@ public final class ApplicationExecutors {
 		return (wait != null && wait.isPresentOrWarn() && wait.get(bean) instanceof Long time) ? time : 0;
 	}
 
-	/** A pool that has stopped has had the time of its phase. */
+	/** A stopped pool has had its time, but its threads still count for a moment. */
 	private static long waitMs(Object executor) {
 		if (executor instanceof ExecutorConfigurationSupport pool && !pool.isRunning()) {
-			return 0;
+			return LAST_WAIT_MS;
 		}
 		return (terminationMs(executor) > 0) ? terminationMs(executor) : DEFAULT_WAIT_MS;
 	}
