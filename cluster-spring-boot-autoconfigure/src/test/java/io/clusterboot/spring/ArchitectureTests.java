@@ -53,7 +53,8 @@ class ArchitectureTests {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
 			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "EntityCaching",
-					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall");
+					"EntityTransactions", "Fingerprint", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver",
+					"ReactiveCall");
 	}
 
 	@Test

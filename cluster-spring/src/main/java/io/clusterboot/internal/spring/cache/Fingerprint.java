@@ -1,0 +1,152 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Currency;
+import java.util.Date;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NativeDetector;
+
+/**
+ * A hash of all that a cached value contains, by which members find that their values are
+ * the same. It reads fields, because {@code equals} may compare only an id, and a getter
+ * may load from the database.
+ */
+final class Fingerprint {
+
+	/** That of a value that cannot be read completely. It matches no value. */
+	static final String NONE = "";
+
+	static final int MAX_OBJECTS = 100_000;
+
+	private static final int MAX_DEPTH = 64;
+
+	/** The types of the JDK whose {@code toString} is their content. */
+	private static final List<Class<?>> TEXTS = List.of(CharSequence.class, Number.class, Boolean.class,
+			Character.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, UUID.class, Currency.class,
+			Locale.class, URI.class, Class.class);
+
+	/** The objects that contain the current one, with their depths. */
+	private final Map<Object, Integer> path = new IdentityHashMap<>();
+
+	private final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+
+	private int objects;
+
+	private Fingerprint() throws NoSuchAlgorithmException {
+	}
+
+	static String of(@Nullable Object value) {
+		try {
+			return new Fingerprint().hash(value);
+		}
+		// A field is closed, or another thread changes a collection
+		catch (NoSuchAlgorithmException | IllegalAccessException | RuntimeException | LinkageError ex) {
+			Loggers.MESSAGING.debug("Cannot compare a cached value", ex);
+			return NONE;
+		}
+	}
+
+	private String hash(@Nullable Object value) throws IllegalAccessException {
+		if (++this.objects > MAX_OBJECTS || this.path.size() > MAX_DEPTH) {
+			throw new IllegalArgumentException("The value is too large");
+		}
+		if (value == null || this.path.containsKey(value)) {
+			return "^" + this.path.get(value);
+		}
+		this.path.put(value, this.path.size());
+		String content = contentOf(value);
+		this.path.remove(value);
+		return Base64.getEncoder().encodeToString(this.sha256.digest(content.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	private String contentOf(Object value) throws IllegalAccessException {
+		Class<?> type = value.getClass();
+		if (value instanceof Enum<?> constant) {
+			return constant.getDeclaringClass().getName() + ":" + constant.name();
+		}
+		if (value instanceof byte[] bytes) {
+			return "bytes:" + Base64.getEncoder().encodeToString(this.sha256.digest(bytes));
+		}
+		List<String> parts = new ArrayList<>();
+		if (type.isArray()) {
+			for (int index = 0; index < Array.getLength(value); index++) {
+				parts.add(hash(Array.get(value, index)));
+			}
+			return "array:" + parts;
+		}
+		if (!type.getName().startsWith("java.")) {
+			addFields(value, type, parts);
+			return type.getName() + ":" + parts;
+		}
+		if (value instanceof Date date) {
+			return "date:" + date + ":" + date.getTime();
+		}
+		if (TEXTS.stream().anyMatch((text) -> text.isInstance(value))) {
+			return type.getName() + ":" + value;
+		}
+		for (Object element : elementsOf(value)) {
+			parts.add(hash(element));
+		}
+		boolean unordered = value instanceof Set || value instanceof Map;
+		if (unordered && !type.getSimpleName().startsWith("Linked")) {
+			Collections.sort(parts);
+		}
+		return type.getName() + ":" + parts;
+	}
+
+	private static Collection<?> elementsOf(Object value) {
+		if (value instanceof Map<?, ?> map) {
+			return map.entrySet()
+				.stream()
+				.map((entry) -> Stream.of(entry.getKey(), entry.getValue()).toList())
+				.toList();
+		}
+		if (value instanceof Optional<?> optional) {
+			return optional.stream().toList();
+		}
+		if (value instanceof Collection<?> collection) {
+			return collection;
+		}
+		throw new IllegalArgumentException("The content of a " + value.getClass().getName() + " is unknown");
+	}
+
+	/** A native image may report no fields of a class that has some. */
+	private void addFields(Object value, Class<?> type, List<String> parts) throws IllegalAccessException {
+		if (NativeDetector.inNativeImage()) {
+			throw new IllegalAccessException("The fields of " + type.getName() + " are unknown");
+		}
+		for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+			for (Field field : owner.getDeclaredFields()) {
+				if (!Modifier.isStatic(field.getModifiers())) {
+					field.setAccessible(true);
+					parts.add(field.getName() + "=" + hash(field.get(value)));
+				}
+			}
+		}
+	}
+
+}

@@ -1,0 +1,66 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link Fingerprint}. */
+class FingerprintTests {
+
+	private static List<Object> values() {
+		return List.of("1", 1, 1L, new BigDecimal("1.0"), new BigDecimal("1.00"), new byte[] { 1 }, new int[] { 1 },
+				DayOfWeek.MONDAY, Instant.EPOCH, new UUID(0, 1), Optional.of(1), Optional.empty(), List.of(1, 2),
+				List.of(2, 1), List.of("1, 2"), Set.of(1, 2), new LinkedHashSet<>(List.of(1, 2)),
+				new LinkedHashSet<>(List.of(2, 1)), Map.of(1, 2), Map.of(2, 1),
+				new HashMap<>(Collections.singletonMap(1, null)), order(1), order(2));
+	}
+
+	private static Order order(int amount) {
+		Order order = new Order();
+		order.lines.add(new Line(order, amount));
+		return order;
+	}
+
+	@Test
+	void isTheSameOnlyForTheSameContent() {
+		List<String> fingerprints = values().stream().map(Fingerprint::of).toList();
+		assertThat(fingerprints).doesNotContain(Fingerprint.NONE, Fingerprint.of(null)).doesNotHaveDuplicates();
+		assertThat(values()).map(Fingerprint::of).containsExactlyElementsOf(fingerprints);
+	}
+
+	@Test
+	void isAbsentForAValueThatCannotBeReadCompletely() {
+		Object deep = List.of();
+		for (int depth = 0; depth < 10_000; depth++) {
+			deep = List.of(deep);
+		}
+		for (Object value : List.of(List.of(new Object()), Thread.currentThread(), deep,
+				Collections.nCopies(10 * Fingerprint.MAX_OBJECTS, 1))) {
+			assertThat(Fingerprint.of(value)).isEqualTo(Fingerprint.NONE);
+		}
+	}
+
+	/** Like an entity, it does not compare its content. */
+	static final class Order {
+
+		final List<Line> lines = new ArrayList<>();
+
+	}
+
+	record Line(Order order, int amount) {
+	}
+
+}
