@@ -39,6 +39,10 @@ final class StalenessBound {
 		this.trustedUntilNanos = clock.getAsLong();
 	}
 
+	static long earlier(long firstNanos, long secondNanos) {
+		return (firstNanos - secondNanos < 0) ? firstNanos : secondNanos;
+	}
+
 	long nowNanos() {
 		return this.clock.getAsLong();
 	}
