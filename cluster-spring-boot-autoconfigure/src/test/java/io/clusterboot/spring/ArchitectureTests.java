@@ -60,7 +60,7 @@ class ArchitectureTests {
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.containsOnly("ApplicationLaunch", "CacheView", "EntityTransactions");
+			.containsOnly("ApplicationLaunch", "Caller", "EntityTransactions");
 	}
 
 	/** One runs only at build time, the others only for caches. */

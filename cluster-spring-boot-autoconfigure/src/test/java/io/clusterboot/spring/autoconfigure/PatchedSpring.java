@@ -37,7 +37,7 @@ final class PatchedSpring implements InvocationInterceptor {
 			"org.springframework.core.task.SimpleAsyncTaskExecutor", List.of("taskTerminationTimeout"));
 
 	private static final List<String> CLASSES = List.of(
-			"org/springframework/cache/jcache/interceptor/CachePutInterceptor",
+
 			"org/springframework/boot/web/servlet/support/SpringBootServletInitializer");
 
 	private static final ClassLoader LOADER = new RenamingLoader();

@@ -7,10 +7,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-import javax.cache.annotation.CacheKey;
-import javax.cache.annotation.CachePut;
-import javax.cache.annotation.CacheValue;
-
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -160,18 +156,6 @@ class PatchedSpringTests {
 	}
 
 	@Test
-	void aPutOfJsr107StillDoesNotOverwriteALaterEviction() {
-		Warnings warnings = new Warnings();
-		this.caching.withBean(StandardPrices.class).run((context) -> {
-			assertThat(context.getBean(DefaultClusterTopics.class).ready()).succeedsWithin(TIMEOUT);
-			Cache cache = prices(context);
-			context.getBean(StandardPrices.class).put("a", 1, () -> cache.evict("a"));
-			assertThat(cache.get("a")).isNull();
-		});
-		assertThat(warnings.lines).singleElement().asString().contains("JSR-107", "CachePutInterceptor");
-	}
-
-	@Test
 	void aWarStillDoesNotOwnItsProcess() {
 		Warnings warnings = new Warnings();
 		assertThat(outsideOfJUnit(ApplicationLaunch::current)).succeedsWithin(TIMEOUT)
@@ -260,15 +244,6 @@ class PatchedSpringTests {
 		@Bean
 		ConcurrentMapCacheManager cacheManager() {
 			return new ConcurrentMapCacheManager("prices");
-		}
-
-	}
-
-	static class StandardPrices {
-
-		@CachePut(cacheName = "prices")
-		public void put(@CacheKey String key, @CacheValue int price, Runnable afterWrite) {
-			afterWrite.run();
 		}
 
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import io.clusterboot.InvalidSettingException;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -13,12 +14,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * members.
  *
  * @param names Names of the caches for which @CacheEvict and @CachePut reach all members.
+ * A "*" in a name matches any text.
  * @param maxStaleness Longest time for which a cached value outlives its eviction on
  * another member, between 2s and 24h. While a member is unreachable, the caches are
  * cleared at this interval.
+ * @param maxAge Longest time for which a listed cache keeps an entry, between 2s and
+ * 365d. It bounds the staleness after a change that no eviction announces.
  */
 @ConfigurationProperties(ClusterCacheProperties.PREFIX)
-public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultValue("10s") Duration maxStaleness) {
+public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultValue("10s") Duration maxStaleness,
+		@DefaultValue("10m") Duration maxAge) {
 
 	static final String PREFIX = "clusterboot.cache";
 
@@ -27,10 +32,27 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 
 	private static final Duration MAX_STALENESS = Duration.ofHours(24);
 
+	private static final Duration MAX_AGE = Duration.ofDays(365);
+
+	@ConstructorBinding
+	public ClusterCacheProperties {
+	}
+
+	/**
+	 * Creates properties with the default age.
+	 * @param names the names of the caches
+	 * @param maxStaleness the longest time for which a value outlives its eviction
+	 */
+	public ClusterCacheProperties(List<String> names, Duration maxStaleness) {
+		this(names, maxStaleness, Duration.ofMinutes(10));
+	}
+
 	void validate() {
-		if (this.names.stream().anyMatch((name) -> name.isBlank() || name.contains("*"))) {
-			throw new InvalidSettingException(PREFIX + ".names",
-					"must list each cache by its name, without empty items or patterns");
+		if (this.names.stream().anyMatch(String::isBlank)) {
+			throw new InvalidSettingException(PREFIX + ".names", "must not have an empty item");
+		}
+		if (this.maxAge.compareTo(MIN_STALENESS) < 0 || this.maxAge.compareTo(MAX_AGE) > 0) {
+			throw new InvalidSettingException(PREFIX + ".max-age", "must be between 2s and 365d");
 		}
 		if (this.maxStaleness.compareTo(MIN_STALENESS) < 0 || this.maxStaleness.compareTo(MAX_STALENESS) > 0) {
 			throw new InvalidSettingException(PREFIX + ".max-staleness", "must be between 2s and 24h. Members confirm "

@@ -129,7 +129,8 @@ class CacheCoverageTests {
 	void rejectsInvalidProperties() {
 		assertFails(this.plain.withPropertyValues("clusterboot.cache.max-staleness=1999ms"), "between 2s and 24h");
 		assertFails(this.plain.withPropertyValues("clusterboot.cache.max-staleness=999999d"), "between 2s and 24h");
-		assertFails(this.plain.withPropertyValues("clusterboot.cache.names=*"), "patterns");
+		assertFails(this.plain.withPropertyValues("clusterboot.cache.names=a,,b"), "empty item");
+		assertFails(this.plain.withPropertyValues("clusterboot.cache.max-age=0"), "max-age", "between 2s and 365d");
 	}
 
 	@Test
@@ -166,7 +167,7 @@ class CacheCoverageTests {
 	@Test
 	void managerThatCachesNothingIsLeftAlone() {
 		CacheManagerPostProcessor processor = new CacheManagerPostProcessor(
-				(environment) -> new ClusterCaches(List.of("prices"), Duration.ofSeconds(10)));
+				(environment) -> new ClusterCaches(List.of("prices"), Duration.ofSeconds(10), Duration.ofMinutes(10)));
 		processor.setEnvironment(new MockEnvironment());
 		processor.setBeanFactory(new DefaultListableBeanFactory());
 		CacheManager manager = new NoOpCacheManager();

@@ -95,7 +95,7 @@ class CacheInvalidationTests {
 			.functionCounter()
 			.count()).isPositive();
 		CachesEndpoint endpoint = new CachesEndpoint(first.getBeansOfType(CacheManager.class));
-		assertThat(endpoint.cache("prices", null).getTarget()).contains("caffeine");
+		assertThat(endpoint.cache("prices", null).getTarget()).contains("Caffeine");
 		assertReaches(two, "a", () -> endpoint.clearCache("prices", null));
 		assertReaches(two, "a", first.getBean(CaffeineCacheManager.class)::resetCaches);
 		assertReaches(one, "a", second.getBean(CacheManager.class)::resetCaches);

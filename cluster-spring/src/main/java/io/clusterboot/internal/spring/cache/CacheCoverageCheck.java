@@ -1,25 +1,20 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.SplitWatch;
-import io.clusterboot.internal.topics.DefaultClusterTopics;
-import io.clusterboot.messaging.Messenger;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
@@ -27,55 +22,98 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.util.ClassUtils;
 
 /**
- * Fails the start unless each cache in {@code clusterboot.cache.names} is covered, and
- * then connects the caches to the other members.
+ * Fails the start unless each cache that {@code clusterboot.cache.names} names is
+ * covered. It warns of one that only a pattern matches, because a pattern has no
+ * exceptions.
  */
-public final class CacheCoverageCheck implements SmartInitializingSingleton {
+final class CacheCoverageCheck {
 
 	private final ConfigurableListableBeanFactory beans;
 
 	private final ClusterCaches caches;
 
-	public CacheCoverageCheck(ConfigurableListableBeanFactory beans, CacheManagerPostProcessor postProcessor) {
+	CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
 		this.beans = beans;
-		this.caches = postProcessor.caches();
+		this.caches = caches;
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		// not for the messenger of a parent context, which has the handler already
-		this.beans.getBeansOfType(Messenger.class, false, false)
-			.values()
-			.stream()
-			.distinct()
-			.forEach((messenger) -> Question.CACHE.answer(messenger, new CacheFindings(this.caches, this.beans)::find));
-		if (this.caches.names().isEmpty()) {
-			return;
-		}
-		if (this.beans.getBeanNamesForType(CacheAspectSupport.class).length == 0) {
+	void run() {
+		List<String> regions = this.caches.namesOf((cache) -> cache.local().hasRegions());
+		List<String> entries = unmatched(this.caches.names().entries(), regions);
+		if (!entries.isEmpty() && this.beans.getBeanNamesForType(CacheAspectSupport.class).length == 0) {
 			throw invalid("caching is not enabled. Add @EnableCaching to a configuration class");
 		}
 		List<Candidate> managers = findManagers();
-		if (managers.isEmpty()) {
+		if (!entries.isEmpty() && managers.isEmpty()) {
 			throw invalid("the application has no bean of type CacheManager. Add spring-boot-starter-cache");
 		}
-		List<CacheOperation> operations = CachingMethod.in(this.beans).stream().map(CachingMethod::operation).toList();
+		List<CachingMethod> methods = CachingMethod.in(this.beans);
+		Set<String> annotated = new TreeSet<>();
+		methods.forEach((method) -> annotated.addAll(method.operation().getCacheNames()));
 		Set<String> used = new TreeSet<>(namesIn(managers));
-		operations.forEach((operation) -> used.addAll(operation.getCacheNames()));
-		operations.forEach(this::checkNamedManager);
-		this.caches.names().forEach((name) -> check(name, managers));
-		reportUnusedNames(used);
-		reportCacheBeans();
-		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
-		if (topics == null) {
-			throw invalid("evictions travel as messages, which are not available. Remove "
-					+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
+		used.addAll(annotated);
+		boolean derived = resolvers().anyMatch((resolver) -> !isSimple(resolver));
+		this.caches.names().declare(annotated, derived);
+		methods.forEach((method) -> checkNamedManager(method.operation()));
+		entries.stream().filter((entry) -> !CacheNames.isPattern(entry)).forEach((name) -> check(name, managers));
+		if (this.caches.names().entries().stream().anyMatch(CacheNames::isPattern)) {
+			managers.forEach(this::checkPatterns);
 		}
-		this.caches.connect(topics, SplitWatch.of(this.beans.getBean(Cluster.class)));
+		reportUnused(
+				unmatched(entries, used).stream().filter((entry) -> !(derived && CacheNames.isPattern(entry))).toList(),
+				used);
+		declareKeys(annotated, methods);
+		if (methods.stream().anyMatch((method) -> method.operation() instanceof CachePutOperation)
+				&& resolvers().anyMatch(CacheCoverageCheck::mayKeepCaches)) {
+			this.caches.distrustAnnotations();
+		}
+		new LongBoundWarnings(this.beans, this.caches).report(methods);
+	}
+
+	private static List<String> unmatched(List<String> entries, Collection<String> names) {
+		return entries.stream()
+			.filter((entry) -> names.stream().noneMatch((name) -> CacheNames.matches(entry, name)))
+			.toList();
+	}
+
+	private void declareKeys(Set<String> names, List<CachingMethod> methods) {
+		for (String name : names) {
+			SharedCache cache = this.caches.find(name);
+			if (cache != null) {
+				cache.keys()
+					.declare(methods.stream()
+						.map(CachingMethod::operation)
+						.filter((load) -> load instanceof CacheableOperation && load.getCacheNames().contains(name))
+						.map(CacheOperation::getKey)
+						.toList());
+			}
+		}
+	}
+
+	private Stream<CacheResolver> resolvers() {
+		Stream<CacheResolver> ofAspects = this.beans.getBeanProvider(CacheAspectSupport.class)
+			.stream()
+			.flatMap((aspect) -> Stream.ofNullable(aspect.getCacheResolver()));
+		return Stream.concat(ofAspects, this.beans.getBeanProvider(CacheResolver.class).stream());
+	}
+
+	private static boolean isSimple(CacheResolver resolver) {
+		return resolver.getClass() == SimpleCacheResolver.class;
+	}
+
+	/** Spring's own method asks the manager each time. */
+	private static boolean mayKeepCaches(CacheResolver resolver) {
+		return ClassUtils.getMethod(resolver.getClass(), "resolveCaches", CacheOperationInvocationContext.class)
+			.getDeclaringClass() != AbstractCacheResolver.class;
 	}
 
 	/** Returns the managers, first those that a cache most likely belongs to. */
@@ -83,10 +121,7 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 		List<Candidate> managers = new ArrayList<>();
 		BeanFactoryUtils.beansOfTypeIncludingAncestors(this.beans, CacheManager.class)
 			.forEach((name, manager) -> managers.add(Candidate.of(name, manager)));
-		Stream<@Nullable CacheResolver> ofAspects = this.beans.getBeanProvider(CacheAspectSupport.class)
-			.stream()
-			.map(CacheAspectSupport::getCacheResolver);
-		Stream.concat(ofAspects, this.beans.getBeanProvider(CacheResolver.class).stream()).forEach((resolver) -> {
+		resolvers().forEach((resolver) -> {
 			if (resolver instanceof AbstractCacheResolver simple
 					&& managers.stream().noneMatch((manager) -> manager.bean() == simple.getCacheManager())) {
 				managers.add(new Candidate("the cache manager of a CachingConfigurer or CacheResolver",
@@ -127,16 +162,33 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	private void checkNamedManager(CacheOperation operation) {
 		String bean = operation.getCacheManager();
 		for (String name : operation.getCacheNames()) {
-			if (this.caches.names().contains(name) && !bean.isEmpty()) {
+			if (this.caches.names().entries().contains(name) && !bean.isEmpty()) {
 				check(name, Candidate.of(bean,
 						BeanFactoryAnnotationUtils.qualifiedBeanOfType(this.beans, CacheManager.class, bean)));
 			}
 		}
 	}
 
+	/** The proxy of a manager checks the caches that it creates later. */
+	private void checkPatterns(Candidate manager) {
+		if (manager.isRemote() || manager.bean() instanceof NoOpCacheManager) {
+			return;
+		}
+		if (!manager.isProxy()) {
+			CacheManagerInterceptor.warnOfUncovered(
+					"a pattern that matches a cache of " + manager.description() + " " + whyNoProxy(manager));
+			return;
+		}
+		for (String name : List.copyOf(manager.bean().getCacheNames())) {
+			Cache cache = this.caches.isListed(name) ? manager.bean().getCache(name) : null;
+			if (cache != null && !CacheProviders.isRemote(Transactions.targetOf(cache).getClass())) {
+				findObstacle(name, cache, manager).ifPresent(CacheManagerInterceptor::warnOfUncovered);
+			}
+		}
+	}
+
 	/** It is no failure, as code may ask for a cache by its name. */
-	private void reportUnusedNames(Set<String> used) {
-		List<String> unused = this.caches.names().stream().filter((name) -> !used.contains(name)).toList();
+	private static void reportUnused(List<String> unused, Set<String> used) {
 		if (!unused.isEmpty()) {
 			Loggers.MESSAGING.warn(
 					"Listed caches may be misspelt: {}. The annotations and managers of the application "
@@ -148,48 +200,34 @@ public final class CacheCoverageCheck implements SmartInitializingSingleton {
 	/** Returns whether the manager has the cache, and throws if it is not covered. */
 	private boolean check(String name, Candidate manager) {
 		Cache cache = manager.bean().getCache(name);
-		if (cache == null) {
-			return false;
+		if (cache != null && !(manager.bean() instanceof NoOpCacheManager)) {
+			findObstacle(name, cache, manager).ifPresent((obstacle) -> {
+				throw invalid(obstacle);
+			});
 		}
-		Cache target = Transactions.targetOf(cache);
-		CoveredCache local = Objects.requireNonNull(this.caches.find(name)).local();
-		if (manager.bean() instanceof NoOpCacheManager) {
-			return true;
-		}
-		if (target instanceof CacheView || (!local.hasTarget(target) && local.isWrappedBy(target))) {
-			Cache again = manager.bean().getCache(name);
-			if (again != null && Transactions.targetOf(again) == target) {
-				throw invalid("the cache '" + name + "' of " + manager.description() + " is kept from another "
-						+ "manager, so a @CachePut could pass for the load of an earlier call. "
-						+ "Ask the other manager in each call of getCache, and wrap its result anew");
-			}
-			return true;
-		}
-		Class<?> type = AopUtils.getTargetClass(manager.bean());
-		String reason = CacheManagerPostProcessor.findObstacle(type)
-			.filter((obstacle) -> CacheProviders.findObstacle(target).isEmpty())
-			.map((obstacle) -> "needs a proxy of its manager, but " + type.getName() + " " + obstacle
-					+ ". Remove the modifier, or in Kotlin add 'open'")
-			.or(() -> CacheProviders.findObstacle(target))
-			.orElse(manager.isProxy() ? CacheManagerInterceptor.UNSTABLE
-					: "needs a proxy of its manager. Declare the manager with @Bean in this application context, "
-							+ "and use only that bean");
-		throw invalid("the cache '" + name + "' of " + manager.description() + " " + reason);
+		return cache != null;
 	}
 
-	/** It is no failure, as an application may leave such a bean to its manager. */
-	private void reportCacheBeans() {
-		for (String bean : this.beans.getBeanNamesForType(Cache.class, false, false)) {
-			if (this.beans.getSingleton(bean) instanceof Cache cache) {
-				SharedCache shared = this.caches.find(cache.getName());
-				if (shared != null && shared.local().hasTarget(Transactions.targetOf(cache))) {
-					Loggers.MESSAGING.warn(
-							"Changes through a Cache bean stay on this member: bean '{}' of cache '{}'. "
-									+ "Create the cache in the method of its manager, and use CacheManager.getCache.",
-							bean, cache.getName());
-				}
-			}
+	private Optional<String> findObstacle(String name, Cache cache, Candidate manager) {
+		String subject = "the cache '" + name + "' of " + manager.description() + " ";
+		Cache target = Transactions.targetOf(cache);
+		if (ProviderView.isView(target) || Objects.requireNonNull(this.caches.find(name)).local().isWrappedBy(target)) {
+			Cache again = manager.bean().getCache(name);
+			return (again != null && Transactions.targetOf(again) == target) ? Optional.of(subject
+					+ "is kept from another manager, so a @CachePut could pass for the load of an earlier call. "
+					+ "Ask the other manager in each call of getCache, and wrap its result anew") : Optional.empty();
 		}
+		return Optional.of(subject + CacheProviders.findObstacle(target)
+			.orElseGet(() -> manager.isProxy() ? CacheManagerInterceptor.UNSTABLE : whyNoProxy(manager)));
+	}
+
+	private static String whyNoProxy(Candidate manager) {
+		Class<?> type = AopUtils.getTargetClass(manager.bean());
+		return CacheManagerPostProcessor.findObstacle(type)
+			.map((obstacle) -> "needs a proxy of its manager, but " + type.getName() + " " + obstacle
+					+ ". Remove the modifier, or in Kotlin add 'open'")
+			.orElse("needs a proxy of its manager. Declare the manager with @Bean in this application context, "
+					+ "and use only that bean");
 	}
 
 	private static InvalidSettingException invalid(String reason) {

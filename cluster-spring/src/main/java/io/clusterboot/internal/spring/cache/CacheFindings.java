@@ -16,14 +16,16 @@ import io.clusterboot.internal.runtime.Problems;
 /** Says whether a cache is coherent on this member. It creates and reads no cache. */
 record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 
+	static final String UNSHARED = "unshared";
+
 	List<Finding> find(String name) {
-		if (!this.caches.names().contains(name)) {
+		if (!this.caches.isListed(name)) {
 			boolean local = this.beans.getBeanProvider(CacheManager.class)
 				.stream()
 				.filter((manager) -> !CacheProviders.isRemote(manager.getClass())
 						&& !(manager instanceof NoOpCacheManager))
 				.anyMatch((manager) -> manager.getCacheNames().contains(name));
-			return local ? List.of(new Finding("unshared", "It is not in " + ClusterCaches.PROPERTY)) : List.of();
+			return local ? List.of(new Finding(UNSHARED, "It is not in " + ClusterCaches.PROPERTY)) : List.of();
 		}
 		long lagMs = (System.nanoTime() - this.caches.currentAsOfNanos()) / 1_000_000;
 		long boundMs = this.caches.maxStaleness().toMillis();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,15 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	static final String UNSTABLE = "is another object each time. Let the manager keep its caches";
 
+	private static final int MAX_UNLISTED = 100_000;
+
 	private final CacheManager manager;
 
 	private final ClusterCaches caches;
 
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
 
 	CacheManagerInterceptor(CacheManager manager, ClusterCaches caches) {
 		this.manager = manager;
@@ -52,22 +57,27 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	@Nullable Cache getCache(String name) {
 		Cache cache = this.manager.getCache(name);
-		SharedCache shared = this.caches.find(name);
-		if (cache == null || shared == null) {
+		if (cache == null || this.unlisted.contains(name)) {
 			return cache;
 		}
-		if (shared.local().hasTarget(cache)) {
-			return new CacheView(shared, cache);
+		SharedCache shared = this.caches.find(name);
+		if (shared == null) {
+			// Until then, the annotations are unknown
+			if (this.caches.isConnected() && this.unlisted.size() < MAX_UNLISTED && this.unlisted.add(name)) {
+				this.caches.onUnlisted(name);
+			}
+			return cache;
+		}
+		if (shared.local().findTarget(cache) != null) {
+			return shared.viewOf(cache);
 		}
 		Cache target = Transactions.targetOf(cache);
-		if (target instanceof CacheView view) {
+		if (ProviderView.isView(target)) {
 			// This manager delegates to another bean, and may keep its view
-			return Transactions.replaceTarget(cache, view.renew());
+			return Transactions.replaceTarget(cache, ((ProviderView) target).view().renew());
 		}
-		if (!shared.local().hasTarget(target) && !cover(name, target, shared.local())) {
-			return cache;
-		}
-		return Transactions.replaceTarget(cache, new CacheView(shared, target));
+		boolean covered = shared.local().findTarget(target) != null || cover(name, target, shared.local());
+		return covered ? Transactions.replaceTarget(cache, shared.viewOf(target)) : cache;
 	}
 
 	/** Returns whether the cache has become a target. */
@@ -75,15 +85,22 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 		Optional<String> obstacle = CacheProviders.findObstacle(cache)
 			.or(() -> isStable(name, cache) ? Optional.empty() : Optional.of(UNSTABLE));
 		if (obstacle.isEmpty()) {
+			if (!local.hasTargets()) {
+				this.caches.onCovered(name);
+			}
 			local.addTarget(cache);
 			return true;
 		}
-		if (this.caches.isConnected() && !local.isWrappedBy(cache) && this.reported.add(name)) {
-			// Until then, the start fails
-			Loggers.MESSAGING.warn("Evictions do not reach all members: cache '{}' of {}. It {}.", name,
-					this.manager.getClass().getName(), obstacle.get());
+		// Until then, the start checks it
+		if (this.caches.isConnected() && !CacheProviders.isRemote(cache.getClass()) && !local.isWrappedBy(cache)
+				&& this.reported.add(name)) {
+			warnOfUncovered("the cache '" + name + "' of " + this.manager.getClass().getName() + " " + obstacle.get());
 		}
 		return false;
+	}
+
+	static void warnOfUncovered(String reason) {
+		Loggers.MESSAGING.warn("Evictions do not reach all members: {}.", Printable.of(reason));
 	}
 
 	/**
@@ -97,7 +114,7 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	/** Managers reset the provider's caches directly, and may forget their names. */
 	private @Nullable Object resetCaches(MethodInvocation invocation) throws Throwable {
-		List<String> names = this.manager.getCacheNames().stream().filter(this.caches.names()::contains).toList();
+		List<String> names = this.manager.getCacheNames().stream().filter(this.caches::isListed).toList();
 		try {
 			return invocation.proceed();
 		}

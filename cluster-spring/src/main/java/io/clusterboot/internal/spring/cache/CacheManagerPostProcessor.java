@@ -30,9 +30,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Proxies each {@link CacheManager} by its class, so that it can still be injected as
- * such. It runs first, so that the decorators of other post-processors wrap the views. A
- * parameter of its {@code @Bean} method would initialize the application's factory beans
- * before autowiring works, so it receives what it needs through callbacks.
+ * such, and observes each transaction manager. It runs first, so that the decorators of
+ * other post-processors wrap the views. A parameter of its {@code @Bean} method would
+ * initialize the application's factory beans before autowiring works, so it receives what
+ * it needs through callbacks.
  */
 public final class CacheManagerPostProcessor
 		implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware, EnvironmentAware {
@@ -61,7 +62,7 @@ public final class CacheManagerPostProcessor
 		return Objects.requireNonNull(this.beans);
 	}
 
-	ClusterCaches caches() {
+	public ClusterCaches caches() {
 		return Objects.requireNonNull(this.caches);
 	}
 
@@ -83,6 +84,9 @@ public final class CacheManagerPostProcessor
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (caches().hasNames()) {
+			Transactions.observe(bean);
+		}
 		if (!(bean instanceof CacheManager manager) || !needsProxy(bean.getClass())) {
 			return bean;
 		}
@@ -117,7 +121,7 @@ public final class CacheManagerPostProcessor
 	}
 
 	private boolean needsProxy(Class<?> type) {
-		return !caches().names().isEmpty() && !CacheProviders.isRemote(type) && type != NoOpCacheManager.class
+		return caches().hasNames() && !CacheProviders.isRemote(type) && type != NoOpCacheManager.class
 				&& findObstacle(type).isEmpty();
 	}
 

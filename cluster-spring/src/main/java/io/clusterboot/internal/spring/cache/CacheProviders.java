@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
@@ -22,10 +23,13 @@ import org.springframework.util.ReflectionUtils;
  */
 final class CacheProviders {
 
+	private static final String CAFFEINE = "org.springframework.cache.caffeine.CaffeineCache";
+
 	private static final List<String> LOCAL_JCACHE_PACKAGES = List.of("com.github.benmanes.caffeine.", "org.ehcache.");
 
+	/** The load balancer keeps a copy of what the members know themselves. */
 	private static final List<String> REMOTE_PACKAGES = List.of("org.springframework.data.", "com.hazelcast.",
-			"org.redisson.", "org.infinispan.");
+			"org.redisson.", "org.infinispan.", "org.springframework.cloud.loadbalancer.");
 
 	private static final String SUPPORTED = "Caffeine, the simple cache manager, and JCache with Caffeine or Ehcache "
 			+ "are supported. A cache that the members share, such as Redis, needs no invalidation: remove its name";
@@ -33,8 +37,8 @@ final class CacheProviders {
 	private CacheProviders() {
 	}
 
-	static boolean isRemote(Class<?> manager) {
-		return REMOTE_PACKAGES.stream().anyMatch(manager.getName()::startsWith);
+	static boolean isRemote(Class<?> managerOrCache) {
+		return REMOTE_PACKAGES.stream().anyMatch(managerOrCache.getName()::startsWith);
 	}
 
 	/** Returns why a cache cannot be covered, as the end of a sentence about it. */
@@ -42,13 +46,47 @@ final class CacheProviders {
 		if (cache instanceof ConcurrentMapCache simple) {
 			return checkKeys(simple.getNativeCache());
 		}
-		if (isA(cache, "org.springframework.cache.caffeine.CaffeineCache")) {
+		if (isA(cache, CAFFEINE)) {
 			return Caffeines.findObstacle(cache);
 		}
 		if (isA(cache, "org.springframework.cache.jcache.JCacheCache")) {
 			return JCaches.findObstacle(cache.getNativeCache());
 		}
 		return Optional.of("is a " + cache.getClass().getName() + ". " + SUPPORTED);
+	}
+
+	/** Takes a cache without an obstacle, as do the following methods. */
+	static ProviderView.Factory viewsOf(Cache cache, NativeWatch watch) {
+		if (cache instanceof ConcurrentMapCache simple) {
+			return ConcurrentMapView.factory(simple, watch);
+		}
+		return isA(cache, CAFFEINE) ? CaffeineView.factory(cache, watch) : JCacheView.factory(cache, watch);
+	}
+
+	/** Returns the value of a key. Where possible, the meters do not count a miss. */
+	static Cache.@Nullable ValueWrapper peek(Cache cache, Object key) {
+		Map<Object, Object> entries = entriesOf(cache);
+		return (entries == null || entries.containsKey(key)) ? cache.get(key) : null;
+	}
+
+	static void expire(Cache cache, AgeLimit.Expiry expiry) {
+		Map<Object, Object> entries = entriesOf(cache);
+		if (entries == null) {
+			if (expiry.whole()) {
+				cache.clear();
+			}
+		}
+		else if (!isA(cache, CAFFEINE) || !Caffeines.expiresWithin(cache, expiry.maxAgeNanos())) {
+			entries.keySet().removeIf(expiry.keys());
+		}
+	}
+
+	/** Returns null for JCache, whose iterator copies the values and counts hits. */
+	private static @Nullable Map<Object, Object> entriesOf(Cache cache) {
+		if (cache instanceof ConcurrentMapCache simple) {
+			return simple.getNativeCache();
+		}
+		return isA(cache, CAFFEINE) ? Caffeines.entriesOf(cache) : null;
 	}
 
 	private static boolean isA(Cache cache, String className) {
@@ -102,6 +140,18 @@ final class CacheProviders {
 						+ "Remove the CacheLoader, and load with @Cacheable(sync = true)");
 			}
 			return checkKeys(caffeine.asMap());
+		}
+
+		static Map<Object, Object> entriesOf(Cache cache) {
+			return ((CaffeineCache) cache).getNativeCache().asMap();
+		}
+
+		static boolean expiresWithin(Cache cache, long nanos) {
+			return ((CaffeineCache) cache).getNativeCache()
+				.policy()
+				.expireAfterWrite()
+				.filter((expiry) -> expiry.getExpiresAfter(TimeUnit.NANOSECONDS) <= nanos)
+				.isPresent();
 		}
 
 	}

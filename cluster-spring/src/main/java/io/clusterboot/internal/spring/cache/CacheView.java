@@ -4,58 +4,43 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import io.clusterboot.internal.spring.cache.Misses.Lookup;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 
 /**
- * What a cache manager returns for a name in {@code clusterboot.cache.names}. Both
- * {@code @Cacheable} and {@code @CachePut} call {@link #put}, but Spring asks for the
- * cache for each operation of each call, and receives a new view each time. So a put that
- * follows a miss of this view is a load and stays local, and any other put is a write.
- * <p>
- * A put stores its value only if the key has no invalidation since the earliest time at
- * which the value may have been read: the miss, or else the creation of the view. Any
- * other put evicts the key. To mistake a load for a write therefore costs only a message.
+ * What a cache manager returns for a listed cache, inside a {@link ProviderView}. Loads
+ * and writes both call {@link #put}, so the view tells them apart:
+ * <ul>
+ * <li>Spring asks for the cache for each operation of each call, and receives a new view
+ * each time. So a put after the miss of an annotation is a load, and stays local.
+ * <li>A put after a miss of the application may be either. The other members compare the
+ * value with their own.
+ * <li>Any other put is a write, and evicts the key on the other members.
+ * </ul>
  */
-public final class CacheView implements Cache {
+final class CacheView implements Cache {
 
-	private static final String JSR_107_PACKAGE = "org.springframework.cache.jcache.interceptor.";
-
-	/** Leaves room for the decorators between an interceptor and a view. */
-	private static final int CALLER_DEPTH = 24;
+	/** Stands for all keys of a lookup of ACLs, which also loads their parents. */
+	private static final Object ACLS = new Object();
 
 	private final SharedCache shared;
 
 	private final Cache target;
 
-	private final Thread creator = Thread.currentThread();
-
-	private final long createdAt;
-
-	/**
-	 * How many of the versions after the creation are changes that the creator made
-	 * through this view. They precede its next put, so they need not reject it.
-	 */
-	private int ownChanges;
+	private final long createdAt = Versions.current();
 
 	private volatile @Nullable Misses misses;
 
 	CacheView(SharedCache shared, Cache target) {
 		this.shared = shared;
 		this.target = target;
-		this.createdAt = shared.local().version();
-	}
-
-	/** Returns the provider's cache, whose changes reach no other member. */
-	public Cache target() {
-		return this.target;
 	}
 
 	/** Returns another view of the same cache, without the misses of this one. */
-	CacheView renew() {
-		return new CacheView(this.shared, this.target);
+	Cache renew() {
+		return this.shared.viewOf(this.target);
 	}
 
 	@Override
@@ -117,46 +102,55 @@ public final class CacheView implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		Long missed = takeMiss(key);
+		Lookup missed = takeMiss(key);
 		if (missed != null) {
-			if (!this.shared.loads().put(this.target, key, value, missed)) {
-				// It may be a write that follows a miss without a put
-				this.shared.local().drop(key);
-			}
+			load(key, value, missed);
+			return;
 		}
-		else if (isCreatedAfterTheWrite()) {
+		Caller caller = Caller.find();
+		Misses misses = this.misses;
+		Lookup ofAcls = (caller == Caller.ACL_LOAD && misses != null) ? misses.peek(ACLS) : null;
+		if (ofAcls != null) {
+			load(key, value, ofAcls);
+		}
+		else if (caller == Caller.STANDARD_ANNOTATION) {
 			evict(key);
 		}
 		else {
-			this.shared.put(this.target, key, value, versionWithoutMiss());
-			onChange();
+			this.shared.put(this.target, key, value,
+					(caller == Caller.ANNOTATION) ? Origin.after(this.createdAt, this.shared.local())
+							: Origin.unknown(this.createdAt, this.shared.local()));
 		}
 	}
 
-	/** The {@code @CachePut} of JSR-107 asks for the cache only when it has the value. */
-	private static boolean isCreatedAfterTheWrite() {
-		return StackWalker.getInstance().walk((frames) -> frames.limit(CALLER_DEPTH).anyMatch(CacheView::isJsr107Put));
+	private void load(Object key, @Nullable Object value, Lookup missed) {
+		boolean stored = false;
+		try {
+			stored = this.shared.loads().put(this.target, key, value, missed.origin());
+		}
+		finally {
+			if (!missed.certain()) {
+				this.shared.compare(key, value, stored);
+			}
+		}
 	}
 
-	/** If its interceptor has another name, any operation of JSR-107 may be the put. */
-	private static boolean isJsr107Put(StackWalker.StackFrame frame) {
-		return frame.getClassName().startsWith(JSR_107_PACKAGE)
-				&& (SpringInternal.JSR_107_PUT.isClassOf(frame) || !SpringInternal.JSR_107_PUT.isPresentOrWarn());
-	}
-
-	/** It changes no value, so it is always a load. */
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		this.shared.local().enforceBound();
-		Long missed = takeMiss(key);
-		long since = (missed != null) ? missed : versionWithoutMiss();
-		return this.shared.loads().putIfAbsent(this.target, key, value, since);
+		Lookup missed = takeMiss(key);
+		Origin origin = (missed != null) ? missed.origin() : Origin.unknown(this.createdAt, this.shared.local());
+		ValueWrapper present = this.shared.loads().putIfAbsent(this.target, key, value, origin);
+		if (present == null) {
+			this.shared.compare(key, value, true);
+		}
+		return present;
 	}
 
 	@Override
 	public void evict(Object key) {
+		forgetMiss(key);
 		this.shared.evict(key);
-		onChange();
 	}
 
 	@Override
@@ -172,7 +166,6 @@ public final class CacheView implements Cache {
 	@Override
 	public void clear() {
 		this.shared.clear();
-		onChange();
 	}
 
 	@Override
@@ -186,38 +179,46 @@ public final class CacheView implements Cache {
 	}
 
 	private void onLookup(Object key, boolean hit, boolean asynchronous) {
-		Misses misses = this.misses;
-		if (!hit) {
-			onMiss(key, this.shared.local().version(), asynchronous);
+		if (hit) {
+			forgetMiss(key);
+			return;
 		}
-		else if (misses != null) {
-			misses.onHit(key);
+		Caller caller = Caller.find();
+		Origin origin = Origin.after(Versions.current(), this.shared.local());
+		if (caller == Caller.ACL_EVICTION) {
+			// Only the absent ACL knows its second key
+			clear();
+		}
+		else if (caller != Caller.ACL_LOAD) {
+			onMiss(key, new Lookup(origin, caller != Caller.APPLICATION && this.shared.trustsAnnotations()),
+					asynchronous);
+		}
+		// Parents are looked up by their ids, when their children have been read
+		else if (!(key instanceof Long)) {
+			onMiss(ACLS, new Lookup(origin, true), asynchronous);
 		}
 	}
 
-	private synchronized void onMiss(Object key, long version, boolean asynchronous) {
+	private synchronized void onMiss(Object key, Lookup lookup, boolean asynchronous) {
 		Misses misses = this.misses;
 		if (misses != null) {
-			misses.add(key, version);
+			misses.add(key, lookup);
 		}
 		else {
-			this.misses = new Misses(key, version, asynchronous);
+			this.misses = new Misses(key, lookup, asynchronous);
 		}
 	}
 
-	private @Nullable Long takeMiss(Object key) {
+	private void forgetMiss(Object key) {
+		Misses misses = this.misses;
+		if (misses != null) {
+			misses.forget(key);
+		}
+	}
+
+	private @Nullable Lookup takeMiss(Object key) {
 		Misses misses = this.misses;
 		return (misses != null) ? misses.take(key) : null;
-	}
-
-	private long versionWithoutMiss() {
-		return (Thread.currentThread() == this.creator) ? this.createdAt + this.ownChanges : this.createdAt;
-	}
-
-	private void onChange() {
-		if (Thread.currentThread() == this.creator && this.shared.local().version() == versionWithoutMiss() + 1) {
-			this.ownChanges++;
-		}
 	}
 
 }

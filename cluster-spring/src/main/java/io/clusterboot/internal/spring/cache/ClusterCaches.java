@@ -3,15 +3,23 @@ package io.clusterboot.internal.spring.cache;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.runtime.SplitWatch;
+import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
+import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.topics.TopicGapEvent;
@@ -20,19 +28,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The caches in {@code clusterboot.cache.names}, and their topic. They exist before the
- * topic does, because the beans of the cluster may depend on a cache manager, for example
- * through JPA.
+ * The caches in {@code clusterboot.cache.names}, the regions, and their topic. They exist
+ * before the topic does, because the beans of the cluster may depend on a cache manager,
+ * for example through JPA.
  */
-public final class ClusterCaches implements TopicListener<Invalidation> {
+public final class ClusterCaches implements TopicListener<CacheMessage>, SharedCache.Others, StalenessBound.Times {
 
 	static final String PROPERTY = "clusterboot.cache.names";
 
+	static final String MAX_AGE_PROPERTY = "clusterboot.cache.max-age";
+
 	private static final String TOPIC = "clusterboot.caches";
 
-	private final Map<String, SharedCache> caches = new LinkedHashMap<>();
+	private final CacheNames names;
+
+	private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
+
+	private final KeyCodec keys = new KeyCodec();
 
 	private final Duration maxStaleness;
+
+	private final Duration maxAge;
 
 	private final StalenessBound bound;
 
@@ -42,48 +58,138 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 
 	private final long createdNanos = System.nanoTime();
 
-	private volatile @Nullable DefaultTopic<Invalidation> topic;
+	private volatile @Nullable DefaultTopic<CacheMessage> topic;
+
+	private volatile CompletableFuture<Void> ready = new CompletableFuture<>();
 
 	private volatile boolean subscribed;
 
+	private volatile @Nullable Cluster cluster;
+
 	private volatile @Nullable SplitWatch split;
+
+	private volatile @Nullable UnlistedOnMembers members;
 
 	/** Guarded by the lock of the bound. */
 	private long losses;
 
-	public ClusterCaches(Collection<String> names, Duration maxStaleness) {
+	private volatile boolean trustsAnnotations = true;
+
+	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
+		this.names = new CacheNames(names);
 		this.maxStaleness = maxStaleness;
-		this.bound = new StalenessBound(maxStaleness.toNanos(), this::renewTrust, System::nanoTime);
-		KeyCodec keys = new KeyCodec();
-		for (String name : names) {
-			this.caches.put(name, new SharedCache(name, this.bound.cover(name), keys, this::send, this::reserve));
+		this.maxAge = maxAge;
+		this.bound = new StalenessBound(maxStaleness, maxAge, this);
+	}
+
+	CacheNames names() {
+		return this.names;
+	}
+
+	public boolean hasNames() {
+		return !this.names.entries().isEmpty();
+	}
+
+	public boolean isListed(String name) {
+		return this.names.match(name);
+	}
+
+	/** Returns the cache of a name, or null if this member does not share it. */
+	@Nullable SharedCache find(String name) {
+		SharedCache cache = this.caches.get(name);
+		return (cache == null && isListed(name)) ? share(name) : cache;
+	}
+
+	private SharedCache share(String name) {
+		this.bound.locked(() -> this.caches.computeIfAbsent(name,
+				(key) -> new SharedCache(name, this.bound.cover(), this.keys, this)));
+		return Objects.requireNonNull(this.caches.get(name));
+	}
+
+	/**
+	 * Adds a region, whether or not its name is listed.
+	 * @param invalidate empties it, after a change of another member and at the bounds
+	 */
+	public SharedRegion region(String name, Runnable invalidate) {
+		SharedCache cache = share(name);
+		cache.local().addRegion(invalidate);
+		return new SharedRegion(cache);
+	}
+
+	/** Returns the sorted names of some caches. */
+	List<String> namesOf(Predicate<SharedCache> filter) {
+		return this.caches.entrySet()
+			.stream()
+			.filter((cache) -> filter.test(cache.getValue()))
+			.map(Map.Entry::getKey)
+			.sorted()
+			.toList();
+	}
+
+	/** Notes that the application asks for a local cache that is not listed. */
+	void onUnlisted(String name) {
+		this.names.onUnlisted(name,
+				(entry) -> namesOf(SharedCache::isUsed).stream().anyMatch((used) -> CacheNames.matches(entry, used)));
+	}
+
+	/** Notes that a manager has created a cache of a listed name. */
+	void onCovered(String name) {
+		if (isConnected()) {
+			this.log.log(Level.INFO, "covered", "Evictions reach all members: cache '" + Printable.of(name) + "'.");
 		}
 	}
 
-	Set<String> names() {
-		return this.caches.keySet();
+	/** A resolver that keeps a view lets a {@code @CachePut} follow an earlier miss. */
+	void distrustAnnotations() {
+		this.trustsAnnotations = false;
 	}
 
-	@Nullable SharedCache find(String name) {
-		return this.caches.get(name);
+	@Override
+	public boolean trustsAnnotations() {
+		return this.trustsAnnotations;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // until it is ready, reads clear
-	void connect(DefaultClusterTopics topics, SplitWatch split) {
+	void connect(DefaultClusterTopics topics, Cluster cluster, @Nullable Messenger messenger) {
+		SplitWatch split = SplitWatch.of(cluster);
+		this.cluster = cluster;
 		this.split = split;
+		this.members = (messenger != null) ? new UnlistedOnMembers(cluster, messenger) : null;
 		split.detectWithin(this.maxStaleness);
-		DefaultTopic<Invalidation> topic = topics.toOthers(TOPIC, Invalidation.FORMAT);
+		DefaultTopic<CacheMessage> topic = topics.toOthers(TOPIC, CacheMessage.FORMAT);
 		synchronized (this.changedBeforeConnecting) {
 			this.topic = topic;
 		}
 		this.changedBeforeConnecting.forEach((name) -> send(Invalidation.ofAllKeys(name)));
-		// The subscription begins after the evictions that earlier loads have missed
-		topic.subscribe(this).ready().thenRun(() -> {
+		this.ready = topic.subscribe(this).ready();
+		this.ready.thenRun(this::onceReady);
+		List<String> covered = namesOf((cache) -> cache.local().hasTargets());
+		if (!covered.isEmpty()) {
+			Loggers.MESSAGING.info(
+					"Evictions reach all members: caches {}. A value is stale for up to {} ms, and lives for up to {} s.",
+					covered, this.maxStaleness.toMillis(), this.maxAge.toSeconds());
+		}
+	}
+
+	/**
+	 * Clears the caches once, because the subscription begins after the evictions that
+	 * earlier loads have missed. The start calls it too, as it may learn of the readiness
+	 * first, and must not fill the caches before they are cleared.
+	 */
+	void onceReady() {
+		this.bound.locked(this::clearOnce);
+	}
+
+	private void clearOnce() {
+		SplitWatch split = this.split;
+		if (!this.subscribed && split != null && this.ready.isDone() && !this.ready.isCompletedExceptionally()) {
+			// This clearing is also that for the nodes that were outside until now
+			split.outsiderAge();
+			this.losses = split.losses();
 			clearAll();
+			this.caches.values().forEach((cache) -> cache.local().forgetChangesByOthers());
 			this.subscribed = true;
-		});
-		Loggers.MESSAGING.info("Evictions reach all members: caches {}. A value is stale for up to {} ms.", names(),
-				this.maxStaleness.toMillis());
+		}
 	}
 
 	boolean isConnected() {
@@ -94,30 +200,52 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 		return this.maxStaleness;
 	}
 
+	@Override
+	public boolean exist() {
+		Cluster cluster = this.cluster;
+		return cluster != null && cluster.state().members().size() > 1;
+	}
+
+	@Override
+	public long nowNanos() {
+		return System.nanoTime();
+	}
+
+	@Override
+	public long receivedAsOfNanos() {
+		DefaultTopic<CacheMessage> topic = this.topic;
+		return (topic != null && this.subscribed) ? topic.currentAsOfNanos() : this.createdNanos;
+	}
+
 	long currentAsOfNanos() {
-		DefaultTopic<Invalidation> topic = this.topic;
 		SplitWatch split = this.split;
-		if (topic == null || split == null || !this.subscribed) {
+		if (split == null || !this.subscribed) {
 			return this.createdNanos;
 		}
 		long now = System.nanoTime();
-		return now - Math.max(now - topic.currentAsOfNanos(), split.outsiderAge().toNanos());
+		return now - Math.max(now - receivedAsOfNanos(), split.outsiderAge().toNanos());
 	}
 
 	/** The evictions of a node that was outside the group arrive late, or never. */
-	private long renewTrust() {
+	@Override
+	public long renewTrust() {
 		long asOf = currentAsOfNanos();
 		SplitWatch split = this.split;
 		if (split != null && split.losses() != this.losses) {
 			this.losses = split.losses();
 			this.bound.distrustAll();
 		}
+		UnlistedOnMembers members = this.members;
+		if (members != null && this.subscribed) {
+			members.ask(namesOf(SharedCache::isUsed));
+		}
 		return asOf;
 	}
 
 	/** Keeps a node that leaves from claiming that it has sent all its evictions. */
-	private Runnable reserve() {
-		DefaultTopic<Invalidation> topic = this.topic;
+	@Override
+	public Runnable reserve() {
+		DefaultTopic<CacheMessage> topic = this.topic;
 		if (topic != null) {
 			try {
 				return topic.reserve();
@@ -131,43 +259,44 @@ public final class ClusterCaches implements TopicListener<Invalidation> {
 		};
 	}
 
-	private void send(Invalidation invalidation) {
-		DefaultTopic<Invalidation> topic = this.topic;
+	@Override
+	public void send(CacheMessage message) {
+		DefaultTopic<CacheMessage> topic = this.topic;
 		if (topic == null) {
-			sendOnceConnected(invalidation);
+			sendOnceConnected(message);
 			return;
 		}
 		try {
-			topic.publish(invalidation);
+			topic.publish(message);
 		}
 		catch (UndeliveredException ex) {
-			if (ex.reason() == Reason.PAYLOAD_TOO_LARGE && !invalidation.isOfAllKeys()) {
-				send(Invalidation.ofAllKeys(invalidation.cache()));
+			if (ex.reason() == Reason.PAYLOAD_TOO_LARGE && !message.equals(Invalidation.ofAllKeys(message.cache()))) {
+				send(Invalidation.ofAllKeys(message.cache()));
 				return;
 			}
 			// The change has happened, so a failure of the call would mislead its caller
 			this.log.log(Level.WARN, "unsent",
-					"Eviction does not reach the other members: cache '" + invalidation.cache() + "'. "
-							+ ex.getMessage() + ". They may serve the old value until it expires. "
+					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
+							+ ". They may serve the old value until it expires. "
 							+ "Finish work that writes before the node leaves, or clear the cache.");
 		}
 	}
 
-	private void sendOnceConnected(Invalidation invalidation) {
+	private void sendOnceConnected(CacheMessage message) {
 		synchronized (this.changedBeforeConnecting) {
 			if (this.topic == null) {
-				this.changedBeforeConnecting.add(invalidation.cache());
+				this.changedBeforeConnecting.add(message.cache());
 				return;
 			}
 		}
-		send(invalidation);
+		send(message);
 	}
 
 	@Override
-	public void onMessage(Invalidation invalidation) {
-		SharedCache cache = find(invalidation.cache());
+	public void onMessage(CacheMessage message) {
+		SharedCache cache = find(message.cache());
 		if (cache != null) {
-			apply(invalidation.cache(), () -> cache.onInvalidation(invalidation));
+			apply(message.cache(), () -> cache.onMessage(message));
 		}
 	}
 

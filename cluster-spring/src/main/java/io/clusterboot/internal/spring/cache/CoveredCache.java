@@ -6,149 +6,159 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
+import io.clusterboot.internal.spring.cache.AgeLimit.Expiry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.Cache.ValueWrapper;
 
 /**
- * The caches of one name on this member, its <em>targets</em>, and the two rules that
- * bound the staleness of their values. It sends nothing.
+ * The caches of one name on this member, its <em>targets</em> and regions, and the two
+ * rules that bound the staleness of their values. It sends nothing.
  * <ol>
- * <li>Each invalidation has the next <em>version</em>. A caller takes the version before
- * it reads the database, and its value is stored only if the key has no later
- * invalidation. Keys share a fixed number of slots for their versions, so a collision
- * costs a load.
- * <li>A read first clears the targets if the {@link StalenessBound} requires it.
+ * <li>A value is stored only if its key has no invalidation after its {@link Origin}.
+ * <li>A read first applies what is due: the {@link StalenessBound}, the {@link Reviews}
+ * and the {@link AgeLimit}.
  * </ol>
  */
 final class CoveredCache {
 
-	/** The result of a {@link #replace replacement} that stored nothing. */
-	static final long NOT_STORED = -1;
-
-	/** With 1000 evictions a second, one in 80 loads of 50 ms is not stored. */
-	private static final int SLOTS = 4096;
-
 	private final StalenessBound bound;
 
-	/** A manager may replace a cache, which the application may still hold. */
-	private final List<WeakReference<Cache>> targets = new CopyOnWriteArrayList<>();
+	private final List<Target> targets = new CopyOnWriteArrayList<>();
+
+	/** Each action clears a {@link SharedRegion}. */
+	private final List<Runnable> regions = new CopyOnWriteArrayList<>();
 
 	/** Makes the check and the store atomic. No load runs under it. */
 	private final Lock versionLock = new ReentrantLock();
 
-	private final long[] evictedAt = new long[SLOTS];
-
 	private long clearedAt;
 
-	private volatile long version;
+	private volatile long changedByOthersAt = Versions.FIRST;
 
-	/** The lock of the bound. Readers wait here while one of them clears the targets. */
-	private final Lock trustLock;
+	/** The lock of the bound guards this and the following fields. */
+	private final Reviews reviews = new Reviews();
+
+	private final AgeLimit ageLimit;
 
 	private volatile long trustedUntilNanos;
 
 	private boolean mustClear;
 
-	CoveredCache(StalenessBound bound, Lock trustLock) {
+	CoveredCache(StalenessBound bound, AgeLimit ageLimit, long clearedAt) {
 		this.bound = bound;
-		this.trustLock = trustLock;
+		this.ageLimit = ageLimit;
+		this.clearedAt = clearedAt;
 		this.trustedUntilNanos = bound.nowNanos();
 	}
 
-	boolean hasTarget(Cache cache) {
-		for (WeakReference<Cache> target : this.targets) {
+	@Nullable Target findTarget(Cache cache) {
+		for (Target target : this.targets) {
 			// Not refersTo, which is a native call until the optimizing compiler has run
-			if (target.get() == cache) {
-				return true;
+			if (target.cache().get() == cache) {
+				return target;
 			}
 		}
-		return false;
+		return null;
 	}
 
-	/** Returns whether a cache is a target or wraps one. */
+	boolean hasTargets() {
+		return !this.targets.isEmpty();
+	}
+
+	/** Returns whether a cache wraps the view of a target. */
 	boolean isWrappedBy(Cache cache) {
-		return this.targets.stream()
-			.map(WeakReference::get)
-			.anyMatch((target) -> target != null && target.getNativeCache() == cache.getNativeCache());
+		return this.targets.stream().anyMatch((target) -> target.views().nativeCache() == cache.getNativeCache());
 	}
 
-	synchronized void addTarget(Cache cache) {
-		if (!hasTarget(cache)) {
-			this.targets.removeIf((target) -> target.refersTo(null));
-			this.targets.add(0, new WeakReference<>(cache));
+	synchronized Target addTarget(Cache cache) {
+		Target target = findTarget(cache);
+		if (target == null) {
+			this.targets.removeIf((other) -> other.cache().refersTo(null));
+			target = new Target(new WeakReference<>(cache),
+					CacheProviders.viewsOf(cache, new NativeWatch(cache.getName(), this::enforceBound)));
+			this.targets.add(0, target);
 		}
+		return target;
 	}
 
-	long version() {
-		return this.version;
+	void addRegion(Runnable invalidation) {
+		this.regions.add(invalidation);
+	}
+
+	boolean hasRegions() {
+		return !this.regions.isEmpty();
 	}
 
 	/** Precedes each read. */
 	void enforceBound() {
 		if (this.bound.nowNanos() - this.trustedUntilNanos >= 0) {
-			renewTrust();
+			this.bound.locked(this::renewTrust);
 		}
 	}
 
 	private void renewTrust() {
-		this.trustLock.lock();
-		try {
-			long until = this.bound.renew();
-			clearIfDistrusted();
-			this.trustedUntilNanos = until;
+		long until = this.bound.renew();
+		clearIfDistrusted();
+		long now = this.bound.nowNanos();
+		Expiry expiry = this.ageLimit.expire(now);
+		if (expiry != null) {
+			forEachTarget((target) -> CacheProviders.expire(target, expiry));
+			if (expiry.whole()) {
+				clearRegions();
+			}
 		}
-		finally {
-			this.trustLock.unlock();
-		}
+		this.trustedUntilNanos = this.reviews.runDue(now, this.ageLimit.next(until));
 	}
 
 	void clearIfDistrusted() {
-		this.trustLock.lock();
-		try {
+		this.bound.locked(() -> {
 			if (this.mustClear) {
 				clear();
 				this.mustClear = false;
 			}
-		}
-		finally {
-			this.trustLock.unlock();
-		}
+		});
 	}
 
 	/** Makes the next read clear the targets, or fail. */
 	void distrust() {
-		this.trustLock.lock();
-		try {
+		this.bound.locked(() -> {
+			onChangeByOthers();
 			this.mustClear = true;
 			this.trustedUntilNanos = this.bound.nowNanos();
-		}
-		finally {
-			this.trustLock.unlock();
-		}
+		});
+	}
+
+	/** Runs an invalidation before the first read after the bound of a change. */
+	void review(Runnable invalidation) {
+		this.bound.locked(() -> {
+			this.reviews.add(this.bound.endForChange(), invalidation);
+			this.trustedUntilNanos = this.reviews.runDue(this.bound.nowNanos(), this.trustedUntilNanos);
+		});
+	}
+
+	/** Precedes the invalidation for a change of another member, also a possible one. */
+	void onChangeByOthers() {
+		this.changedByOthersAt = Versions.next();
+	}
+
+	/** Follows the clearing at the start, which no change has caused. */
+	void forgetChangesByOthers() {
+		this.changedByOthersAt = Versions.FIRST;
+	}
+
+	boolean isChangedByOthersAfter(long version) {
+		return this.changedByOthersAt > version;
 	}
 
 	/** Returns whether a key has no invalidation after a version. */
 	boolean isUnchanged(Object key, long since) {
 		this.versionLock.lock();
 		try {
-			return this.clearedAt <= since && this.evictedAt[slotOf(key)] <= since;
-		}
-		finally {
-			this.versionLock.unlock();
-		}
-	}
-
-	/** Runs a store if the key has no invalidation after a version, and says so. */
-	boolean storeIfUnchanged(Object key, long since, Runnable store) {
-		this.versionLock.lock();
-		try {
-			boolean unchanged = isUnchanged(key, since);
-			if (unchanged) {
-				store.run();
-			}
-			return unchanged;
+			return this.clearedAt <= since && Versions.evictedAt(this, key) <= since;
 		}
 		finally {
 			this.versionLock.unlock();
@@ -156,26 +166,46 @@ final class CoveredCache {
 	}
 
 	/**
-	 * Evicts a key, and puts a value into one target if that eviction is the only
-	 * invalidation after a version. Otherwise, it is unknown which of two writes the
-	 * database holds.
-	 * @return the version of the stored value, or {@link #NOT_STORED}
+	 * Runs a store if the key has no invalidation after the origin, and says so. A value
+	 * that may be older than a change of another member stays only until the bound.
 	 */
-	long replace(Cache target, Object key, @Nullable Object value, long since) {
-		long stored = NOT_STORED;
+	boolean storeIfUnchanged(Object key, Origin origin, Runnable store) {
 		this.versionLock.lock();
 		try {
-			boolean unchanged = isUnchanged(key, since);
-			long evicted = markEvicted(key);
-			if (unchanged) {
-				target.put(key, value);
-				stored = evicted;
+			if (!isUnchanged(key, origin.since())) {
+				return false;
 			}
-			return stored;
+			store.run();
 		}
 		finally {
 			this.versionLock.unlock();
-			Cache spared = (stored != NOT_STORED) ? target : null;
+		}
+		if (!origin.proven() && isChangedByOthersAfter(Versions.FIRST)) {
+			review(() -> drop(key));
+		}
+		return true;
+	}
+
+	/**
+	 * Puts a written value into one target, and drops the key from the others. It drops
+	 * it from all if it has an invalidation after the origin, because it is then unknown
+	 * which of two writes the database holds.
+	 * @param committed whether loads that have begun read an old value
+	 * @return whether the value is stored
+	 */
+	boolean replace(Cache target, Object key, @Nullable Object value, Origin origin, boolean committed) {
+		boolean stored = false;
+		try {
+			stored = storeIfUnchanged(key, origin, () -> {
+				if (committed) {
+					Versions.markEvicted(this, key);
+				}
+				target.put(key, value);
+			});
+			return stored;
+		}
+		finally {
+			Cache spared = stored ? target : null;
 			forEachTarget((other) -> {
 				if (other != spared) {
 					other.evict(key);
@@ -189,48 +219,69 @@ final class CoveredCache {
 		drop(key);
 	}
 
+	/**
+	 * Evicts a key, except from the targets that have a value that is known to be right.
+	 */
+	void evictUnless(Object key, Predicate<@Nullable Object> right) {
+		markEvicted(key);
+		forEachTarget((target) -> {
+			ValueWrapper present = CacheProviders.peek(target, key);
+			if (present != null && !right.test(present.get())) {
+				target.evict(key);
+			}
+		});
+	}
+
 	/** Takes no version, or the rejected loads of a busy key would reject the next. */
 	void drop(Object key) {
 		forEachTarget((target) -> target.evict(key));
 	}
 
-	private long markEvicted(Object key) {
+	private void markEvicted(Object key) {
 		this.versionLock.lock();
 		try {
-			long next = nextVersion();
-			this.evictedAt[slotOf(key)] = next;
-			return next;
+			Versions.markEvicted(this, key);
 		}
 		finally {
 			this.versionLock.unlock();
 		}
 	}
 
+	/** The regions are first, because a target may load its values from them. */
 	void clear() {
+		clearRegions();
 		this.versionLock.lock();
 		try {
-			this.clearedAt = nextVersion();
+			this.clearedAt = Versions.next();
 		}
 		finally {
 			this.versionLock.unlock();
 		}
+		dropAll();
+	}
+
+	void dropAll() {
 		forEachTarget(Cache::clear);
 	}
 
-	private long nextVersion() {
-		long next = this.version + 1;
-		this.version = next;
-		return next;
+	private void clearRegions() {
+		distrustOnFailure(() -> this.regions.forEach(Runnable::run));
 	}
 
 	private void forEachTarget(Consumer<Cache> invalidation) {
-		try {
-			for (WeakReference<Cache> reference : this.targets) {
-				Cache target = reference.get();
-				if (target != null) {
-					invalidation.accept(target);
+		distrustOnFailure(() -> {
+			for (Target target : this.targets) {
+				Cache cache = target.cache().get();
+				if (cache != null) {
+					invalidation.accept(cache);
 				}
 			}
+		});
+	}
+
+	private void distrustOnFailure(Runnable invalidation) {
+		try {
+			invalidation.run();
 		}
 		catch (RuntimeException | Error ex) {
 			distrust();
@@ -238,9 +289,14 @@ final class CoveredCache {
 		}
 	}
 
-	private static int slotOf(Object key) {
-		int hash = key.hashCode();
-		return (hash ^ (hash >>> 12) ^ (hash >>> 24)) & (SLOTS - 1);
+	/**
+	 * A provider's cache.
+	 *
+	 * @param cache the cache, which its manager may replace while the application holds
+	 * it
+	 * @param views gives a view the class of the cache
+	 */
+	record Target(WeakReference<Cache> cache, ProviderView.Factory views) {
 	}
 
 }

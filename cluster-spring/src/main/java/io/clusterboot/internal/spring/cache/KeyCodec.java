@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -70,20 +71,44 @@ final class KeyCodec {
 			scalar(OffsetDateTime.class, OffsetDateTime::parse), scalar(ZonedDateTime.class, ZonedDateTime::parse),
 			scalar(YearMonth.class, YearMonth::parse));
 
-	private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+	private final Map<Class<?>, KeyType> types = new ConcurrentHashMap<>();
 
 	/** Empty for a name that two class loaders define. */
-	private final Map<String, Optional<Shape>> shapesByName = new ConcurrentHashMap<>();
+	private final Map<String, Optional<KeyType>> typesByName = new ConcurrentHashMap<>();
 
 	private static Map.Entry<String, Function<String, Object>> scalar(Class<?> type, Function<String, Object> parser) {
 		return Map.entry(type.getName(), parser);
 	}
 
-	/** Notes the records and enums in a key that this member stores. */
-	void learn(Object key) {
-		if (!SCALARS.containsKey(key.getClass().getName())) {
-			attempt(() -> write(key));
+	/**
+	 * Returns the types of a key that can travel, and notes its records and enums. The
+	 * elements of a list are left out, because their number varies.
+	 */
+	Optional<String> shapeOf(Object key) {
+		if (SCALARS.containsKey(key.getClass().getName())) {
+			return Optional.of(key.getClass().getName());
 		}
+		return attempt(() -> {
+			String text = write(key);
+			return (text != null) ? readShape(CharBuffer.wrap(text)) : null;
+		});
+	}
+
+	private String readShape(CharBuffer text) {
+		String type = readWord(text);
+		if (type.equals(NULL)) {
+			return type;
+		}
+		String value = readWord(text);
+		if (SCALARS.containsKey(type)
+				|| this.typesByName.getOrDefault(type, Optional.empty()).filter(KeyType::isEnum).isPresent()) {
+			return type;
+		}
+		StringJoiner children = new StringJoiner(",", type + "<", ">");
+		for (int left = Integer.parseInt(value); left > 0; left--) {
+			children.add(readShape(text));
+		}
+		return type.equals(LIST) ? type : children.toString();
 	}
 
 	/** Returns the text of a key, unless its copy would not be equal to it. */
@@ -130,7 +155,7 @@ final class KeyCodec {
 			return writeWord(value.getClass().getName(), text) && writeWord(value.toString(), text);
 		}
 		if (value instanceof Enum<?> constant) {
-			return writeWord(shapeOf(constant.getDeclaringClass()).name(), text) && writeWord(constant.name(), text);
+			return writeWord(declare(constant.getDeclaringClass()).name(), text) && writeWord(constant.name(), text);
 		}
 		if (value instanceof List<?> list) {
 			return writeParent(LIST, list, text, depth);
@@ -140,8 +165,8 @@ final class KeyCodec {
 			return writeParent(SIMPLE_KEY, Arrays.asList(elements), text, depth);
 		}
 		if (value instanceof Record) {
-			Shape shape = shapeOf(value.getClass());
-			return writeParent(shape.name(), shape.componentsOf(value), text, depth);
+			KeyType keyType = declare(value.getClass());
+			return writeParent(keyType.name(), keyType.componentsOf(value), text, depth);
 		}
 		return false;
 	}
@@ -179,9 +204,9 @@ final class KeyCodec {
 		if (type.equals(SIMPLE_KEY)) {
 			return new SimpleKey(readChildren(text, depth).toArray());
 		}
-		Shape shape = this.shapesByName.getOrDefault(type, Optional.empty())
+		KeyType keyType = this.typesByName.getOrDefault(type, Optional.empty())
 			.orElseThrow(() -> new IllegalArgumentException("No key of this member contains " + type));
-		return shape.type().isEnum() ? shape.constant(readWord(text)) : shape.create(readChildren(text, depth));
+		return keyType.isEnum() ? keyType.constant(readWord(text)) : keyType.create(readChildren(text, depth));
 	}
 
 	private List<@Nullable Object> readChildren(CharBuffer text, int depth) throws ReflectiveOperationException {
@@ -206,11 +231,11 @@ final class KeyCodec {
 		return word;
 	}
 
-	private Shape shapeOf(Class<?> type) {
-		return this.shapes.computeIfAbsent(type, (unknown) -> {
-			Shape shape = Shape.of(type);
-			this.shapesByName.merge(shape.name(), Optional.of(shape), (first, second) -> Optional.empty());
-			return shape;
+	private KeyType declare(Class<?> type) {
+		return this.types.computeIfAbsent(type, (unknown) -> {
+			KeyType keyType = KeyType.of(type);
+			this.typesByName.merge(keyType.name(), Optional.of(keyType), (first, second) -> Optional.empty());
+			return keyType;
 		});
 	}
 
@@ -225,14 +250,18 @@ final class KeyCodec {
 	 * A record or an enum. The name lists the components, so that another version of a
 	 * record is another type.
 	 */
-	private record Shape(Class<?> type, String name, List<Method> accessors) {
+	private record KeyType(Class<?> type, String name, List<Method> accessors) {
 
-		static Shape of(Class<?> type) {
+		static KeyType of(Class<?> type) {
 			List<Method> accessors = type.isEnum() ? List.of()
 					: Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
 			accessors.forEach(ReflectionUtils::makeAccessible);
 			String components = accessors.stream().map(Method::getName).collect(Collectors.joining(",", "(", ")"));
-			return new Shape(type, type.getName() + components, accessors);
+			return new KeyType(type, type.getName() + components, accessors);
+		}
+
+		boolean isEnum() {
+			return this.type.isEnum();
 		}
 
 		List<@Nullable Object> componentsOf(Object value) throws ReflectiveOperationException {

@@ -25,30 +25,30 @@ final class Loads {
 
 	private final CoveredCache cache;
 
-	private final KeyCodec keys;
+	private final Keys keys;
 
 	private final Map<Entry, Load> running = new ConcurrentHashMap<>();
 
 	/** Saves a second lookup, which would count as a miss, unless a load has ended. */
 	private final AtomicLong ended = new AtomicLong();
 
-	Loads(CoveredCache cache, KeyCodec keys) {
+	Loads(CoveredCache cache, Keys keys) {
 		this.cache = cache;
 		this.keys = keys;
 	}
 
 	/** Returns whether the value is stored. */
-	boolean put(Cache target, Object key, @Nullable Object value, long since) {
+	boolean put(Cache target, Object key, @Nullable Object value, Origin origin) {
 		this.keys.learn(key);
 		evictAfterRollback(key);
-		return this.cache.storeIfUnchanged(key, since, () -> target.put(key, value));
+		return this.cache.storeIfUnchanged(key, origin, () -> target.put(key, value));
 	}
 
-	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, long since) {
+	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, Origin origin) {
 		this.keys.learn(key);
 		evictAfterRollback(key);
 		AtomicReference<@Nullable ValueWrapper> present = new AtomicReference<>();
-		boolean unchanged = this.cache.storeIfUnchanged(key, since, () -> present.set(target.putIfAbsent(key, value)));
+		boolean unchanged = this.cache.storeIfUnchanged(key, origin, () -> present.set(target.putIfAbsent(key, value)));
 		return unchanged ? present.get() : target.get(key);
 	}
 
@@ -72,7 +72,8 @@ final class Loads {
 				return value.get();
 			}
 			Entry entry = new Entry(target, key);
-			Load own = new Load(this.cache.version(), Thread.currentThread(), new CompletableFuture<>());
+			Load own = new Load(Origin.after(Versions.current(), this.cache), Thread.currentThread(),
+					new CompletableFuture<>());
 			Load load = joinOrBegin(entry, own);
 			if (load.equals(own)) {
 				return run(entry, own, loader, endedBefore);
@@ -91,7 +92,7 @@ final class Loads {
 			value = (this.ended.get() != endedBefore) ? entry.target().get(entry.key()) : null;
 			if (value == null) {
 				value = new SimpleValueWrapper(call(entry.key(), loader));
-				put(entry.target(), entry.key(), value.get(), load.since());
+				put(entry.target(), entry.key(), value.get(), load.origin());
 			}
 			return value.get();
 		}
@@ -118,7 +119,7 @@ final class Loads {
 			return present.thenApply(Loads::unwrap);
 		}
 		Entry entry = new Entry(target, key);
-		Load own = new Load(this.cache.version(), null, new CompletableFuture<>());
+		Load own = new Load(Origin.after(Versions.current(), this.cache), null, new CompletableFuture<>());
 		Load load = joinOrBegin(entry, own);
 		if (load.equals(own)) {
 			start(entry, own, loader, endedBefore);
@@ -138,7 +139,7 @@ final class Loads {
 			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)
 					: loader.get().whenComplete((value, failure) -> {
 						if (failure == null && (value != null || allowsNull(entry.target()))) {
-							put(entry.target(), entry.key(), value, load.since());
+							put(entry.target(), entry.key(), value, load.origin());
 						}
 					});
 			loaded.whenComplete((value, failure) -> {
@@ -176,7 +177,8 @@ final class Loads {
 			if (other == null) {
 				return own;
 			}
-			if (other.thread() != Thread.currentThread() && this.cache.isUnchanged(entry.key(), other.since())) {
+			if (other.thread() != Thread.currentThread()
+					&& this.cache.isUnchanged(entry.key(), other.origin().since())) {
 				return other;
 			}
 			if (this.running.replace(entry, other, own)) {
@@ -212,11 +214,11 @@ final class Loads {
 	/**
 	 * A running load.
 	 *
-	 * @param since the version of the cache at its start
+	 * @param origin that of its value
 	 * @param thread the thread that it blocks; null if it is asynchronous
 	 * @param result its value; null if those that wait have to try again
 	 */
-	private record Load(long since, @Nullable Thread thread, CompletableFuture<@Nullable ValueWrapper> result) {
+	private record Load(Origin origin, @Nullable Thread thread, CompletableFuture<@Nullable ValueWrapper> result) {
 
 	}
 

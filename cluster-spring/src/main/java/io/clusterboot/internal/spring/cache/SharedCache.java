@@ -1,22 +1,24 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
+import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
+import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
+import io.clusterboot.internal.spring.cache.CoveredCache.Target;
 import io.clusterboot.internal.spring.cache.Transactions.Completion;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 
 /**
- * A name in {@code clusterboot.cache.names}, and the changes that reach all members. A
- * change applies here at once. In a transaction, it applies again at the end and is only
- * then sent, because a load until then finds the old value or one that is rolled back.
+ * A listed cache, and the changes that reach all members. A change applies here at once.
+ * In a transaction, it counts and is sent only at the end, because a load until then
+ * finds the old value or one that is rolled back. Each eviction is {@link Reviews
+ * repeated}.
  */
 final class SharedCache {
 
@@ -24,25 +26,20 @@ final class SharedCache {
 
 	private final CoveredCache local;
 
-	private final Consumer<Invalidation> others;
+	private final Keys keys;
 
-	/** Announces an invalidation, and returns what to run when it is sent. */
-	private final Supplier<Runnable> reservations;
-
-	private final KeyCodec keys;
+	private final Others others;
 
 	private final Loads loads;
 
-	private final Set<Class<?>> reportedKeyTypes = ConcurrentHashMap.newKeySet();
+	private final AtomicBoolean reportedValue = new AtomicBoolean();
 
-	SharedCache(String name, CoveredCache local, KeyCodec keys, Consumer<Invalidation> others,
-			Supplier<Runnable> reservations) {
+	SharedCache(String name, CoveredCache local, KeyCodec codec, Others others) {
 		this.name = name;
 		this.local = local;
-		this.keys = keys;
+		this.keys = new Keys(name, codec);
 		this.others = others;
-		this.reservations = reservations;
-		this.loads = new Loads(local, keys);
+		this.loads = new Loads(local, this.keys);
 	}
 
 	CoveredCache local() {
@@ -53,66 +50,159 @@ final class SharedCache {
 		return this.loads;
 	}
 
-	void put(Cache target, Object key, @Nullable Object value, long since) {
-		AtomicLong stored = new AtomicLong(CoveredCache.NOT_STORED);
-		change(invalidationOf(key), () -> stored.set(this.local.replace(target, key, value, since)), (committed) -> {
-			if (committed && stored.get() != CoveredCache.NOT_STORED) {
-				this.local.replace(target, key, value, stored.get());
+	Keys keys() {
+		return this.keys;
+	}
+
+	/** Returns a new view of a provider's cache, which becomes a target. */
+	Cache viewOf(Cache cache) {
+		Target target = this.local.findTarget(cache);
+		return ((target != null) ? target : this.local.addTarget(cache)).views()
+			.wrapper()
+			.apply(new CacheView(this, cache));
+	}
+
+	/** Returns whether the application has stored or evicted a key. */
+	boolean isUsed() {
+		return this.keys.hasAny();
+	}
+
+	boolean trustsAnnotations() {
+		return this.others.trustsAnnotations();
+	}
+
+	void put(Cache target, Object key, @Nullable Object value, Origin origin) {
+		change(() -> this.local.replace(target, key, value, origin, false), (committed) -> {
+			if (!committed || !this.local.replace(target, key, value, origin, true)) {
+				invalidate(() -> this.local.evict(key));
 			}
-			else {
-				this.local.evict(key);
-			}
-		});
+		}, key, new Invalidation(this.name, this.keys.encode(key)));
 	}
 
 	void evict(Object key) {
-		change(invalidationOf(key), () -> this.local.evict(key), (committed) -> this.local.evict(key));
+		change(() -> this.local.drop(key), (committed) -> invalidate(() -> this.local.evict(key)), key,
+				new Invalidation(this.name, this.keys.encode(key)));
 	}
 
 	void clear() {
-		change(Invalidation.ofAllKeys(this.name), this.local::clear, (committed) -> this.local.clear());
+		change(this.local::dropAll, (committed) -> invalidate(this.local::clear), null,
+				Invalidation.ofAllKeys(this.name));
 	}
 
-	private void change(Invalidation invalidation, Runnable now, Completion afterTransaction) {
+	/**
+	 * Follows a put that may be a load or a write. To evict would let the loads of two
+	 * members evict each other. So each member keeps the same value, and evicts another
+	 * one only at the end of the bound.
+	 */
+	void compare(Object key, @Nullable Object value, boolean stored) {
+		if (!stored) {
+			this.local.drop(key);
+		}
+		String fingerprint = Fingerprint.of(value);
+		if (fingerprint.equals(Fingerprint.NONE) && value != null && this.others.exist()
+				&& !this.reportedValue.getAndSet(true)) {
+			Loggers.MESSAGING
+				.warn("Cannot compare a value of cache '{}': {}. A put after a miss may be a write, so the "
+						+ "other members evict its key, and load it again. Load with Cache.get(key, loader) or @Cacheable.",
+						this.name, value.getClass().getName());
+		}
+		change(() -> {
+		}, (committed) -> review(() -> this.local.evictUnless(key, has(fingerprint).or((held) -> held == value))), key,
+				new Comparison(this.name, this.keys.encode(key), fingerprint));
+	}
+
+	private static Predicate<@Nullable Object> has(String fingerprint) {
+		return (value) -> !fingerprint.equals(Fingerprint.NONE) && fingerprint.equals(Fingerprint.of(value));
+	}
+
+	/** Tells the others of a change of a region, which has applied it here. */
+	void announce() {
+		review(this.local::clear);
+		this.others.send(Invalidation.ofAllKeys(this.name));
+	}
+
+	private void change(Runnable inTransaction, Completion completion, @Nullable Object key, CacheMessage message) {
 		if (!Transactions.isActive()) {
-			runAndSend(now, invalidation);
+			complete(completion, true, key, message);
 			return;
 		}
-		Runnable release = this.reservations.get();
-		Transactions.defer((committed) -> {
-			try {
-				runAndSend(() -> afterTransaction.run(committed), invalidation);
-			}
-			finally {
-				release.run();
-			}
-		});
-		now.run();
-	}
-
-	private void runAndSend(Runnable change, Invalidation invalidation) {
+		Runnable release = this.others.reserve();
 		try {
-			change.run();
+			inTransaction.run();
 		}
 		finally {
-			this.others.accept(invalidation);
+			Transactions.defer((committed) -> {
+				try {
+					complete(completion, committed, key, message);
+				}
+				finally {
+					release.run();
+				}
+			});
 		}
 	}
 
-	private Invalidation invalidationOf(Object key) {
-		Optional<String> text = this.keys.encode(key);
-		if (text.isEmpty() && this.reportedKeyTypes.add(key.getClass())) {
-			Loggers.MESSAGING.warn("Cannot send a key of cache '{}': {}. The other members clear the whole cache "
-					+ "instead. Use keys of up to {} characters that consist of texts, numbers, UUIDs, dates, enums, "
-					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", this.name,
-					key.getClass().getName(), KeyCodec.MAX_LENGTH);
+	private void complete(Completion completion, boolean committed, @Nullable Object key, CacheMessage message) {
+		try {
+			completion.run(committed);
 		}
-		return new Invalidation(this.name, text.orElse(""));
+		finally {
+			this.others.send(message);
+			String formats = (key instanceof String) ? this.keys.formats() : "";
+			if (!formats.isEmpty()) {
+				this.others.send(new KeyFormats(this.name, formats));
+			}
+		}
 	}
 
-	void onInvalidation(Invalidation invalidation) {
-		Optional<Object> key = invalidation.isOfAllKeys() ? Optional.empty() : this.keys.decode(invalidation.key());
-		key.ifPresentOrElse(this.local::evict, this.local::clear);
+	private void invalidate(Runnable invalidation) {
+		invalidation.run();
+		review(invalidation);
+	}
+
+	/** A member that is alone keeps what it would keep without the cluster. */
+	private void review(Runnable invalidation) {
+		if (this.others.exist()) {
+			this.local.review(invalidation);
+		}
+	}
+
+	void onMessage(CacheMessage message) {
+		if (message instanceof Invalidation invalidation) {
+			onChange(() -> withKey(invalidation.key(), this.local::evict));
+		}
+		else if (message instanceof Comparison comparison) {
+			this.local.review(() -> withKey(comparison.key(),
+					(key) -> this.local.evictUnless(key, has(comparison.fingerprint()))));
+		}
+		else if (message instanceof KeyFormats other && this.keys.differFrom(other.formats())) {
+			onChange(this.local::clear);
+		}
+	}
+
+	private void withKey(String text, Consumer<Object> eviction) {
+		this.keys.decode(text).ifPresentOrElse(eviction, this.local::clear);
+	}
+
+	private void onChange(Runnable invalidation) {
+		this.local.onChangeByOthers();
+		invalidation.run();
+		this.local.review(invalidation);
+	}
+
+	/** The other members, and what is known of the application. */
+	interface Others {
+
+		/** Returns whether a put after the miss of an annotation is its load. */
+		boolean trustsAnnotations();
+
+		boolean exist();
+
+		void send(CacheMessage message);
+
+		/** Announces a message, and returns what to run when it is sent. */
+		Runnable reserve();
+
 	}
 
 }

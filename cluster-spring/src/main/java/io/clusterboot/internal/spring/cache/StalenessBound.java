@@ -1,10 +1,10 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 
 import io.clusterboot.internal.logging.Loggers;
 
@@ -20,23 +20,25 @@ final class StalenessBound {
 
 	private final long maxStalenessNanos;
 
-	private final LongSupplier currentAsOfNanos;
+	private final long maxAgeNanos;
 
-	private final LongSupplier clock;
+	private final Times times;
 
-	private final Map<String, CoveredCache> caches = new LinkedHashMap<>();
+	private final List<CoveredCache> caches = new ArrayList<>();
 
 	private final Lock lock = new ReentrantLock();
 
 	private long trustedUntilNanos;
 
+	private long distrustedAt = Versions.FIRST;
+
 	private boolean behind;
 
-	StalenessBound(long maxStalenessNanos, LongSupplier currentAsOfNanos, LongSupplier clock) {
-		this.maxStalenessNanos = maxStalenessNanos;
-		this.currentAsOfNanos = currentAsOfNanos;
-		this.clock = clock;
-		this.trustedUntilNanos = clock.getAsLong();
+	StalenessBound(Duration maxStaleness, Duration maxAge, Times times) {
+		this.maxStalenessNanos = maxStaleness.toNanos();
+		this.maxAgeNanos = maxAge.toNanos();
+		this.times = times;
+		this.trustedUntilNanos = times.nowNanos();
 	}
 
 	static long earlier(long firstNanos, long secondNanos) {
@@ -44,19 +46,35 @@ final class StalenessBound {
 	}
 
 	long nowNanos() {
-		return this.clock.getAsLong();
+		return this.times.nowNanos();
 	}
 
-	/** Precedes the first read of any cache. */
-	CoveredCache cover(String name) {
-		return this.caches.computeIfAbsent(name, (key) -> new CoveredCache(this, this.lock));
+	/**
+	 * Adds a cache. A transaction that is older than the last gap stores nothing in it.
+	 * The caller holds the lock.
+	 */
+	CoveredCache cover() {
+		CoveredCache cache = new CoveredCache(this, new AgeLimit(this.maxAgeNanos, nowNanos()), this.distrustedAt);
+		this.caches.add(cache);
+		return cache;
+	}
+
+	/** Readers wait for this lock while one of them applies what is due. */
+	void locked(Runnable action) {
+		this.lock.lock();
+		try {
+			action.run();
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	/** Returns when a cache has to ask again. The caller holds the lock. */
 	long renew() {
 		long now = nowNanos();
 		if (now - this.trustedUntilNanos >= 0) {
-			long asOf = this.currentAsOfNanos.getAsLong();
+			long asOf = this.times.renewTrust();
 			boolean current = now - asOf < this.maxStalenessNanos;
 			report(current, now - asOf);
 			if (!current) {
@@ -67,29 +85,49 @@ final class StalenessBound {
 		return this.trustedUntilNanos;
 	}
 
+	/**
+	 * Returns when the bound ends for a change that arrives now. The change follows the
+	 * time as of which all have arrived, and a clearing has handled what precedes it. The
+	 * caller holds the lock.
+	 */
+	long endForChange() {
+		long end = this.times.receivedAsOfNanos() + this.maxStalenessNanos;
+		return (end - this.trustedUntilNanos > 0) ? end : this.trustedUntilNanos;
+	}
+
 	/** Makes the next read of each cache clear it. */
 	void distrustAll() {
-		this.lock.lock();
-		try {
-			this.caches.values().forEach(CoveredCache::distrust);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		locked(() -> {
+			this.distrustedAt = Versions.next();
+			this.caches.forEach(CoveredCache::distrust);
+		});
 	}
 
 	private void report(boolean current, long lagNanos) {
 		if (!current && !this.behind) {
 			Loggers.MESSAGING
-				.info("Cache is cleared every {} ms: {}. This node may have missed evictions for {} ms, because a "
+				.info("Cache is cleared every {} ms: all listed caches. This node may have missed evictions for {} ms, because a "
 						+ "member is unreachable, a node may run outside its group, or this node is in no cluster. Expect more loads meanwhile.",
-						this.maxStalenessNanos / 1_000_000, this.caches.keySet(), lagNanos / 1_000_000);
+						this.maxStalenessNanos / 1_000_000, lagNanos / 1_000_000);
 		}
 		else if (current && this.behind) {
-			Loggers.MESSAGING.info("Cache keeps its values again: {}. This node receives all evictions.",
-					this.caches.keySet());
+			Loggers.MESSAGING
+				.info("Cache keeps its values again: all listed caches. This node receives all evictions.");
 		}
 		this.behind = !current;
+	}
+
+	/** Values of {@link System#nanoTime()}. */
+	interface Times {
+
+		long nowNanos();
+
+		/** Returns the time as of which the changes of all members have arrived. */
+		long receivedAsOfNanos();
+
+		/** Returns the same for all running nodes. The caller holds the lock. */
+		long renewTrust();
+
 	}
 
 }

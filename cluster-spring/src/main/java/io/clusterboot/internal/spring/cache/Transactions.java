@@ -1,5 +1,9 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.OptionalLong;
+
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.core.Ordered;
@@ -24,19 +28,44 @@ final class Transactions {
 	}
 
 	static boolean isActive() {
-		return PRESENT && Synchronization.isPossible();
+		return (PRESENT && Synchronization.isPossible()) || ReactiveTransactions.current(null) != null;
+	}
+
+	/** Notes the starts of the transactions of a bean, if it is their manager. */
+	static void observe(Object bean) {
+		if (PRESENT) {
+			TransactionStarts.observe(bean);
+		}
+	}
+
+	/**
+	 * Returns a {@link Versions version} that does not follow the start of the current
+	 * transaction, if any. It is empty if that start is unknown.
+	 */
+	static OptionalLong start() {
+		return PRESENT ? TransactionStarts.find() : OptionalLong.of(Versions.current());
 	}
 
 	/** Runs an action at the end of the {@link #isActive active} transaction. */
 	static void defer(Completion action) {
-		Synchronization.register(action);
+		ReactiveTransactions.Transaction reactive = ReactiveTransactions.current(null);
+		if (Synchronization.isPossible()) {
+			Synchronization.register(action);
+		}
+		else if (reactive != null) {
+			reactive.afterCompletion((status) -> action.run(status == TransactionSynchronization.STATUS_COMMITTED));
+		}
+		else {
+			// Another thread has just completed the reactive transaction
+			action.run(false);
+		}
 	}
 
 	/**
 	 * Replaces a cache, or the cache inside a transaction-aware decorator. Outside it, a
 	 * view would check a put long before the decorator performs it.
 	 */
-	static Cache replaceTarget(Cache cache, CacheView replacement) {
+	static Cache replaceTarget(Cache cache, Cache replacement) {
 		return isDecorator(cache) ? Decorator.of(replacement) : replacement;
 	}
 
@@ -104,7 +133,7 @@ final class Transactions {
 	/** Separate, as the decorator's library may be absent. */
 	private static final class Decorator {
 
-		static Cache of(CacheView view) {
+		static Cache of(Cache view) {
 			return new TransactionAwareCacheDecorator(view);
 		}
 

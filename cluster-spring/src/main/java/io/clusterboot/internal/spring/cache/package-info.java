@@ -4,11 +4,12 @@
  * after it, and a member that may have missed an invalidation must not trust its values.
  * <p>
  * In reading order: {@code CacheManagerPostProcessor} makes each cache manager return a
- * {@code CacheView}, which tells loads from writes. {@code CoveredCache} and
- * {@code StalenessBound} hold the rules of staleness. {@code ClusterCaches} sends and
- * receives each {@code Invalidation}, whose key {@code KeyCodec} encodes.
- * {@code CacheCoverageCheck} fails the start if a cache cannot be covered. Add a provider
- * to {@code CacheProviders}.
+ * {@code CacheView}, which tells loads from writes and finds the {@code Origin} of a
+ * value. {@code SharedCache} applies a change here and on the others.
+ * {@code CoveredCache} holds the rules of staleness, with {@code StalenessBound},
+ * {@code Reviews} and {@code AgeLimit}. {@code ClusterCaches} sends and receives each
+ * {@code CacheMessage}. {@code CacheCoverageCheck} fails the start if a cache cannot be
+ * covered. Add a provider to {@code CacheProviders}.
  */
 @NullMarked
 package io.clusterboot.internal.spring.cache;

@@ -65,8 +65,6 @@ public enum SpringInternal {
 	KEY_ELEMENTS("The eviction of one key with several parameters", "org.springframework.cache.interceptor.SimpleKey",
 			"params", Object[].class),
 
-	JSR_107_PUT("Caching with JSR-107 annotations", "org.springframework.cache.jcache.interceptor.CachePutInterceptor"),
-
 	SERVLET_INITIALIZER("Telling a WAR from a process of its own",
 			"org.springframework.boot.web.servlet.support.SpringBootServletInitializer");
 

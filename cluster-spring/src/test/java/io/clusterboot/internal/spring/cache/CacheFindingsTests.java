@@ -25,7 +25,8 @@ class CacheFindingsTests {
 		Member other = FakeCluster.member(7947, MemberStatus.UP);
 		FakeCluster cluster = new FakeCluster().show(FakeCluster.withUnreachable(FakeCluster.state(1, self, other),
 				List.of(new Unreachability(other.id(), List.of(self.id()), Evidence.UNREACHABLE)), List.of()));
-		CacheFindings findings = new CacheFindings(new ClusterCaches(List.of("prices"), Duration.ofMillis(5)),
+		CacheFindings findings = new CacheFindings(
+				new ClusterCaches(List.of("prices"), Duration.ofMillis(5), Duration.ofMinutes(10)),
 				new StaticListableBeanFactory(Map.of("cluster", cluster)));
 		await().until(() -> findings.find("prices").get(0).state().equals("clearing"));
 		assertThat(findings.find("prices").get(0).detail()).endsWith("every 5 ms. 127.0.0.1:7947 is unreachable");

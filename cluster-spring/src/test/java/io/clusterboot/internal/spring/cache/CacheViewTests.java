@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -34,47 +35,29 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
 class CacheViewTests {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration BOUND = FakeMember.BOUND;
 
 	private static final Invalidation OF_A = new Invalidation("prices", new KeyCodec().encode("a").orElseThrow());
 
 	private static final Invalidation OF_ALL = Invalidation.ofAllKeys("prices");
 
-	private final List<Invalidation> sent = new CopyOnWriteArrayList<>();
+	private final FakeMember member = new FakeMember();
+
+	private final List<Invalidation> sent = this.member.invalidations;
 
 	private Cache target = new CaffeineCache("prices",
 			Caffeine.newBuilder().maximumSize(100_000).recordStats().buildAsync(), true);
 
-	private final AtomicLong now = new AtomicLong();
+	private final AtomicLong now = this.member.now;
 
-	private SharedCache shared = share(current());
-
-	private StalenessBound current() {
-		return new StalenessBound(BOUND.toNanos(), this.now::get, this.now::get);
-	}
-
-	private StalenessBound cutOff() {
-		return new StalenessBound(BOUND.toNanos(), () -> -BOUND.toNanos(), this.now::get);
-	}
-
-	private SharedCache share(StalenessBound bound) {
-		return share(bound, this.target);
-	}
-
-	private SharedCache share(StalenessBound bound, Cache cache) {
-		CoveredCache local = bound.cover(cache.getName());
-		local.addTarget(cache);
-		return new SharedCache(cache.getName(), local, new KeyCodec(), this.sent::add, () -> () -> {
-		});
-	}
+	private SharedCache shared = this.member.share(this.target);
 
 	private Cache view() {
-		return new CacheView(this.shared, this.target);
+		return this.shared.viewOf(this.target);
 	}
 
 	private Cache transactionAware() {
-		return Transactions.replaceTarget(new TransactionAwareCacheDecorator(this.target),
-				new CacheView(this.shared, this.target));
+		return Transactions.replaceTarget(new TransactionAwareCacheDecorator(this.target), view());
 	}
 
 	private Object stored(Object key) {
@@ -82,7 +65,7 @@ class CacheViewTests {
 	}
 
 	@Test
-	void loadsSendNothing() throws Exception {
+	void loadsEvictNothing() throws Exception {
 		Cache view = view();
 		assertThat(view.retrieve("a")).isNull();
 		CompletableFuture.runAsync(() -> view.put("a", 1)).get();
@@ -94,7 +77,7 @@ class CacheViewTests {
 	}
 
 	@Test
-	void loadWhoseMethodChangesItsKeySendsNothing() {
+	void loadWhoseMethodChangesItsKeyEvictsNothing() {
 		List<String> key = new CopyOnWriteArrayList<>(List.of("b", "a"));
 		Cache view = view();
 		view.get(key);
@@ -118,7 +101,7 @@ class CacheViewTests {
 	void keptViewDoesNotLendALaterMissToAnEarlierLoad() throws Exception {
 		Cache kept = view();
 		kept.get("a");
-		this.shared.onInvalidation(OF_A);
+		this.shared.onMessage(OF_A);
 		CompletableFuture.runAsync(() -> kept.get("a")).get();
 		kept.put("a", "old");
 		assertThat(stored("a")).isNull();
@@ -128,7 +111,7 @@ class CacheViewTests {
 	void loadWhoseMissAKeptViewHasForgottenIsStillChecked() {
 		Cache kept = view();
 		kept.get("a");
-		this.shared.onInvalidation(OF_A);
+		this.shared.onMessage(OF_A);
 		for (int key = 0; key < Misses.CAPACITY; key++) {
 			kept.get(key);
 		}
@@ -141,7 +124,7 @@ class CacheViewTests {
 	void writeThatPassesForARejectedLoadLeavesNoOldValue() {
 		Cache kept = view();
 		kept.get("a");
-		this.shared.onInvalidation(OF_A);
+		this.shared.onMessage(OF_A);
 		view().get("a", () -> "old");
 		kept.put("a", "new");
 		assertThat(stored("a")).isNull();
@@ -154,7 +137,7 @@ class CacheViewTests {
 		view.put("a", "old");
 		view.put("a", "old");
 		assertThat(stored("a")).isEqualTo("old");
-		this.shared.onInvalidation(OF_A);
+		this.shared.onMessage(OF_A);
 		view.put("a", "old");
 		view.put("a", "old");
 		assertThat(stored("a")).isNull();
@@ -164,30 +147,30 @@ class CacheViewTests {
 	@Test
 	void rejectedWriteIsRejectedAgain() {
 		Cache view = view();
-		this.shared.onInvalidation(OF_A);
+		this.shared.onMessage(OF_A);
 		view.put("a", "old");
 		view.put("a", "old");
 		assertThat(stored("a")).isNull();
 	}
 
 	@Test
-	void changesOfAViewRejectOnlyThePutsOfOtherThreads() throws Exception {
+	void ownChangesRejectNoPutOfAKeptView() throws Exception {
 		Cache view = view();
-		view.clear();
+		view().clear();
+		view.get("a");
 		view.evict("a");
 		view.put("a", 1);
-		view.put("a", 2);
+		assertThat(stored("a")).isEqualTo(1);
+		CompletableFuture.runAsync(() -> view.put("a", 2)).get();
 		assertThat(stored("a")).isEqualTo(2);
-		CompletableFuture.runAsync(() -> view.put("a", 0)).get();
-		assertThat(stored("a")).isNull();
 	}
 
 	@Test
 	void cacheThatLoadsFromAnotherIsClearedWithIt() {
-		StalenessBound bound = cutOff();
+		this.member.cutOff();
 		Cache other = new ConcurrentMapCache("outer");
-		Cache inner = new CacheView(share(bound), this.target);
-		Cache outer = new CacheView(share(bound, other), other);
+		Cache inner = view();
+		Cache outer = this.member.share(other).viewOf(other);
 		Callable<Long> load = () -> inner.get("a", this.now::get);
 		inner.get("a", this.now::get);
 		this.now.set(BOUND.toNanos() / 2);
@@ -203,7 +186,7 @@ class CacheViewTests {
 			view.get("a");
 			CompletableFuture<Object> loading = new CompletableFuture<>();
 			CompletableFuture<Object> retrieved = view().retrieve("a", () -> loading);
-			this.shared.onInvalidation(invalidation);
+			this.shared.onMessage(invalidation);
 			view.put("a", "old");
 			loading.complete("old");
 			assertThat(retrieved).isCompletedWithValue("old");
@@ -215,12 +198,12 @@ class CacheViewTests {
 	@Test
 	void invalidationNeitherWaitsForASynchronizedLoadNorOverlooksIt() throws Exception {
 		this.target = new CaffeineCache("prices", Caffeine.newBuilder().maximumSize(10).build());
-		this.shared = share(current());
+		this.shared = this.member.share(this.target);
 		for (Invalidation invalidation : List.of(OF_A, OF_ALL)) {
 			this.target.clear();
 			CompletableFuture<String> database = new CompletableFuture<>();
 			FutureTask<String> first = startWaiting(() -> view().get("a", database::get));
-			this.shared.onInvalidation(invalidation);
+			this.shared.onMessage(invalidation);
 			assertThat(view().get("a", () -> "new")).isEqualTo("new");
 			database.complete("old");
 			assertThat(first.get()).isEqualTo("old");
@@ -283,19 +266,9 @@ class CacheViewTests {
 	}
 
 	@Test
-	void ofTwoOverlappingWritesNeitherIsKept() {
-		Cache first = view();
-		Cache second = view();
-		second.put("a", 2);
-		assertThat(stored("a")).isEqualTo(2);
-		first.put("a", 1);
-		assertThat(stored("a")).isNull();
-	}
-
-	@Test
 	void writeThatTheProviderRejectsStillEvictsEverywhere() {
 		this.target = new ConcurrentMapCache("prices", false);
-		this.shared = share(current());
+		this.shared = this.member.share(this.target);
 		view().get("a", () -> "old");
 		assertThatIllegalArgumentException().isThrownBy(() -> view().put("a", null));
 		assertThat(stored("a")).isNull();
@@ -335,7 +308,7 @@ class CacheViewTests {
 			Cache load = transactionAware();
 			load.get("a");
 			load.put("a", "old");
-			this.shared.onInvalidation(OF_A);
+			this.shared.onMessage(OF_A);
 			transactionAware().put("b", "new");
 		});
 		assertThat(stored("a")).isNull();
@@ -373,7 +346,7 @@ class CacheViewTests {
 
 	@Test
 	void memberThatIsNotCurrentClearsOncePerBound() {
-		this.shared = share(cutOff());
+		this.member.cutOff();
 		this.target.put("a", -1L);
 		assertThat(view().get("a", this.now::get)).isZero();
 		this.now.set(BOUND.toNanos() - 1);
@@ -395,9 +368,9 @@ class CacheViewTests {
 			}
 
 		};
-		this.shared = share(current());
+		this.shared = this.member.share(this.target);
 		view().get("a", () -> "old");
-		assertThatIllegalStateException().isThrownBy(() -> this.shared.onInvalidation(OF_A));
+		assertThatIllegalStateException().isThrownBy(() -> this.shared.onMessage(OF_A));
 		assertThat(view().get("a")).isNull();
 	}
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
+import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.interceptor.SimpleKey;
@@ -34,10 +35,11 @@ class KeyCodecTests {
 				new SimpleKey(7, 7L, null, "null"), Arrays.asList("a", null), Size.LARGE,
 				new Order(7, List.of(new Order(8, List.of()), Size.LARGE)));
 		assertThat(keys).allSatisfy((key) -> {
-			this.receiver.learn(key);
-			byte[] bytes = Invalidation.FORMAT
+			this.receiver.shapeOf(key);
+			byte[] bytes = CacheMessage.FORMAT
 				.encode(new Invalidation("prices", this.sender.encode(key).orElseThrow()));
-			assertThat(this.receiver.decode(Invalidation.FORMAT.decode("invalidation", bytes).key())).contains(key);
+			assertThat(this.receiver.decode(((Invalidation) CacheMessage.FORMAT.decode("invalidation", bytes)).key()))
+				.contains(key);
 		});
 	}
 
@@ -56,7 +58,7 @@ class KeyCodecTests {
 	void typeThatNoKeyOfTheReceiverContainsIsNotDecoded() {
 		String text = this.sender.encode(new Order(7, List.of())).orElseThrow();
 		assertThat(this.receiver.decode(text)).isEmpty();
-		this.receiver.learn(new Order(8, List.of()));
+		this.receiver.shapeOf(new Order(8, List.of()));
 		assertThat(this.receiver.decode(text)).isPresent();
 	}
 
@@ -76,10 +78,10 @@ class KeyCodecTests {
 
 	@Test
 	void malformedOrUnknownMessageIsAnErrorAndThusAGap() {
-		byte[] valid = Invalidation.FORMAT.encode(Invalidation.ofAllKeys("prices"));
-		assertThatRuntimeException().isThrownBy(() -> Invalidation.FORMAT.decode("later", valid));
+		byte[] valid = CacheMessage.FORMAT.encode(Invalidation.ofAllKeys("prices"));
+		assertThatRuntimeException().isThrownBy(() -> CacheMessage.FORMAT.decode("later", valid));
 		assertThatRuntimeException()
-			.isThrownBy(() -> Invalidation.FORMAT.decode("invalidation", Arrays.copyOf(valid, 6)));
+			.isThrownBy(() -> CacheMessage.FORMAT.decode("invalidation", Arrays.copyOf(valid, 6)));
 	}
 
 	private enum Size {

@@ -28,7 +28,6 @@ class SpringInternalTests {
 		assertThat(Stream.of(SpringInternal.values()).map(SpringInternal::toString)).containsExactlyInAnyOrder(
 				"org.springframework.boot.web.servlet.support.SpringBootServletInitializer",
 				"org.springframework.cache.interceptor.SimpleKey.params",
-				"org.springframework.cache.jcache.interceptor.CachePutInterceptor",
 				"org.springframework.context.event.AbstractApplicationEventMulticaster.getApplicationListeners()",
 				"org.springframework.context.event.SimpleApplicationEventMulticaster.getErrorHandler()",
 				"org.springframework.context.event.SimpleApplicationEventMulticaster.getTaskExecutor()",
@@ -58,7 +57,7 @@ class SpringInternalTests {
 			.matches(RuntimeHintsPredicates.reflection()
 				.onMethodInvocation(DefaultLifecycleProcessor.class, "getLifecycleBeans"))
 			.matches(RuntimeHintsPredicates.resource()
-				.forResource("org/springframework/cache/jcache/interceptor/CachePutInterceptor.class"));
+				.forResource("org/springframework/boot/web/servlet/support/SpringBootServletInitializer.class"));
 	}
 
 }

@@ -1,0 +1,79 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
+
+import org.springframework.util.PatternMatchUtils;
+
+/**
+ * The entries of {@code clusterboot.cache.names}: names, and patterns with {@code *}.
+ */
+final class CacheNames {
+
+	private final List<String> entries;
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	private volatile Set<String> ofAnnotations = Set.of();
+
+	private volatile boolean derived;
+
+	CacheNames(Collection<String> entries) {
+		this.entries = entries.stream().distinct().toList();
+	}
+
+	static boolean isPattern(String entry) {
+		return entry.contains("*");
+	}
+
+	static boolean matches(String entry, String name) {
+		return PatternMatchUtils.simpleMatch(entry, name);
+	}
+
+	List<String> entries() {
+		return this.entries;
+	}
+
+	boolean match(String name) {
+		return this.entries.stream().anyMatch((entry) -> matches(entry, name));
+	}
+
+	/**
+	 * Takes what the application declares.
+	 * @param derived whether a resolver may turn these names into any others
+	 */
+	void declare(Set<String> ofAnnotations, boolean derived) {
+		this.ofAnnotations = ofAnnotations;
+		this.derived = derived;
+	}
+
+	/**
+	 * Warns if a cache that is not listed may be what an entry means, as with a prefix
+	 * for each tenant.
+	 * @param used tells whether the application has used a cache that an entry matches
+	 */
+	void onUnlisted(String name, Predicate<String> used) {
+		for (String entry : this.entries) {
+			if ((this.derived || lettersOf(name).contains(lettersOf(entry))) && !this.ofAnnotations.contains(name)
+					&& !used.test(entry) && this.reported.add(entry)) {
+				Loggers.MESSAGING.warn(
+						"Listed cache is not the one in use: '{}'. So far, the application has not used it, but asks "
+								+ "for '{}', whose evictions stay on this member. If it derives its names, list a "
+								+ "pattern in {}, such as '*{}*'.",
+						entry, Printable.of(name), ClusterCaches.PROPERTY, entry.replace("*", ""));
+			}
+		}
+	}
+
+	private static String lettersOf(String name) {
+		return name.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
+	}
+
+}

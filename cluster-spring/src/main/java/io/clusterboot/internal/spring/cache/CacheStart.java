@@ -1,0 +1,87 @@
+package io.clusterboot.internal.spring.cache;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.messaging.Messenger;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+
+/**
+ * Checks the caches, and connects them to the other members.
+ */
+public final class CacheStart
+		implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>, Ordered, DisposableBean {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ClusterCaches caches;
+
+	private @Nullable Runnable stopFollowing;
+
+	public CacheStart(ConfigurableListableBeanFactory beans, CacheManagerPostProcessor postProcessor) {
+		this.beans = beans;
+		this.caches = postProcessor.caches();
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		// not for the messenger of a parent context, which has the handler already
+		this.beans.getBeansOfType(Messenger.class, false, false)
+			.values()
+			.stream()
+			.distinct()
+			.forEach((messenger) -> Question.CACHE.answer(messenger, new CacheFindings(this.caches, this.beans)::find));
+		this.beans.getBeansOfType(RegionSource.class, false, false).values().forEach(RegionSource::run);
+		if (this.caches.hasNames()) {
+			new CacheCoverageCheck(this.beans, this.caches).run();
+			this.stopFollowing = ReactiveTransactions.follow(this.beans);
+		}
+		else if (this.caches.namesOf((cache) -> cache.local().hasRegions()).isEmpty()) {
+			return;
+		}
+		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
+		if (topics == null) {
+			throw new InvalidSettingException(
+					this.caches.hasNames() ? ClusterCaches.PROPERTY : "clusterboot.hibernate.enabled",
+					"evictions travel as messages, which are not available. Remove "
+							+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
+		}
+		this.caches.connect(topics, this.beans.getBean(Cluster.class),
+				this.beans.getBeanProvider(Messenger.class).getIfUnique());
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		this.caches.onceReady();
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	/**
+	 * Follows the wait for the subscriptions, and precedes the application's listeners.
+	 */
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE + 1;
+	}
+
+	@Override
+	public void destroy() {
+		if (this.stopFollowing != null) {
+			this.stopFollowing.run();
+		}
+	}
+
+}

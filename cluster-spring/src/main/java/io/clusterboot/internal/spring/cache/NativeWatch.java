@@ -1,0 +1,76 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.clusterboot.internal.logging.Loggers;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.NativeDetector;
+
+/**
+ * Warns once when the application changes or walks the native cache of a listed cache.
+ * Spring's {@code getNativeCache} is final, so the native cache itself is a proxy. A
+ * native image cannot create it.
+ */
+final class NativeWatch {
+
+	/** They neither change an entry nor list the keys, as for meters. */
+	private static final Set<String> HARMLESS = Set.of("get", "getIfPresent", "getAllPresent", "containsKey", "size",
+			"estimatedSize", "mappingCount", "isEmpty", "stats", "policy", "cleanUp", "getName", "getCacheManager",
+			"getConfiguration", "isClosed", "toString");
+
+	private final String name;
+
+	private final Runnable beforeUse;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	NativeWatch(String name, Runnable beforeUse) {
+		this.name = name;
+		this.beforeUse = beforeUse;
+	}
+
+	/**
+	 * Returns a proxy of a native cache.
+	 * @param proxied the superclass of the proxy, whose name Actuator shows
+	 */
+	<T> T of(Class<T> type, Class<?> proxied, T nativeCache) {
+		return proxy(type, proxied, nativeCache, (call) -> invoke(call, nativeCache));
+	}
+
+	/** Returns a proxy of Caffeine's asynchronous cache, with its synchronous one. */
+	<T> T ofAsync(Class<T> type, T nativeCache, Object synchronous) {
+		return proxy(type, type, nativeCache,
+				(call) -> call.getMethod().getName().equals("synchronous") ? synchronous : invoke(call, nativeCache));
+	}
+
+	private static <T> T proxy(Class<T> type, Class<?> proxied, T nativeCache, MethodInterceptor calls) {
+		if (NativeDetector.inNativeImage()) {
+			return nativeCache;
+		}
+		ProxyFactory factory = new ProxyFactory();
+		factory.setTargetClass(proxied);
+		factory.setProxyTargetClass(true);
+		factory.setOpaque(true);
+		factory.addAdvice(calls);
+		return type.cast(factory.getProxy(NativeWatch.class.getClassLoader()));
+	}
+
+	private @Nullable Object invoke(MethodInvocation call, Object nativeCache) throws Throwable {
+		String method = call.getMethod().getName();
+		if (!HARMLESS.contains(method) && !this.warned.getAndSet(true)) {
+			Loggers.MESSAGING.warn("Changes through the native cache stay on this member: cache '{}', method {}. "
+					+ "So does an eviction that is skipped because a key is absent here. The other members serve the "
+					+ "old value for up to {}. To evict by a part of a key, use Cache.clear().", this.name, method,
+					ClusterCaches.MAX_AGE_PROPERTY);
+		}
+		this.beforeUse.run();
+		return AopUtils.invokeJoinpointUsingReflection(nativeCache, call.getMethod(), call.getArguments());
+	}
+
+}

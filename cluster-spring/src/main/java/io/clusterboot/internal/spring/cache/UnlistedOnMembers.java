@@ -1,0 +1,73 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.Member;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.messaging.Messenger;
+
+/**
+ * Warns of a member that keeps a cache without listing it, and so sends no evictions.
+ * That member cannot know that it should.
+ */
+final class UnlistedOnMembers {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	/** Limits the questions if there is a cache for each tenant. */
+	private static final int MAX_CACHES = 32;
+
+	private final Cluster cluster;
+
+	private final Messenger messenger;
+
+	/** For each member, the caches about which it is not asked again. */
+	private final Map<NodeId, Set<String>> settled = new ConcurrentHashMap<>();
+
+	UnlistedOnMembers(Cluster cluster, Messenger messenger) {
+		this.cluster = cluster;
+		this.messenger = messenger;
+	}
+
+	/** Asks each member about the caches that it has not had so far. Does not block. */
+	void ask(List<String> caches) {
+		List<Member> members = this.cluster.state().members();
+		this.settled.keySet()
+			.retainAll(members.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new)));
+		for (Member member : members) {
+			if (member.reachable() && !member.id().equals(this.cluster.self())) {
+				Set<String> done = this.settled.computeIfAbsent(member.id(), (id) -> ConcurrentHashMap.newKeySet());
+				caches.stream().limit(MAX_CACHES).filter(done::add).forEach((cache) -> ask(member, cache, done));
+			}
+		}
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // the callback receives a failure
+	private void ask(Member member, String cache, Set<String> done) {
+		Question.CACHE.ask(member.id(), cache, this.messenger, TIMEOUT).whenComplete((findings, failure) -> {
+			if (failure != null) {
+				// It leaves, or runs a version that cannot answer
+				Loggers.MESSAGING.debug("No answer about cache '{}' from {}", cache, member.address(), failure);
+			}
+			else if (findings.isEmpty()) {
+				done.remove(cache);
+			}
+			else if (findings.get(0).state().equals(CacheFindings.UNSHARED)) {
+				Loggers.MESSAGING.warn(
+						"Another member does not list a cache: '{}' on {}. Its evictions do not reach this member, "
+								+ "which serves the old value for up to {}. Give all members the same {}.",
+						cache, member.address(), ClusterCaches.MAX_AGE_PROPERTY, ClusterCaches.PROPERTY);
+			}
+		});
+	}
+
+}

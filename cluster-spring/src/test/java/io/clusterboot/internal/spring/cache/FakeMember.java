@@ -1,0 +1,82 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
+
+import org.springframework.cache.Cache;
+
+/** The surroundings of the caches of one member, with a clock that the test sets. */
+final class FakeMember implements SharedCache.Others, StalenessBound.Times {
+
+	static final Duration BOUND = Duration.ofSeconds(10);
+
+	static final Duration MAX_AGE = Duration.ofMinutes(10);
+
+	final AtomicLong now = new AtomicLong();
+
+	final List<Invalidation> invalidations = new CopyOnWriteArrayList<>();
+
+	private final StalenessBound bound = new StalenessBound(BOUND, MAX_AGE, this);
+
+	Consumer<CacheMessage> others = (message) -> {
+	};
+
+	boolean alone;
+
+	private boolean cutOff;
+
+	SharedCache share(Cache cache) {
+		SharedCache shared = new SharedCache(cache.getName(), this.bound.cover(), new KeyCodec(), this);
+		shared.local().addTarget(cache);
+		return shared;
+	}
+
+	void cutOff() {
+		this.cutOff = true;
+	}
+
+	@Override
+	public boolean trustsAnnotations() {
+		return true;
+	}
+
+	@Override
+	public boolean exist() {
+		return !this.alone;
+	}
+
+	@Override
+	public void send(CacheMessage message) {
+		if (message instanceof Invalidation invalidation) {
+			this.invalidations.add(invalidation);
+		}
+		this.others.accept(CacheMessage.FORMAT.decode("invalidation", CacheMessage.FORMAT.encode(message)));
+	}
+
+	@Override
+	public Runnable reserve() {
+		return () -> {
+		};
+	}
+
+	@Override
+	public long nowNanos() {
+		return this.now.get();
+	}
+
+	@Override
+	public long receivedAsOfNanos() {
+		return this.cutOff ? -BOUND.toNanos() : nowNanos();
+	}
+
+	@Override
+	public long renewTrust() {
+		return receivedAsOfNanos();
+	}
+
+}

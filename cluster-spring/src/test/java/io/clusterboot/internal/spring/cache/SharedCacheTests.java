@@ -1,0 +1,314 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.Filter;
+import jakarta.servlet.ServletContext;
+import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+
+/** Tests the two bounds of {@link SharedCache} on two members with one clock. */
+class SharedCacheTests {
+
+	private static final Duration BOUND = FakeMember.BOUND;
+
+	private final Replica one = new Replica();
+
+	private final Replica two = new Replica();
+
+	SharedCacheTests() {
+		this.one.member.others = this.two.shared::onMessage;
+		this.two.member.others = this.one.shared::onMessage;
+	}
+
+	private void pass(Duration time) {
+		this.one.member.now.addAndGet(time.toNanos());
+		this.two.member.now.addAndGet(time.toNanos());
+	}
+
+	@Test
+	void oldValueThatIsLoadedAfterItsEvictionEndsWithTheBound() {
+		this.one.cache().evict("a");
+		pass(BOUND.minusMillis(1));
+		for (Replica replica : List.of(this.one, this.two)) {
+			replica.load("a", "old");
+			replica.load("b", "unchanged");
+			assertThat(replica.read("a")).isEqualTo("old");
+		}
+		pass(Duration.ofMillis(1));
+		for (Replica replica : List.of(this.one, this.two)) {
+			assertThat(replica.read("a")).isNull();
+			assertThat(replica.read("b")).isEqualTo("unchanged");
+			replica.load("a", "new");
+		}
+		pass(BOUND.multipliedBy(2));
+		assertThat(List.of(this.one.read("a"), this.two.read("a"))).containsOnly("new");
+	}
+
+	@Test
+	void memberThatIsAloneKeepsWhatItPuts() {
+		this.one.member.alone = true;
+		Cache kept = this.one.cache();
+		kept.clear();
+		kept.put("a", 1);
+		kept.put("a", 2);
+		kept.putIfAbsent("b", new Object());
+		pass(BOUND.multipliedBy(2));
+		assertThat(this.one.read("a")).isEqualTo(2);
+		assertThat(this.one.read("b")).isNotNull();
+	}
+
+	@Test
+	void putThatFollowsALaterWriteOfAnotherMemberEndsWithTheBound() {
+		this.two.cache().put("a", "new");
+		pass(BOUND.multipliedBy(2));
+		assertThat(this.one.read("a")).isNull();
+		this.one.cache().put("a", "old");
+		assertThat(this.one.read("a")).isEqualTo("old");
+		pass(BOUND);
+		assertThat(this.one.read("a")).isNull();
+	}
+
+	@Test
+	void handWrittenLoadsOfTheSameValueStay() {
+		this.one.missAndPut("a", new Price("ACME", List.of(7L)));
+		this.two.missAndPut("a", new Price("ACME", List.of(7L)));
+		pass(BOUND.multipliedBy(2));
+		assertThat(this.one.read("a")).isNotNull().isEqualTo(this.two.read("a"));
+	}
+
+	@Test
+	void writeAfterAMissReachesTheOtherMemberWithinTheBound() {
+		this.two.load("a", "old");
+		this.two.load("b", "old");
+		this.one.missAndPut("a", "new");
+		this.one.cache().putIfAbsent("b", "new");
+		pass(BOUND);
+		assertThat(List.of("a", "b")).map(this.two::read).containsOnlyNulls();
+		assertThat(List.of("a", "b")).map(this.one::read).containsOnly("new");
+	}
+
+	@Test
+	void valuesThatAlwaysDifferAreLoadedOnceInABound() {
+		AtomicInteger tokens = new AtomicInteger();
+		for (int second = 0; second < 6 * BOUND.toSeconds(); second++) {
+			for (Replica replica : List.of(this.one, this.two)) {
+				if (replica.read("token") == null) {
+					replica.missAndPut("token", tokens.incrementAndGet());
+				}
+			}
+			pass(Duration.ofSeconds(1));
+		}
+		assertThat(tokens).hasValueBetween(4, 12);
+	}
+
+	@Test
+	void moreLoadsThanWaitForTheirReviewAllStay() {
+		int keys = 3 * Reviews.CAPACITY / 2;
+		for (int key = 0; key < keys; key++) {
+			this.one.missAndPut(key, "same");
+			this.two.missAndPut(key, "same");
+		}
+		pass(BOUND);
+		assertThat(IntStream.range(0, keys)).allMatch((key) -> this.two.read(key) != null);
+	}
+
+	@Test
+	void loadCountsFromTheStartOfItsTransaction() {
+		Database database = new Database();
+		Transactions.observe(database);
+		TransactionTemplate inner = new TransactionTemplate(database);
+		inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		new TransactionTemplate(database).executeWithoutResult((status) -> {
+			this.one.shared
+				.onMessage(new CacheMessage.Invalidation("prices", new KeyCodec().encode("a").orElseThrow()));
+			pass(BOUND.multipliedBy(2));
+			this.one.read("a");
+			inner.executeWithoutResult((nested) -> this.one.load("c", "new"));
+			this.one.load("a", "old");
+			assertThat(this.one.read("a")).isNull();
+		});
+		pass(BOUND.multipliedBy(2));
+		assertThat(this.one.read("c")).isEqualTo("new");
+	}
+
+	@Test
+	void transactionThatClearsCanFillTheCacheAgain() {
+		Database database = new Database();
+		Transactions.observe(database);
+		new TransactionTemplate(database).executeWithoutResult((status) -> {
+			this.one.cache().clear();
+			this.one.load("a", "new");
+			assertThat(this.one.read("a")).isEqualTo("new");
+		});
+	}
+
+	@Test
+	void loadOfATransactionWhoseStartIsUnknownEndsWithTheBound() {
+		this.two.cache().evict("a");
+		pass(BOUND.multipliedBy(2));
+		new TransactionTemplate(new Database()).executeWithoutResult((status) -> this.one.load("a", "old"));
+		assertThat(this.one.read("a")).isEqualTo("old");
+		pass(BOUND);
+		assertThat(this.one.read("a")).isNull();
+	}
+
+	@Test
+	void loadCountsFromTheStartOfItsWebRequest() throws Exception {
+		ServletContext servlets = mock();
+		WebRequests.Servlets.observe(servlets);
+		ArgumentCaptor<Filter> filter = ArgumentCaptor.captor();
+		verify(servlets).addFilter(anyString(), filter.capture());
+		filter.getValue().doFilter(null, null, (request, response) -> {
+			this.one.cache().evict("a");
+			pass(BOUND.multipliedBy(2));
+			this.one.load("a", "new");
+			this.two.load("a", "old");
+		});
+		assertThat(this.one.read("a")).isEqualTo("new");
+		assertThat(this.two.read("a")).isNull();
+	}
+
+	@Test
+	void keyOfAnotherShapeClearsTheCache() {
+		for (Object other : List.of(7, "7", new SimpleKey(7L, "EU"), new SimpleKey(7L, 1L, 2L), List.of(7L))) {
+			pass(BOUND);
+			this.two.load(7L, "old");
+			this.two.load(new SimpleKey(7L, 1L), "old");
+			this.one.cache().evict(new SimpleKey(8L, 2L));
+			assertThat(this.two.read(7L)).isEqualTo("old");
+			this.one.cache().evict(other);
+			assertThat(this.two.read(7L)).as("after the eviction of %s", other).isNull();
+		}
+	}
+
+	@Test
+	void textThatAnotherExpressionHasBuiltClearsTheCache() {
+		this.two.shared.keys().declare(List.of("#company + ':' + #article"));
+		this.two.load("acme:nail", "old");
+		this.one.shared.keys().declare(List.of("#firm + ':' + #item", "'all'"));
+		this.one.cache().evict("acme:screw");
+		assertThat(this.two.read("acme:nail")).isEqualTo("old");
+		this.one.shared.keys().declare(List.of("'v2/' + #company + ':' + #article"));
+		this.one.cache().evict("v2/acme:nail");
+		assertThat(this.two.read("acme:nail")).isNull();
+	}
+
+	@Test
+	void noEntryOutlivesTheAgeLimitAndNotAllEndAtOnce() {
+		AtomicInteger regionClearings = new AtomicInteger();
+		this.one.shared.local().addRegion(regionClearings::incrementAndGet);
+		List<Integer> keys = IntStream.range(0, 100).boxed().toList();
+		for (int round = 1; round <= 3; round++) {
+			keys.forEach((key) -> this.one.load(key, "old"));
+			pass(FakeMember.MAX_AGE.minusSeconds(60));
+			assertThat(keys).map(this.one::read).containsOnly("old");
+			pass(Duration.ofSeconds(30));
+			assertThat(keys).map(this.one::read).contains("old").containsNull();
+			pass(Duration.ofSeconds(30));
+			assertThat(keys).map(this.one::read).containsOnlyNulls();
+			assertThat(regionClearings).hasValue(round);
+		}
+		assertThat(this.one.member.invalidations).isEmpty();
+	}
+
+	@Test
+	void ageLimitLeavesAShorterExpiryOfCaffeineAlone() {
+		for (long minutes : List.of(10L, 11L)) {
+			Cache target = new CaffeineCache("other",
+					Caffeine.newBuilder().expireAfterWrite(minutes, TimeUnit.MINUTES).build());
+			Cache view = this.one.member.share(target).viewOf(target);
+			view.get("a", () -> "old");
+			pass(FakeMember.MAX_AGE);
+			assertThat(view.get("a") != null).isEqualTo(minutes == 10);
+		}
+	}
+
+	record Price(String symbol, List<Long> cents) {
+	}
+
+	private static final class Replica {
+
+		private final FakeMember member = new FakeMember();
+
+		private final Cache target = new ConcurrentMapCache("prices");
+
+		private final SharedCache shared = this.member.share(this.target);
+
+		Cache cache() {
+			return this.shared.viewOf(this.target);
+		}
+
+		Object read(Object key) {
+			return cache().get(key, Object.class);
+		}
+
+		void load(Object key, Object value) {
+			cache().get(key, () -> value);
+		}
+
+		void missAndPut(Object key, Object value) {
+			Cache cache = cache();
+			assertThat(cache.get(key)).isNull();
+			cache.put(key, value);
+		}
+
+	}
+
+	@SuppressWarnings("serial")
+	private static final class Database extends AbstractPlatformTransactionManager {
+
+		@Override
+		protected Object doGetTransaction() {
+			return new Object();
+		}
+
+		@Override
+		protected boolean isExistingTransaction(Object transaction) {
+			return TransactionSynchronizationManager.isActualTransactionActive();
+		}
+
+		@Override
+		protected Object doSuspend(Object transaction) {
+			return transaction;
+		}
+
+		@Override
+		protected void doResume(Object transaction, Object suspended) {
+		}
+
+		@Override
+		protected void doBegin(Object transaction, TransactionDefinition definition) {
+		}
+
+		@Override
+		protected void doCommit(DefaultTransactionStatus status) {
+		}
+
+		@Override
+		protected void doRollback(DefaultTransactionStatus status) {
+		}
+
+	}
+
+}
