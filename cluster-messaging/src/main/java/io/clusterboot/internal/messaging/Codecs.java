@@ -61,6 +61,12 @@ public final class Codecs {
 		return this.codecs.stream().filter((codec) -> codec.supports(type)).findFirst();
 	}
 
+	/** Returns the codec of a type for events and topics. */
+	public MessageCodec exact(Type type) {
+		MessageCodec codec = of(type);
+		return (codec instanceof Lossy lossy) ? lossy.exact() : codec;
+	}
+
 	private MessageCodec require(Type type) {
 		return find(type).orElseThrow(() -> noCodec(type));
 	}
@@ -117,6 +123,14 @@ public final class Codecs {
 			}
 			return of(named.get(0)).decode(bytes, named.get(0));
 		}
+	}
+
+	/** A codec that may change what it carries. */
+	public interface Lossy extends MessageCodec {
+
+		/** Returns a variant for the same format that fails instead. */
+		MessageCodec exact();
+
 	}
 
 	/** Bytes as they are. */

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.messaging.MessageCodec;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,13 @@ import org.springframework.util.function.SingletonSupplier;
  * which is not a bean and so affects nothing else. It creates the mappers on first use,
  * so that the start does not wait for them.
  */
-public final class JsonCodec implements MessageCodec {
+public final class JsonCodec implements Codecs.Lossy {
 
 	private final Supplier<JsonMapper> original;
 
 	private final Supplier<JsonMapper> mapper;
+
+	private final Supplier<MessageCodec> exact;
 
 	private final Map<Class<?>, Boolean> unreadable = new ConcurrentHashMap<>();
 
@@ -45,6 +48,12 @@ public final class JsonCodec implements MessageCodec {
 	public JsonCodec(@Nullable JsonMapper applicationMapper) {
 		this.original = new SingletonSupplier<>(applicationMapper, JsonCodec::createDefaultMapper)::obtain;
 		this.mapper = SingletonSupplier.of(this::addSealedTypes)::obtain;
+		this.exact = SingletonSupplier.<MessageCodec>of(() -> new ExactJsonCodec(this.original.get()))::obtain;
+	}
+
+	@Override
+	public MessageCodec exact() {
+		return this.exact.get();
 	}
 
 	/** Finds modules, such as that for Kotlin, as Spring Boot does for its mapper. */

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.spring.messaging;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Registers the reflection that the codecs of a native image need to convert payloads.
@@ -39,20 +42,32 @@ public final class PayloadHints {
 				this.hints.registerMethod(parser, ExecutableMode.INVOKE);
 			}
 		}
-		findPermittedSubclasses(type).forEach(this::register);
+		for (Class<?> referenced : findReferenced(type)) {
+			// Jackson finds these by reflection, but the registrar of Spring does not.
+			if (referenced.isSealed()) {
+				Stream.of(referenced.getPermittedSubclasses()).forEach(this::register);
+			}
+			ReflectionUtils.doWithFields(referenced, this::registerField,
+					(field) -> !field.getDeclaringClass().getName().startsWith("java.")
+							&& !Modifier.isStatic(field.getModifiers()));
+		}
 	}
 
-	/**
-	 * Returns the subclasses of all sealed types that a payload refers to. Jackson finds
-	 * them by reflection, but the registrar of Spring does not.
-	 */
-	private List<Class<?>> findPermittedSubclasses(Type payload) {
+	/** Events also carry inherited fields, and those with an accessor of their name. */
+	private void registerField(Field field) {
+		this.hints.registerField(field);
+		Method accessor = ReflectionUtils.findMethod(field.getDeclaringClass(), field.getName());
+		if (accessor != null) {
+			this.hints.registerMethod(accessor, ExecutableMode.INVOKE);
+			register(field.getGenericType());
+		}
+	}
+
+	private List<Class<?>> findReferenced(Type payload) {
 		ReflectionHints referenced = new ReflectionHints();
 		this.bindingRegistrar.registerReflectionHints(referenced, payload);
 		return referenced.typeHints()
 			.<Class<?>>map((hint) -> ClassUtils.resolveClassName(hint.getType().getName(), null))
-			.filter(Class::isSealed)
-			.flatMap((type) -> Stream.of(type.getPermittedSubclasses()))
 			.toList();
 	}
 

@@ -1,0 +1,266 @@
+package io.clusterboot.internal.spring.messaging;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.GenericTypes;
+import io.clusterboot.internal.spring.messaging.Differences.Difference;
+import io.clusterboot.internal.topics.IncompleteMessageException;
+import io.clusterboot.messaging.MessageCodec;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The JSON of events and topics, which arrives as it was published.
+ * <p>
+ * The publisher writes the <em>usual</em> JSON of the application, reads it back and
+ * compares. If something differs, it tries the <em>complete</em> JSON, which has the same
+ * names and formats but omits and shifts nothing. A receiver writes what it has read
+ * again, and so notices the properties in which its class differs.
+ */
+final class ExactJsonCodec implements MessageCodec {
+
+	private static final JsonInclude.Value ALL = JsonInclude.Value.construct(Include.ALWAYS, Include.ALWAYS);
+
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private final JsonMapper mapper;
+
+	private final JsonCodec usual;
+
+	private final JsonCodec complete;
+
+	private final Differences differences;
+
+	ExactJsonCodec(JsonMapper application) {
+		this.mapper = application.rebuild()
+			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
+					EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.build();
+		this.usual = new JsonCodec(this.mapper);
+		this.complete = new JsonCodec(complete(this.mapper.rebuild()));
+		this.differences = new Differences(this.mapper);
+	}
+
+	/** The mapper of the application can read all that this one writes. */
+	private static JsonMapper complete(JsonMapper.Builder copy) {
+		return copy.annotationIntrospector(AnnotationIntrospector.pair(new AllContent(), copy.annotationIntrospector()))
+			.changeDefaultPropertyInclusion((inclusion) -> ALL)
+			.changeDefaultVisibility((visible) -> visible.withFieldVisibility(Visibility.NON_PRIVATE)
+				.withGetterVisibility(Visibility.NON_PRIVATE))
+			.addModule(new SimpleModule("clusterboot-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+			.withConfigOverride(Date.class,
+					(dates) -> dates.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.NUMBER)))
+			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, MapperFeature.INFER_PROPERTY_MUTATORS)
+			.enable(SerializationFeature.WRITE_EMPTY_JSON_ARRAYS)
+			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+					DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID,
+					DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+			// Jackson 3.0 has no such features.
+			.disable(Arrays.stream(DateTimeFeature.values())
+				.filter((feature) -> feature.name().startsWith("TRUNCATE_"))
+				.toArray(DateTimeFeature[]::new))
+			.disable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+			.build();
+	}
+
+	@Override
+	public boolean supports(Type type) {
+		return true;
+	}
+
+	@Override
+	public byte[] encode(Object payload) {
+		return encode(payload,
+				(payload instanceof Enum<?> constant) ? constant.getDeclaringClass() : payload.getClass());
+	}
+
+	@Override
+	public byte[] encode(Object payload, Type type) {
+		Attempt first = attempt(this.usual, payload, type);
+		Attempt second = (first.loss() == Loss.NONE) ? first : attempt(this.complete, payload, type);
+		Attempt best = (second.loss().compareTo(first.loss()) <= 0) ? second : first;
+		if (best.loss().compareTo(Loss.CERTAIN) >= 0) {
+			throw new IllegalArgumentException(best.problem() + ". Declare the exact type of the field and a format "
+					+ "that keeps its value, or mark it as transient or with @JsonIgnore", best.cause());
+		}
+		if (best.loss() == Loss.POSSIBLE) {
+			warnOnce("A field of an event or message is not sent", type,
+					best.problem() + ". Add an accessor, or mark it as transient");
+		}
+		return best.json();
+	}
+
+	private Attempt attempt(JsonCodec writer, Object payload, Type type) {
+		String name = GenericTypes.erase(type).getName();
+		try {
+			byte[] json = writer.encode(payload, type);
+			Difference difference = this.differences.between(payload, read(json, type));
+			return (difference == null) ? new Attempt(json, Loss.NONE, "", null)
+					: new Attempt(json, difference.certain() ? Loss.CERTAIN : Loss.POSSIBLE,
+							name + difference.path() + " " + difference.how(), null);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			return new Attempt(new byte[0], Loss.TOTAL, name + " does not survive JSON: " + ex.getMessage(), ex);
+		}
+	}
+
+	private Object read(byte[] json, Type type) {
+		try {
+			return this.complete.decode(json, type);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// The class may initialize a final field that JSON or a native image cannot
+			// set.
+			return this.usual.decode(json, type);
+		}
+	}
+
+	@Override
+	public Object decode(byte[] json, Type type) {
+		Object message = read(json, type);
+		Map<String, Map<String, JsonNode>> received;
+		Map<String, Map<String, JsonNode>> expected;
+		Map<String, Map<String, JsonNode>> possible;
+		try {
+			byte[] again = this.usual.encode(message, type);
+			if (Arrays.equals(json, again)) {
+				return message;
+			}
+			received = objectsOf(json);
+			expected = objectsOf(again);
+			possible = (onlyIn(received, expected).isEmpty()) ? expected
+					: objectsOf(this.complete.encode(message, type));
+		}
+		catch (RuntimeException ex) {
+			warnOnce("A change of an event or message would go unnoticed", type,
+					"A getter fails on the receiver: " + ex);
+			return message;
+		}
+		Set<String> unknown = onlyIn(received, possible).keySet();
+		Set<String> lacking = onlyIn(possible, received).keySet();
+		Map<String, JsonNode> missing = onlyIn(expected, received);
+		// What the usual JSON omits counts only if it may have come under another name.
+		if (unknown.isEmpty()) {
+			lacking.retainAll(missing.keySet());
+		}
+		if (!lacking.isEmpty()) {
+			if (!unknown.isEmpty() && missing.values().stream().anyMatch(JsonNode::isNull)) {
+				throw new IllegalArgumentException("it has " + describe(unknown) + " instead of " + describe(lacking));
+			}
+			throw new IncompleteMessageException("it lacks " + describe(lacking) + ". They receive the rest", message);
+		}
+		if (!unknown.isEmpty()) {
+			warnOnce("An event or message has more properties than its class", type,
+					"The listeners receive it without " + describe(unknown));
+		}
+		return message;
+	}
+
+	/** A path may contain the keys of a map. */
+	private static String describe(Set<String> paths) {
+		return paths.stream().limit(5).toList().toString().replaceAll("\\p{Cntrl}", "?");
+	}
+
+	/** Returns the properties by the path of their object, which has no indexes. */
+	private static Map<String, Map<String, JsonNode>> objectsOf(byte[] json) {
+		Map<String, Map<String, JsonNode>> objects = new HashMap<>();
+		collect(JsonMapper.shared().readTree(json), "", objects);
+		return objects;
+	}
+
+	private static void collect(JsonNode node, String path, Map<String, Map<String, JsonNode>> objects) {
+		if (node.isObject()) {
+			Map<String, JsonNode> properties = objects.computeIfAbsent(path, (key) -> new HashMap<>());
+			node.properties().forEach((property) -> {
+				properties.put(property.getKey(), property.getValue());
+				collect(property.getValue(), path + property.getKey() + ".", objects);
+			});
+		}
+		else {
+			node.forEach((element) -> collect(element, path, objects));
+		}
+	}
+
+	/** Returns the properties that the same object in other JSON does not have. */
+	private static Map<String, JsonNode> onlyIn(Map<String, Map<String, JsonNode>> objects,
+			Map<String, Map<String, JsonNode>> others) {
+		Map<String, JsonNode> found = new TreeMap<>();
+		objects.forEach((path, properties) -> properties.forEach((name, value) -> {
+			if (!others.getOrDefault(path, properties).containsKey(name)) {
+				found.put(path + name, value);
+			}
+		}));
+		return found;
+	}
+
+	private void warnOnce(String what, Type type, String reason) {
+		if (this.warned.add(what + type.getTypeName())) {
+			Loggers.MESSAGING.warn("{}: {}. {}", what, type.getTypeName(), reason);
+		}
+	}
+
+	private enum Loss {
+
+		NONE, POSSIBLE, CERTAIN, TOTAL
+
+	}
+
+	@SuppressWarnings("ArrayRecordComponent")
+	private record Attempt(byte[] json, Loss loss, String problem, @Nullable Throwable cause) {
+	}
+
+	/**
+	 * Includes each value, and takes {@code id()} as the getter of a field {@code id}.
+	 */
+	private static final class AllContent extends NopAnnotationIntrospector {
+
+		@Override
+		public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
+			return ALL;
+		}
+
+		@Override
+		public @Nullable String findImplicitPropertyName(MapperConfig<?> config, AnnotatedMember member) {
+			Field field = (member instanceof AnnotatedMethod method && method.getParameterCount() == 0)
+					? ReflectionUtils.findField(member.getDeclaringClass(), member.getName()) : null;
+			boolean accessor = field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+					&& !member.getName().matches("(hashCode|toString|is\\p{Lu}.*)");
+			return accessor ? member.getName() : null;
+		}
+
+	}
+
+}
