@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.jspecify.annotations.Nullable;
-
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.messaging.MessageCodec;
@@ -28,7 +26,7 @@ final class CodecFormat<T> implements TopicFormat<T> {
 	CodecFormat(Codecs codecs, Collection<? extends Type> types) {
 		types.stream().flatMap((type) -> GenericTypes.alternatives(type).stream()).forEach((type) -> {
 			Class<?> raw = MethodType.methodType(GenericTypes.erase(type)).wrap().returnType();
-			Kind kind = new Kind(MessageNames.of(type), type, raw, codecs.of(type));
+			Kind kind = new Kind(MessageNames.of(type), type, raw, codecs.exact(type));
 			Kind other = this.byName.put(kind.name(), kind);
 			if (other != null && !other.type().equals(type)) {
 				throw new IllegalArgumentException(other.type().getTypeName() + " and " + type.getTypeName()
@@ -64,10 +62,12 @@ final class CodecFormat<T> implements TopicFormat<T> {
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public @Nullable T decode(String type, byte[] payload) {
+	public T decode(String type, byte[] payload) {
 		Kind kind = this.byName.get(type);
-		return (kind != null) ? (T) Objects.requireNonNull(kind.codec().decode(payload, kind.type()), "no value")
-				: null;
+		if (kind == null) {
+			throw new IllegalArgumentException("this member knows only " + this.byName.keySet());
+		}
+		return (T) Objects.requireNonNull(kind.codec().decode(payload, kind.type()), "no value");
 	}
 
 	private record Kind(String name, Type type, Class<?> raw, MessageCodec codec) {

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.topics;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,8 +75,12 @@ public final class DefaultTopic<T> implements Topic<T> {
 		try {
 			String type = this.format.typeOf(message);
 			byte[] payload = this.format.encode(message);
-			bytes = LogEntry.encode(type,
-					(this.observer != null) ? this.observer.publishing(this.name, type) : Map.of(), payload);
+			Map<String, String> headers = this.format.headersOf(message);
+			if (this.observer != null) {
+				headers = new HashMap<>(headers);
+				headers.putAll(this.observer.publishing(this.name, type));
+			}
+			bytes = LogEntry.encode(type, headers, payload);
 		}
 		catch (RuntimeException ex) {
 			UndeliveredException failure = new UndeliveredException(Reason.NOT_ENCODABLE,

@@ -138,6 +138,7 @@ final class Inbox<T> {
 		}
 	}
 
+	@SuppressWarnings("unchecked")
 	private void onEntry(NodeId publisher, LogEntry entry) {
 		if (entry.type.isEmpty()) {
 			logGap(publisher, Level.INFO,
@@ -150,14 +151,24 @@ final class Inbox<T> {
 			message = this.format.decode(entry.type, entry.payload);
 		}
 		catch (Throwable ex) {
+			if (ex instanceof IncompleteMessageException incomplete) {
+				deliver(publisher, entry, (T) incomplete.content);
+			}
 			onMalformed(publisher, "it is not a readable '" + entry.type + "': " + ex.getMessage());
 			return;
 		}
 		if (message == null) {
 			this.counters.skipped.increment();
 			Loggers.MESSAGING.debug("Skipped a message of the unknown type '{}' in topic '{}'", entry.type, this.topic);
+			if (this.format.isLoss(entry.type, publisher, entry.headers)) {
+				onGap(publisher);
+			}
 			return;
 		}
+		deliver(publisher, entry, message);
+	}
+
+	private void deliver(NodeId publisher, LogEntry entry, T message) {
 		this.counters.received.increment();
 		if (this.observer == null) {
 			onMessage(publisher, message);

@@ -160,7 +160,7 @@ class ClusterTopicsTests {
 	}
 
 	@Test
-	void unknownTypesAreSkippedMalformedMessagesAreGapsAndFailuresStayWithTheirListener() throws Exception {
+	void unknownTypesAndMalformedMessagesAreGapsAndFailuresStayWithTheirListener() throws Exception {
 		DefaultTopic<String> raw = this.here.toOthers("mixed", new TopicFormat<>() {
 
 			@Override
@@ -190,12 +190,12 @@ class ClusterTopicsTests {
 			.messenger()
 			.tell(this.nodes.node(1).id(), InternalHandlers.TOPICS, new byte[] { 'B', 9 }, Map.of());
 		List.of("first", "java.lang.Runtime", "\u00ff is not UTF-8", "last").forEach(raw::publish);
-		assertThat(remote.take(3)).containsExactly("first", new TopicGapEvent("mixed", this.nodes.node(0).id()),
-				"last");
+		TopicGapEvent gap = new TopicGapEvent("mixed", this.nodes.node(0).id());
+		assertThat(remote.take(4)).containsExactly("first", gap, gap, "last");
 		assertThat(this.there.statistics().get(0))
 			.extracting(TopicStatistics::received, TopicStatistics::skipped, TopicStatistics::gaps,
 					TopicStatistics::failed)
-			.containsExactly(2L, 1L, 1L, 2L);
+			.containsExactly(2L, 0L, 2L, 2L);
 		assertThat(own.seen).isEmpty();
 	}
 

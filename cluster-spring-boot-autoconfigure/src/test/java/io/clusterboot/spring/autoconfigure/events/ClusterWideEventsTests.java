@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -116,6 +117,7 @@ class ClusterWideEventsTests {
 	private static AnnotationConfigApplicationContext create(Class<?>... beans) {
 		AnnotationConfigApplicationContext context = EventNodes.create(beans);
 		context.registerBean(TransactionalEventListenerFactory.class);
+		context.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
 		context.registerBean(ObservationRegistry.class, ClusterWideEventsTests::tracingRegistry);
 		return context;
 	}
@@ -292,9 +294,32 @@ class ClusterWideEventsTests {
 		operator
 			.transactional(publisher.publishEvent(new Note("one"))
 				.then(publisher.publishEvent(new Note("two")))
-				.then(Mono.fromRunnable(() -> publish("outside"))))
+				.then(Mono.fromRunnable(() -> publish("plain"))))
 			.block();
-		assertThat(received()).containsExactly("outside", "one", "two");
+		assertThat(received()).containsExactly("one", "two", "plain");
+	}
+
+	@Test
+	void aReactiveRollbackDiscardsAPlainEventButNoneOfOtherCode() {
+		Disposable open = TransactionalOperator.create(new ReactiveTransactions())
+			.transactional(Mono.just("lost").doOnNext(ClusterWideEventsTests::publish).then(Mono.never()))
+			.subscribe();
+		publish("unrelated");
+		assertThat(received()).containsExactly("unrelated");
+		open.dispose();
+		assertThat(received()).isEmpty();
+	}
+
+	@Test
+	void anEventOrAMessageThatWouldChangeFailsWithItsField() {
+		@ClusterWide
+		record Changed(Object id) {
+		}
+		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> sender.publishEvent(new Changed(7L)))
+			.withMessageContaining("Changed.id would change from Long to Integer");
+		assertThatExceptionOfType(UndeliveredException.class)
+			.isThrownBy(() -> sender.getBean(ClusterTopics.class).topic("ids", Changed.class).publish(new Changed(7L)))
+			.withMessageContaining("Changed.id would change from Long to Integer");
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.events;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
@@ -97,7 +98,11 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			return;
 		}
 		List<Class<?>> types = finder.find(declared);
-		types.forEach((type) -> channelFor(type).types.add(type));
+		for (Class<?> type : types) {
+			Channel channel = channelFor(type);
+			channel.types.add(type);
+			channel.unknown.declare(type);
+		}
 		declared.stream()
 			.filter((signature) -> signature.needsTransaction() && types.stream().anyMatch(signature::accepts))
 			.map(ListenerSignature::listener)
@@ -205,7 +210,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		synchronized (this) {
 			open = this.channel;
 			if (open == null) {
-				open = new Channel(engine, this.listeners, this.context);
+				open = new Channel(engine, this.listeners, this.context, this.signatures);
 				this.channel = open;
 			}
 			return open;
@@ -214,7 +219,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 	private @Nullable Engine findEngine() {
 		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
-		return (topics != null) ? new Engine(topics, this.context.getBean(Codecs.class)) : null;
+		return (topics != null)
+				? new Engine(topics, this.context.getBean(Codecs.class), this.context.getBean(Cluster.class)) : null;
 	}
 
 	private RuntimeException withoutTopics(Class<?> type) {
@@ -237,7 +243,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		}
 	}
 
-	private record Engine(DefaultClusterTopics topics, Codecs codecs) {
+	private record Engine(DefaultClusterTopics topics, Codecs codecs, Cluster cluster) {
 	}
 
 	/** Fails the events of beans that are destroyed. It is not a bean, so it remains. */
@@ -275,6 +281,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		private static final boolean TRANSACTIONS_PRESENT = ClassUtils
 			.isPresent("org.springframework.transaction.TransactionStatus", Channel.class.getClassLoader());
 
+		private final UnknownTypes unknown;
+
 		private final EventTypes types;
 
 		private final DefaultTopic<Object> topic;
@@ -285,9 +293,12 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 
 		private final Runnable stopFollowing;
 
-		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context) {
+		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context,
+				List<ListenerSignature> signatures) {
 			ListenerContexts.requireAccessToMulticasters();
-			this.types = new EventTypes(engine.codecs());
+			this.unknown = new UnknownTypes(context.getEnvironment().getProperty("spring.application.name", ""),
+					engine.cluster(), signatures);
+			this.types = new EventTypes(engine.codecs(), this.unknown);
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;
 			this.subscription = this.topic.subscribe(listeners);

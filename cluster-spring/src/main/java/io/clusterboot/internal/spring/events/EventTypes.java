@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.topics.TopicFormat;
@@ -33,8 +34,11 @@ final class EventTypes implements TopicFormat<Object> {
 	/** The types of which this member has decoded an event that it encoded. */
 	private final Set<Class<?>> proven = ConcurrentHashMap.newKeySet();
 
-	EventTypes(Codecs codecs) {
+	private final UnknownTypes unknown;
+
+	EventTypes(Codecs codecs, UnknownTypes unknown) {
 		this.codecs = codecs;
+		this.unknown = unknown;
 	}
 
 	/** An enum constant with a body has a class of its own. */
@@ -98,15 +102,15 @@ final class EventTypes implements TopicFormat<Object> {
 	}
 
 	/**
-	 * Also decodes the first event of each type, so that a property that cannot be read
-	 * fails the publisher instead of causing a gap on all other members.
+	 * With a codec that does not check itself, decodes the first event of each type, so
+	 * that it fails the publisher instead of causing a gap on all other members.
 	 */
 	@Override
 	public byte[] encode(Object event) {
 		Class<?> type = of(event);
-		MessageCodec codec = this.codecs.of(type);
+		MessageCodec codec = this.codecs.exact(type);
 		byte[] payload = codec.encode(event);
-		if (!this.proven.contains(type)) {
+		if (codec == this.codecs.of(type) && !this.proven.contains(type)) {
 			codec.decode(payload, type);
 			this.proven.add(type);
 		}
@@ -116,7 +120,17 @@ final class EventTypes implements TopicFormat<Object> {
 	@Override
 	public @Nullable Object decode(String name, byte[] payload) {
 		Class<?> type = this.byName.get(name);
-		return (type != null) ? this.codecs.of(type).decode(payload, type) : null;
+		return (type != null) ? this.codecs.exact(type).decode(payload, type) : null;
+	}
+
+	@Override
+	public Map<String, String> headersOf(Object event) {
+		return this.unknown.headersOf(of(event));
+	}
+
+	@Override
+	public boolean isLoss(String type, NodeId publisher, Map<String, String> headers) {
+		return this.unknown.isLoss(type, publisher, headers);
 	}
 
 	/** Separate, as Jackson is optional. */

@@ -1,0 +1,74 @@
+package io.clusterboot.internal.spring.events;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Loggers;
+
+/**
+ * Decides whether an event of an unknown type is a gap. The replicas of one build find
+ * the same types at their start. So if a replica has found a type and this member has
+ * not, their builds differ, and a listener may expect the event under another name.
+ */
+final class UnknownTypes {
+
+	/** The name of the application, if the publisher has found the type at its start. */
+	private static final String HEADER = "app";
+
+	private static final Map<String, String> UNDECLARED = Map.of(HEADER, "");
+
+	/** Other members choose the names, so their number needs a limit. */
+	private static final int MAX_WARNINGS = 1000;
+
+	private final Set<Class<?>> declared = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, String> own;
+
+	private final Cluster cluster;
+
+	private final List<ListenerSignature> signatures;
+
+	UnknownTypes(String application, Cluster cluster, List<ListenerSignature> signatures) {
+		this.own = Map.of(HEADER, application.isEmpty() ? "application" : application);
+		this.cluster = cluster;
+		this.signatures = signatures;
+	}
+
+	void declare(Class<?> type) {
+		this.declared.add(type);
+	}
+
+	Map<String, String> headersOf(Class<?> type) {
+		return this.declared.contains(type) ? this.own : UNDECLARED;
+	}
+
+	boolean isLoss(String type, NodeId publisher, Map<String, String> headers) {
+		String application = headers.get(HEADER);
+		boolean loss = ((application != null) ? application.equals(this.own.get(HEADER)) : mayBeReplica(publisher))
+				&& this.signatures.stream().anyMatch((each) -> this.declared.stream().anyMatch(each::accepts));
+		if (this.warned.size() < MAX_WARNINGS && this.warned.add(loss + type)) {
+			Loggers.MESSAGING.warn("Skipped a @ClusterWide event of an unknown type: '{}' from {}. {}",
+					type.replaceAll("\\p{Cntrl}", "?"), publisher.address(),
+					loss ? "The publisher seems to run another version of this application, so each such event is a gap"
+							: "It does not seem to be meant for this member, so it is no gap. "
+									+ "If the class has another name here, add @MessageName");
+		}
+		return loss;
+	}
+
+	/** A publisher that sends no header can be told apart only by its roles. */
+	private boolean mayBeReplica(NodeId publisher) {
+		ClusterState state = this.cluster.state();
+		return state.member(publisher)
+			.flatMap((other) -> state.selfMember().map((self) -> self.roles().equals(other.roles())))
+			.orElse(true);
+	}
+
+}
