@@ -39,6 +39,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
@@ -53,7 +54,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,6 +155,33 @@ class CacheCoverageTests {
 		assertFails(with(ConcurrentMapCacheManager::new).withBean(Quotes.class)
 			.withPropertyValues("clusterboot.cache.names=prices,pirces"), COVERED);
 		assertThat(output).contains("misspelt: [pirces]", "name only [prices]");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warnsOfWhatAPatternMissesOrCannotCover(CapturedOutput output) {
+		assertFails(with(() -> {
+			CaffeineCacheManager manager = new CaffeineCacheManager("prices");
+			manager.registerCustomCache("presets", Caffeine.newBuilder().build((key) -> key));
+			return manager;
+		}).withBean(FinalManager.class).withPropertyValues("clusterboot.cache.names=pr*,stcok-*"), COVERED);
+		assertThat(output)
+			.contains("misspelt: [stcok-*]", "the cache 'presets' of the cache manager 'local' is a LoadingCache",
+					"FinalManager is final")
+			.doesNotContain("the cache 'prices'");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warnsOfChangesThatMayBecomeVisibleLate(CapturedOutput output) {
+		assertFails(with(ConcurrentMapCacheManager::new).withBean(Imports.class)
+			.withBean("replicas", IsolationLevelDataSourceRouter.class, () -> {
+				IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
+				router.setTargetDataSources(Map.of());
+				return router;
+			}), COVERED);
+		assertThat(output).contains("Imports.slow evicts before it runs", "the bean 'replicas' may route")
+			.doesNotContain("Imports.inTransaction");
 	}
 
 	@Test
@@ -318,6 +348,19 @@ class CacheCoverageTests {
 		@Override
 		public CacheManager cacheManager() {
 			return new ConcurrentMapCacheManager();
+		}
+
+	}
+
+	static class Imports {
+
+		@CacheEvict(cacheNames = "prices", beforeInvocation = true)
+		public void slow() {
+		}
+
+		@Transactional
+		@CacheEvict(cacheNames = "prices", beforeInvocation = true)
+		public void inTransaction() {
 		}
 
 	}

@@ -1,0 +1,309 @@
+package io.clusterboot.spring.autoconfigure.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import javax.cache.configuration.MutableConfiguration;
+
+import io.clusterboot.Cluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.jcache.JCacheCache;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.security.acls.domain.AclAuthorizationStrategy;
+import org.springframework.security.acls.domain.AclImpl;
+import org.springframework.security.acls.domain.ConsoleAuditLogger;
+import org.springframework.security.acls.domain.DefaultPermissionGrantingStrategy;
+import org.springframework.security.acls.domain.ObjectIdentityImpl;
+import org.springframework.security.acls.domain.SpringCacheBasedAclCache;
+import org.springframework.security.acls.model.AclCache;
+import org.springframework.security.acls.model.MutableAcl;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserCache;
+import org.springframework.security.core.userdetails.cache.SpringCacheBasedUserCache;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.util.function.SingletonSupplier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Tests code that uses caches in other ways than with the plain annotations. */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class OrdinaryCachingCodeTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final AclAuthorizationStrategy ANYBODY = (acl, change) -> {
+	};
+
+	private final CacheMembers members = new CacheMembers();
+
+	@AfterEach
+	void stop() {
+		this.members.close();
+	}
+
+	/** The bound is so long that only a message can refresh a value. */
+	@Test
+	void changesReachTheOtherMemberAtOnce(CapturedOutput output) {
+		Consumer<AnnotationConfigApplicationContext> beans = (context) -> {
+			context.registerBean(CacheManager.class, () -> CacheMembers.caffeine(false));
+			context.register(Prices.class, ReactiveDatabase.class);
+		};
+		String[] properties = { "clusterboot.cache.names=*", "clusterboot.cache.max-staleness=1h" };
+		ApplicationContext one = this.members.start(beans, properties);
+		ApplicationContext two = this.members.start(beans, properties);
+		assertAclsAreWithdrawn(one, two);
+		assertReactiveEvictionFollowsItsCommit(one, two);
+		assertOverlappingWritesAreNotKept(one);
+		assertThat(output).contains("Evictions reach all members: cache '").doesNotContain("Cannot send a key");
+	}
+
+	private static void assertAclsAreWithdrawn(ApplicationContext one, ApplicationContext two) {
+		AclCache here = acls(one);
+		AclCache there = acls(two);
+		MutableAcl contract = acl(1);
+		assertThat(there.getFromCache(contract.getObjectIdentity())).isNull();
+		there.putInCache(contract);
+		// A lookup also stores the parent
+		assertThat(here.getFromCache(acl(2).getObjectIdentity())).isNull();
+		List.of(acl(2), acl(3)).forEach(here::putInCache);
+		awaitMessages(one, two);
+		assertThat(there.getFromCache(contract.getObjectIdentity())).isSameAs(contract);
+		here.evictFromCache(contract.getObjectIdentity());
+		awaitMessages(one, two);
+		assertThat(there.getFromCache(contract.getId())).isNull();
+		assertThat(there.getFromCache(contract.getObjectIdentity())).isNull();
+	}
+
+	private static void assertReactiveEvictionFollowsItsCommit(ApplicationContext one, ApplicationContext two) {
+		ReactiveDatabase database = one.getBean(ReactiveDatabase.class);
+		CompletableFuture<?> change = TransactionalOperator.create(database)
+			.transactional(Mono.defer(() -> one.getBean(Prices.class).changeLater("a")))
+			.toFuture();
+		awaitMessages(one, two);
+		assertThat(two.getBean(Prices.class).get("a", 1)).isOne();
+		database.commit.complete(null);
+		change.join();
+		awaitMessages(one, two);
+		assertThat(two.getBean(Prices.class).get("a", 2)).isEqualTo(2);
+	}
+
+	private static void assertOverlappingWritesAreNotKept(ApplicationContext member) {
+		Prices prices = member.getBean(Prices.class);
+		prices.put("b", 1, () -> prices.put("b", 2, () -> {
+		}));
+		assertThat(prices.get("b", 3)).isEqualTo(3);
+	}
+
+	@Test
+	void writesThatLookLikeLoadsKeepTheBoundAndTheRestWarns(CapturedOutput output) {
+		Consumer<AnnotationConfigApplicationContext> beans = (context) -> {
+			context.registerBean(CacheManager.class, () -> new ConcurrentMapCacheManager());
+			context.register(KeptPrices.class);
+		};
+		ApplicationContext one = this.members.start(beans, "clusterboot.cache.names=kept,users,stock,offers",
+				"clusterboot.cache.max-staleness=2s");
+		ApplicationContext two = this.members.start(beans, "clusterboot.cache.names=kept,users",
+				"clusterboot.cache.max-staleness=2s");
+		UserCache here = new SpringCacheBasedUserCache(cache(one, "users"));
+		UserCache there = new SpringCacheBasedUserCache(cache(two, "users"));
+		assertThat(there.getUserFromCache("bob")).isNull();
+		there.putUserInCache(User.withUsername("bob").password("old").build());
+		assertThat(here.getUserFromCache("bob")).as("a failed login").isNull();
+		here.putUserInCache(User.withUsername("bob").password("new").build());
+		assertThat(two.getBean(KeptPrices.class).get("a", 1)).isOne();
+		assertThat(one.getBean(KeptPrices.class).get("a", null)).isNull();
+		one.getBean(KeptPrices.class).put("a", 2);
+		cache(one, "stock").evict("a");
+		cache(two, "stock").evict("a");
+		cache(one, "acme:offers").evict("a");
+		await().atMost(TIMEOUT).untilAsserted(() -> {
+			assertThat(there.getUserFromCache("bob")).isNull();
+			assertThat(two.getBean(KeptPrices.class).get("a", 2)).isEqualTo(2);
+			assertThat(cache(one, "stock").get("a")).isNull();
+			assertThat(output).contains("Another member does not list a cache: 'stock'");
+		});
+		assertThat(output).contains("Listed cache is not the one in use: 'offers'", "asks for 'acme:offers'");
+	}
+
+	@Test
+	void cachesKeepTheirClassesAndWarnOfNativeChanges(CapturedOutput output) {
+		ApplicationContext member = this.members.start((beans) -> {
+			beans.registerBean("caffeine", CacheManager.class, () -> CacheMembers.caffeine(true),
+					(bean) -> bean.setPrimary(true));
+			beans.registerBean("simple", CacheManager.class, () -> new ConcurrentMapCacheManager());
+			beans.registerBean("jcache", CacheManager.class, () -> CacheMembers.jcache(new MutableConfiguration<>()));
+		}, "clusterboot.cache.names=pri*");
+		Map<String, CacheManager> managers = member.getBeansOfType(CacheManager.class);
+		CaffeineCache caffeine = (CaffeineCache) managers.get("caffeine").getCache("prices");
+		ConcurrentMapCache simple = (ConcurrentMapCache) managers.get("simple").getCache("prices");
+		JCacheCache jcache = (JCacheCache) ((TransactionAwareCacheDecorator) managers.get("jcache").getCache("prices"))
+			.getTargetCache();
+		List<Cache> caches = List.of(caffeine, simple, jcache);
+		caches.forEach((cache) -> cache.get("a", () -> 1));
+		assertThat(caffeine.getNativeCache().estimatedSize()).isOne();
+		assertThat(caffeine.getAsyncCache().getIfPresent("a")).isCompletedWithValue(1);
+		assertThat(output).doesNotContain("native cache");
+		caffeine.getNativeCache().asMap().keySet().removeIf("a"::equals);
+		((ConcurrentHashMap<Object, Object>) simple.getNativeCache()).keySet().removeIf("a"::equals);
+		jcache.getNativeCache().remove("a");
+		assertThat(caches).allMatch((cache) -> cache.get("a") == null);
+		assertThat(output).contains("native cache stay on this member: cache 'prices', method asMap", "method keySet",
+				"method remove");
+	}
+
+	@Test
+	void valuesThatAStartingMemberLoadsStay() {
+		ApplicationContext first = this.members.start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class),
+				"clusterboot.cache.max-staleness=2s");
+		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(CacheMembers.Caching.class,
+				ConcurrentMapCacheManager.class, WarmUp.class)
+			.web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF)
+			.run("--clusterboot.port=0", "--clusterboot.cache.names=prices", "--clusterboot.cache.max-staleness=4s",
+					"--clusterboot.seed-nodes=" + first.getBean(Cluster.class).self().address())) {
+			// The review of this eviction marks the end of a bound
+			Cache cache = cache(second, "prices");
+			awaitMessages(first, second);
+			cache.get("marker", () -> 1);
+			await().atMost(TIMEOUT).until(() -> cache.get("marker") == null);
+			assertThat(List.of("loaded", "put")).allMatch((key) -> cache.get(key) != null);
+		}
+	}
+
+	private static Cache cache(ApplicationContext member, String name) {
+		return member.getBean(CacheManager.class).getCache(name);
+	}
+
+	/** Returns when a member has handled the earlier messages of another. */
+	private static void awaitMessages(ApplicationContext from, ApplicationContext to) {
+		cache(to, "prices").get("marker", () -> 1);
+		cache(from, "prices").evict("marker");
+		await().pollInterval(Duration.ofMillis(5))
+			.atMost(TIMEOUT)
+			.until(() -> cache(to, "prices").get("marker") == null);
+	}
+
+	private static AclCache acls(ApplicationContext member) {
+		return new SpringCacheBasedAclCache(cache(member, "acls"),
+				new DefaultPermissionGrantingStrategy(new ConsoleAuditLogger()), ANYBODY);
+	}
+
+	private static MutableAcl acl(long id) {
+		return new AclImpl(new ObjectIdentityImpl("Document", id), id, ANYBODY, new ConsoleAuditLogger());
+	}
+
+	static class Prices {
+
+		@Cacheable(cacheNames = "prices", key = "#key")
+		public int get(String key, int inDatabase) {
+			return inDatabase;
+		}
+
+		@CachePut(cacheNames = "prices", key = "#key")
+		public int put(String key, int price, Runnable afterWrite) {
+			afterWrite.run();
+			return price;
+		}
+
+		@CacheEvict("prices")
+		public Mono<String> changeLater(String key) {
+			return Mono.just(key);
+		}
+
+	}
+
+	static class KeptPrices {
+
+		@Bean
+		static CacheResolver keeping(CacheManager manager) {
+			SingletonSupplier<List<Cache>> kept = SingletonSupplier.of(() -> List.of(manager.getCache("kept")));
+			return (operation) -> kept.obtain();
+		}
+
+		@Cacheable(cacheResolver = "keeping", key = "#key", unless = "#result == null")
+		public Integer get(String key, Integer inDatabase) {
+			return inDatabase;
+		}
+
+		@CachePut(cacheResolver = "keeping", key = "#key")
+		public int put(String key, int price) {
+			return price;
+		}
+
+	}
+
+	static class WarmUp {
+
+		@EventListener
+		void load(ApplicationReadyEvent event) {
+			Cache cache = cache(event.getApplicationContext(), "prices");
+			cache.get("loaded", () -> 1);
+			cache.put("put", 1);
+		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class ReactiveDatabase extends AbstractReactiveTransactionManager {
+
+		private final CompletableFuture<Void> commit = new CompletableFuture<>();
+
+		@Override
+		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
+			return new Object();
+		}
+
+		@Override
+		protected Mono<Void> doBegin(TransactionSynchronizationManager manager, Object transaction,
+				TransactionDefinition definition) {
+			return Mono.empty();
+		}
+
+		@Override
+		protected Mono<Void> doCommit(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.fromFuture(this.commit);
+		}
+
+		@Override
+		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
+			return Mono.empty();
+		}
+
+	}
+
+}
