@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.runtime.LateWrites;
 import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -69,6 +71,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	private volatile @Nullable SplitWatch split;
 
 	private volatile @Nullable UnlistedOnMembers members;
+
+	private volatile Optional<LateWrites> lateWrites = Optional.empty();
 
 	/** Guarded by the lock of the bound. */
 	private long losses;
@@ -155,6 +159,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		this.cluster = cluster;
 		this.split = split;
 		this.members = (messenger != null) ? new UnlistedOnMembers(cluster, messenger) : null;
+		this.lateWrites = LateWrites.of(cluster);
+		this.lateWrites.ifPresent((writes) -> writes.onFirstNotice(this::clearAll));
 		split.detectWithin(this.maxStaleness);
 		DefaultTopic<CacheMessage> topic = topics.toOthers(TOPIC, CacheMessage.FORMAT);
 		synchronized (this.changedBeforeConnecting) {
@@ -253,6 +259,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			catch (UndeliveredException ex) {
 				// The attempt to send warns of it
 				Loggers.MESSAGING.debug("A transaction changes a cache while the node leaves", ex);
+				this.lateWrites.ifPresent(LateWrites::report);
 			}
 		}
 		return () -> {
@@ -274,11 +281,17 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 				send(Invalidation.ofAllKeys(message.cache()));
 				return;
 			}
+			if (message instanceof CacheMessage.KeyFormats) {
+				Loggers.MESSAGING.debug("The formats of keys were not sent", ex);
+				return;
+			}
+			this.lateWrites.ifPresent(LateWrites::report);
 			// The change has happened, so a failure of the call would mislead its caller
 			this.log.log(Level.WARN, "unsent",
 					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
-							+ ". They may serve the old value until it expires. "
-							+ "Finish work that writes before the node leaves, or clear the cache.");
+							+ ". This node asks them to clear their caches instead. A member that it cannot reach, "
+							+ "or of an earlier version, may serve the old value until it expires. "
+							+ "Finish work that writes before the node leaves.");
 		}
 	}
 
