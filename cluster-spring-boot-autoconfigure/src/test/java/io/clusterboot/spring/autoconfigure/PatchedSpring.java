@@ -34,7 +34,8 @@ final class PatchedSpring implements InvocationInterceptor {
 			"org.springframework.integration.endpoint.", List.of("adviceChain"),
 			"org.springframework.integration.channel.", List.of("executor"),
 			"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport", List.of("awaitTerminationMillis"),
-			"org.springframework.core.task.SimpleAsyncTaskExecutor", List.of("taskTerminationTimeout"));
+			"org.springframework.core.task.SimpleAsyncTaskExecutor",
+			List.of("taskTerminationTimeout", "activeThreads"));
 
 	private static final List<String> CLASSES = List.of(
 

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -33,7 +34,9 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
@@ -77,7 +80,8 @@ class TasksAtShutdownTests {
 	void tasksThatSpringOnlyDestroysPublishUntilTheyEnd() {
 		ApplicationContext remaining = startSubscriber();
 		Map<String, Executor> executors = Map.of("pool", awaited(new ThreadPoolTaskExecutor(), LIMIT), "scheduler",
-				awaited(new ThreadPoolTaskScheduler(), LIMIT), "plain", Executors.newCachedThreadPool());
+				awaited(new ThreadPoolTaskScheduler(), LIMIT), "plain", Executors.newCachedThreadPool(), "threads",
+				awaited(new SimpleAsyncTaskScheduler(), LIMIT));
 		executors.forEach((name, executor) -> stopWhileTheyPublish(Map.of(name, executor), LAST_PHASE));
 		assertReceivedWithoutLoss(remaining, executors);
 	}
@@ -87,10 +91,13 @@ class TasksAtShutdownTests {
 	void taskThatDoesNotEndGetsItsTimeOnceAndIsReported() {
 		startSubscriber();
 		ThreadPoolTaskExecutor pool = awaited(new ThreadPoolTaskExecutor(), Duration.ofMillis(1500));
-		AnnotationConfigApplicationContext leaving = start(Map.of("pool", pool));
+		SimpleAsyncTaskExecutor threads = awaited(new SimpleAsyncTaskExecutor(), Duration.ofMillis(1500));
+		AnnotationConfigApplicationContext leaving = start(Map.of("pool", pool, "threads", threads));
+		run(threads, this.released::join);
 		run(pool, this.released::join);
 		assertThat(CompletableFuture.runAsync(leaving::close)).succeedsWithin(LIMIT);
 		assertThat(pool).extracting("awaitTerminationMillis").isEqualTo(1000L);
+		assertThat(threads).extracting("activeThreads").isEqualTo(Set.of());
 		await().atMost(LIMIT).until(() -> this.notices.get() == 1);
 	}
 
@@ -142,6 +149,11 @@ class TasksAtShutdownTests {
 		pool.setWaitForTasksToCompleteOnShutdown(true);
 		pool.setAwaitTerminationMillis(time.toMillis());
 		return pool;
+	}
+
+	private static SimpleAsyncTaskExecutor awaited(SimpleAsyncTaskExecutor threads, Duration time) {
+		threads.setTaskTerminationTimeout(time.toMillis());
+		return threads;
 	}
 
 	private ApplicationContext startSubscriber() {

@@ -62,6 +62,9 @@ public enum SpringInternal {
 	THREAD_TERMINATION("The wait for running work at a stop", "org.springframework.core.task.SimpleAsyncTaskExecutor",
 			"taskTerminationTimeout", long.class),
 
+	ACTIVE_THREADS("The wait for running work at a stop", "org.springframework.core.task.SimpleAsyncTaskExecutor",
+			"activeThreads", Collection.class),
+
 	KEY_ELEMENTS("The eviction of one key with several parameters", "org.springframework.cache.interceptor.SimpleKey",
 			"params", Object[].class),
 

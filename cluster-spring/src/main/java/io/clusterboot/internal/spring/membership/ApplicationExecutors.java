@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.membership;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
@@ -80,8 +81,17 @@ public final class ApplicationExecutors {
 	private static boolean isBusy(Object bean) {
 		Object executor = (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
 				: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
-		return executor instanceof ThreadPoolExecutor pool && (pool.getActiveCount() > 0
-				|| !(pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty()));
+		if (executor instanceof ThreadPoolExecutor pool) {
+			return pool.getActiveCount() > 0
+					|| !(pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty());
+		}
+		return !threadsOf(executor).isEmpty();
+	}
+
+	/** Spring tracks the threads only if it waits for them, or cancels them. */
+	private static Collection<?> threadsOf(Object bean) {
+		return (bean instanceof SimpleAsyncTaskExecutor && SpringInternal.ACTIVE_THREADS.isPresentOrWarn()
+				&& SpringInternal.ACTIVE_THREADS.get(bean) instanceof Collection<?> threads) ? threads : List.of();
 	}
 
 	/** Keeps Spring from waiting the same time again. */
@@ -89,6 +99,12 @@ public final class ApplicationExecutors {
 		long time = terminationMs(executor);
 		if (executor instanceof ExecutorConfigurationSupport pool && time > LAST_WAIT_MS) {
 			pool.setAwaitTerminationMillis(Math.max(time - waitedMs, LAST_WAIT_MS));
+		}
+		else if (executor instanceof SimpleAsyncTaskExecutor simple && time > 0 && waitedMs >= time) {
+			// Spring interrupts after this time, and the setter makes it forget the
+			// threads
+			threadsOf(simple).forEach((thread) -> ((Thread) thread).interrupt());
+			simple.setTaskTerminationTimeout(time);
 		}
 	}
 
