@@ -62,7 +62,7 @@ class ConfigurationMetadataTests {
 		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
 		// Used by conditions only.
 		names.addAll(List.of("clusterboot.standby", "clusterboot.readiness.ownership", "clusterboot.discovery.enabled",
-				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled"));
+				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled", "clusterboot.hibernate.enabled"));
 		return names;
 	}
 
