@@ -52,7 +52,7 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "EntityCaching",
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
 					"EntityTransactions", "Fingerprint", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver",
 					"ReactiveCall");
 	}
