@@ -21,11 +21,18 @@ import org.springframework.util.MimeType;
  * The bytes of a message for a broker: destination, content type, the name and value of
  * each STOMP header, an empty name, and the body. Each text is UTF-8 and ends with NUL,
  * the one character that STOMP cannot escape, so no decoded text can end a frame.
- * Spring's own headers, such as the session and the user, have no place in this format.
+ * Spring's own headers, such as the user, have no place in this format. A message for one
+ * session begins with the id of that session.
  */
 final class BrokerMessageFormat implements TopicFormat<Message<?>> {
 
+	/** The header with the id of the only session that may receive a message. */
+	static final String RECIPIENT = "clusterbootRecipient";
+
 	private static final String TYPE = "stomp";
+
+	/** A member that does not know this type skips it, without a gap. */
+	private static final String SESSION_TYPE = "stomp-session";
 
 	/** The member that writes a frame to a browser determines these. */
 	private static final Set<String> LOCAL_HEADERS = Set.of("destination", "subscription", "content-length",
@@ -33,7 +40,7 @@ final class BrokerMessageFormat implements TopicFormat<Message<?>> {
 
 	@Override
 	public String typeOf(Message<?> message) {
-		return TYPE;
+		return message.getHeaders().containsKey(RECIPIENT) ? SESSION_TYPE : TYPE;
 	}
 
 	@Override
@@ -44,6 +51,9 @@ final class BrokerMessageFormat implements TopicFormat<Message<?>> {
 		}
 		SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.wrap(message);
 		ByteArrayOutputStream out = new ByteArrayOutputStream(body.length + 128);
+		if (headers.getHeader(RECIPIENT) instanceof String session) {
+			write(out, session);
+		}
 		write(out, Objects.requireNonNull(headers.getDestination()));
 		write(out, Objects.toString(headers.getContentType(), ""));
 		headers.toNativeHeaderMap().forEach((name, values) -> {
@@ -67,11 +77,12 @@ final class BrokerMessageFormat implements TopicFormat<Message<?>> {
 
 	@Override
 	public @Nullable Message<?> decode(String type, byte[] payload) {
-		if (!TYPE.equals(type)) {
+		if (!TYPE.equals(type) && !SESSION_TYPE.equals(type)) {
 			return null;
 		}
 		ByteBuffer in = ByteBuffer.wrap(payload);
 		SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
+		headers.setSessionId(SESSION_TYPE.equals(type) ? read(payload, in) : null);
 		headers.setDestination(read(payload, in));
 		String contentType = read(payload, in);
 		if (!contentType.isEmpty()) {

@@ -45,6 +45,17 @@ class BrokerMessageFormatTests {
 	}
 
 	@Test
+	void messageForOneSessionHasATypeThatReleasedMembersSkip() {
+		this.headers.setHeader(BrokerMessageFormat.RECIPIENT, "7");
+		Message<?> message = message(new byte[0]);
+		assertThat(this.format.typeOf(message)).isNotEqualTo("stomp");
+		SimpMessageHeaderAccessor received = SimpMessageHeaderAccessor
+			.wrap(this.format.decode(this.format.typeOf(message), this.format.encode(message)));
+		assertThat(received.getSessionId()).isEqualTo("7");
+		assertThat(received.getDestination()).isEqualTo("/topic/a");
+	}
+
+	@Test
 	void headersFromTheWireNameNoSessionAndNoOtherDestination() {
 		SimpMessageHeaderAccessor received = SimpMessageHeaderAccessor.wrap(decode("/topic/a||simpSessionId|7|"
 				+ "simpOrigDestination|/user/queue/a|destination|/b|subscription|1|content-length|0||body"));
