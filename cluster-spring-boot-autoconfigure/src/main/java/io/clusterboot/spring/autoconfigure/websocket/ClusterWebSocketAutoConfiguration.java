@@ -2,8 +2,11 @@ package io.clusterboot.spring.autoconfigure.websocket;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.websocket.BrokerBridge;
+import io.clusterboot.internal.spring.websocket.UserRegistryPostProcessor;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -29,12 +32,20 @@ public final class ClusterWebSocketAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterWebSocketBridge")
 	SmartInitializingSingleton clusterWebSocketBridge(ClusterWebSocketProperties properties,
-			ApplicationContext context) {
+			UserRegistryPostProcessor users, ApplicationContext context) {
 		return () -> {
 			if (!properties.destinations().isEmpty()) {
 				BrokerBridge.connect(properties.destinations(), topics(context), context);
+				long limit = context.getBean(ClusterMessagingProperties.class).maxPayloadSize().toBytes();
+				users.connect(topics(context), Math.toIntExact(limit), context);
 			}
 		};
+	}
+
+	@Bean
+	static UserRegistryPostProcessor clusterUserRegistryPostProcessor(
+			ObjectProvider<ClusterWebSocketProperties> properties) {
+		return new UserRegistryPostProcessor(() -> !properties.getObject().destinations().isEmpty());
 	}
 
 	private static DefaultClusterTopics topics(ApplicationContext context) {

@@ -10,20 +10,26 @@ import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicFormat;
+import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.topics.TopicGapEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
+import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
+import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -49,8 +55,21 @@ class ClusterWebSocketAutoConfigurationTests {
 
 	@Test
 	void opensNoTopicWithoutDestinations() {
-		withBroker(Chat.class)
-			.run((context) -> assertThat(context.getBean(DefaultClusterTopics.class).statistics()).isEmpty());
+		withBroker(Chat.class).run((context) -> {
+			assertThat(context.getBean(DefaultClusterTopics.class).statistics()).isEmpty();
+			assertThat(context.getBean(SimpUserRegistry.class)).isExactlyInstanceOf(DefaultSimpUserRegistry.class);
+		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void keepsARegistryOfTheApplicationAndWarns(CapturedOutput output) {
+		SimpUserRegistry own = new DefaultSimpUserRegistry() {
+		};
+		withBroker(Chat.class).withPropertyValues(TOPICS)
+			.withBean("own", SimpUserRegistry.class, () -> own, (definition) -> definition.setPrimary(true))
+			.run((context) -> assertThat(context.getBean(SimpUserRegistry.class)).isSameAs(own));
+		assertThat(output).contains("SimpUserRegistry is not shared with other members");
 	}
 
 	@Test
@@ -134,8 +153,7 @@ class ClusterWebSocketAutoConfigurationTests {
 		assertThat(same.nextBody()).isEqualTo("hello");
 		other.send("/topic/news", "end");
 		assertThat(other.readUntil("end")).isEmpty();
-		assertThat(this.nodes.get(2).getBean(DefaultClusterTopics.class).statistics().get(0).name())
-			.isNotEqualTo(first.getBean(DefaultClusterTopics.class).statistics().get(0).name());
+		assertThat(topicNames(this.nodes.get(2))).hasSize(2).doesNotContainAnyElementsOf(topicNames(first));
 	}
 
 	@Test
@@ -167,6 +185,10 @@ class ClusterWebSocketAutoConfigurationTests {
 				properties);
 		this.nodes.add(node);
 		return node;
+	}
+
+	private static List<String> topicNames(ApplicationContext node) {
+		return node.getBean(DefaultClusterTopics.class).statistics().stream().map(TopicStatistics::name).toList();
 	}
 
 	private static SimpMessagingTemplate template(ApplicationContext node) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.UndeliveredException;
@@ -24,11 +25,16 @@ import org.springframework.messaging.MessageDeliveryException;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.stomp.StompHeaderAccessor;
+import org.springframework.messaging.simp.user.SimpSession;
+import org.springframework.messaging.simp.user.SimpSubscriptionMatcher;
+import org.springframework.messaging.simp.user.SimpUser;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests STOMP messages between two members. Ann has a browser on each of them, and Bob
@@ -132,7 +138,6 @@ class WebSocketAcrossMembersTests {
 
 	@Test
 	void userOfAnotherMemberReceivesMessages() throws Exception {
-		assertThat(first.getBean(SimpUserRegistry.class).getUser("bob")).isNull();
 		this.template.convertAndSendToUser("bob", "/queue/mail", "template");
 		assertThat(StompHeaderAccessor.wrap(this.bobThere.nextFrame()).getDestination()).isEqualTo("/user/queue/mail");
 		this.annHere.send("/user/bob/queue/mail", "direct");
@@ -141,19 +146,73 @@ class WebSocketAcrossMembersTests {
 
 	@Test
 	void messageForOneSessionStaysOnItsMember() throws Exception {
+		Browser guest = browser(first, null);
+		long before = published(first);
+		guest.send("/app/me", "reply");
+		assertThat(guest.nextBody()).isEqualTo("reply");
 		this.annHere.send("/app/here", "reply");
 		this.annHere.send("/user/ann/queue/mail", "to itself");
-		assertReceived(List.of("reply", "to itself"), List.of(), List.of());
+		assertThat(this.annHere.readUntil("to itself")).containsExactly("reply");
+		assertThat(published(first)).isEqualTo(before);
+		assertReceived(List.of(), List.of(), List.of());
 	}
 
 	@Test
-	void messageForASessionThatThisMemberLacksReachesNoOtherSession() throws Exception {
-		for (String user : List.of("bob", this.bobThere.sessionId())) {
-			SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
-			headers.setSessionId(this.bobThere.sessionId());
-			this.template.convertAndSendToUser(user, "/queue/mail", "late", headers.getMessageHeaders());
-		}
+	void messageForASessionOfAnotherMemberReachesOnlyThatSession() throws Exception {
+		Browser guest = browser(second, null);
+		Browser otherTab = browser(second, "ann");
+		awaitSessionsOfAnn(this.annHere, this.annThere, otherTab);
+		sendToSession(guest.sessionId(), guest.sessionId(), "guest");
+		sendToSession("ann", this.annThere.sessionId(), "by name");
+		sendToSession(this.annThere.sessionId(), this.annThere.sessionId(), "by id");
+		assertReceived(List.of(), List.of("by name", "by id"), List.of());
+		assertThat(guest.readUntil("end")).containsExactly("guest");
+		assertThat(otherTab.readUntil("end")).isEmpty();
+	}
+
+	@Test
+	void messageForAnEndedOrForeignSessionReachesNoOtherSessionOfAnotherMember() throws Exception {
+		sendToSession("bob", "ended", "late");
+		sendToSession("bob", this.annThere.sessionId(), "not his");
 		assertReceived(List.of(), List.of(), List.of());
+	}
+
+	@Test
+	void messageWithTheSessionOfItsSenderReachesAnotherUser() throws Exception {
+		sendToSession("bob", this.annHere.sessionId(), "from Ann");
+		assertReceived(List.of(), List.of(), List.of("from Ann"));
+	}
+
+	@Test
+	void registryFollowsTheSessionsAndSubscriptionsOfAllMembers() throws Exception {
+		SimpUserRegistry registry = first.getBean("userRegistry", DefaultSimpUserRegistry.class);
+		awaitSessionsOfAnn(this.annHere, this.annThere);
+		this.bobThere.write("SUBSCRIBE\nid:7\ndestination:/topic/seven\n\n");
+		SimpSubscriptionMatcher seven = (subscription) -> subscription.getDestination().equals("/topic/seven");
+		await().until(() -> !registry.findSubscriptions(seven).isEmpty());
+		assertThat(registry.findSubscriptions(seven)).singleElement().satisfies((subscription) -> {
+			assertThat(subscription.getId()).isEqualTo("7");
+			assertThat(subscription.getSession().getId()).isEqualTo(this.bobThere.sessionId());
+			assertThat(subscription.getSession().getUser()).isEqualTo(registry.getUser("bob"));
+		});
+		assertThat(registry.getUserCount()).isEqualTo(2);
+		assertThat(registry.getUser("ann").getPrincipal().getName()).isEqualTo("ann");
+		assertThat(registry.getUser("bob").getPrincipal()).isNull();
+		this.bobThere.write("UNSUBSCRIBE\nid:7\n\n");
+		await().until(() -> registry.findSubscriptions(seven).isEmpty());
+		this.browsers.remove(this.bobThere);
+		this.bobThere.close();
+		await().until(() -> registry.getUser("bob") == null);
+		assertThat(registry.getUsers()).extracting(SimpUser::getName).containsExactly("ann");
+	}
+
+	@Test
+	void memberCopiesAMessageOnlyForItsOwnSessions() throws Exception {
+		awaitSessionsOfAnn(this.annHere, this.annThere);
+		int before = first.getBean(Chat.class).intercepted.get();
+		this.template.convertAndSendToUser("ann", "/queue/mail", "once");
+		assertThat(first.getBean(Chat.class).intercepted).as("the message and one copy").hasValue(before + 2);
+		assertReceived(List.of("once"), List.of("once"), List.of());
 	}
 
 	@Test
@@ -197,8 +256,27 @@ class WebSocketAcrossMembersTests {
 		assertThat(this.bobThere.readUntil("end")).as("Bob on the second member").isEqualTo(bobThere);
 	}
 
+	private void sendToSession(String user, String session, String text) {
+		SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
+		headers.setSessionId(session);
+		headers.setLeaveMutable(true);
+		this.template.convertAndSendToUser(user, "/queue/mail", text, headers.getMessageHeaders());
+	}
+
+	private static void awaitSessionsOfAnn(Browser... browsers) {
+		await().untilAsserted(() -> assertThat(first.getBean(SimpUserRegistry.class).getUser("ann").getSessions())
+			.extracting(SimpSession::getId)
+			.containsExactlyInAnyOrderElementsOf(Stream.of(browsers).map(Browser::sessionId).toList()));
+	}
+
 	private static long published(ApplicationContext node) {
-		return node.getBean(DefaultClusterTopics.class).statistics().get(0).published();
+		return node.getBean(DefaultClusterTopics.class)
+			.statistics()
+			.stream()
+			.filter((topic) -> topic.name().startsWith("clusterboot.websocket."))
+			.findFirst()
+			.orElseThrow()
+			.published();
 	}
 
 	private Browser browser(ApplicationContext node, String user) throws Exception {

@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.websocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.clusterboot.InvalidSettingException;
@@ -33,6 +34,7 @@ import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
 import org.springframework.messaging.simp.user.UserDestinationResult;
 import org.springframework.messaging.support.ExecutorChannelInterceptor;
 import org.springframework.messaging.support.ExecutorSubscribableChannel;
+import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.messaging.support.NativeMessageHeaderAccessor;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.util.DigestUtils;
@@ -58,6 +60,11 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
+	/** The local sessions. The registry lacks those without a user. */
+	private final Set<String> sessions = ConcurrentHashMap.newKeySet();
+
+	private final UserRegistryPostProcessor registry;
+
 	private final SimpleBrokerMessageHandler broker;
 
 	private final UserDestinationMessageHandler users;
@@ -70,11 +77,11 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 
 	private BrokerBridge(List<String> patterns, DefaultClusterTopics topics, ApplicationContext context) {
 		this.broker = simpleBroker(context);
+		this.registry = context.getBean(UserRegistryPostProcessor.class);
 		this.users = context.getBean(UserDestinationMessageHandler.class);
 		this.destinations = new SharedDestinations(patterns, matcher(this.broker), this.broker.getDestinationPrefixes(),
 				userPrefix(this.users));
-		this.topic = topics.toOthers(topicName(context.getEnvironment().getProperty("spring.application.name")),
-				new BrokerMessageFormat());
+		this.topic = topics.toOthers(topicName("clusterboot.websocket.", context), new BrokerMessageFormat());
 		this.events = context;
 	}
 
@@ -128,17 +135,57 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 				+ users.getUserDestinationResolver().getClass().getName() + ". Extend DefaultUserDestinationResolver");
 	}
 
-	static String topicName(@Nullable String application) {
+	static String topicName(String prefix, ApplicationContext context) {
+		String application = context.getEnvironment().getProperty("spring.application.name");
 		String name = StringUtils.hasText(application) ? application : "application";
-		return "clusterboot.websocket." + (PLAIN_NAME.matcher(name).matches() ? name
+		return prefix + (PLAIN_NAME.matcher(name).matches() ? name
 				: DigestUtils.md5DigestAsHex(name.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** An executor could let a disconnect overtake its connect, so this comes before. */
+	@Override
+	public Message<?> preSend(Message<?> message, MessageChannel channel) {
+		String session = SimpMessageHeaderAccessor.getSessionId(message.getHeaders());
+		SimpMessageType type = SimpMessageHeaderAccessor.getMessageType(message.getHeaders());
+		if (session != null && type == SimpMessageType.CONNECT) {
+			this.sessions.add(session);
+		}
+		else if (session != null && type == SimpMessageType.DISCONNECT) {
+			this.sessions.remove(session);
+		}
+		return message;
 	}
 
 	@Override
 	public @Nullable Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
-		if (!isForOtherMembers(message, handler)) {
+		if (!isShared(message, handler)) {
 			return message;
 		}
+		// Throws for a destination without a user name, which is thus never published.
+		UserDestinationResult user = resolve(message);
+		String session = SimpMessageHeaderAccessor.getSessionId(message.getHeaders());
+		if (user == null || session == null) {
+			return publish(message, channel) ? message : null;
+		}
+		// Only a browser's frame has attributes. Its session may have ended meanwhile.
+		if (this.sessions.contains(session)
+				|| SimpMessageHeaderAccessor.getSessionAttributes(message.getHeaders()) != null) {
+			// A local session is the recipient, or sends to another user.
+			return (user.getSessionIds().equals(Set.of(session)) || publish(message, channel)) ? message : null;
+		}
+		Message<?> addressed = MessageBuilder.fromMessage(message)
+			.setHeader(BrokerMessageFormat.RECIPIENT, session)
+			.build();
+		// For a session that it lacks, Spring would use all local sessions of the user.
+		return (publish(addressed, channel) && !this.registry.hasSession(user.getUser(), session)) ? message : null;
+	}
+
+	private @Nullable UserDestinationResult resolve(Message<?> message) {
+		return this.users.getUserDestinationResolver().resolveDestination(message);
+	}
+
+	/** Returns whether local browsers may receive the message too. */
+	private boolean publish(Message<?> message, MessageChannel channel) {
 		try {
 			this.topic.publish(message);
 		}
@@ -147,7 +194,7 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			if (ex.reason() == Reason.STOPPED) {
 				this.log.log(Level.INFO, "left", "WebSocket message reaches only the browsers of this node: "
 						+ destination + ". The node has left the cluster");
-				return message;
+				return true;
 			}
 			if (channel instanceof ExecutorSubscribableChannel direct && direct.getExecutor() == null) {
 				throw ex;
@@ -155,12 +202,12 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			// This is a thread of the executor, so an exception would not reach the
 			// sender.
 			this.log.log(Level.WARN, "dropped", "Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
-			return null;
+			return false;
 		}
-		return message;
+		return true;
 	}
 
-	private boolean isForOtherMembers(Message<?> message, MessageHandler handler) {
+	private boolean isShared(Message<?> message, MessageHandler handler) {
 		MessageHeaders headers = message.getHeaders();
 		String destination = SimpMessageHeaderAccessor.getDestination(headers);
 		if (destination == null || SimpMessageHeaderAccessor.getMessageType(headers) != SimpMessageType.MESSAGE
@@ -168,11 +215,9 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			return false;
 		}
 		// Each handler of a channel receives each message, so only one of them counts.
-		if (this.destinations.isOfUser(destination)) {
-			return handler instanceof UserDestinationMessageHandler && this.destinations.contains(destination)
-					&& !isForOneSession(message);
-		}
-		return handler instanceof SimpleBrokerMessageHandler && this.destinations.contains(destination);
+		boolean counts = this.destinations.isOfUser(destination) ? handler instanceof UserDestinationMessageHandler
+				: handler instanceof SimpleBrokerMessageHandler;
+		return counts && this.destinations.containsOrWarn(destination);
 	}
 
 	/** Each member copies a message for a user to the sessions that it has. */
@@ -181,23 +226,17 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 				headers) != null;
 	}
 
-	/**
-	 * A session id names the recipient, even if that session has ended. Only with the
-	 * headers of a browser's frame, which include the session's attributes, it names the
-	 * sender, which may address another user.
-	 */
-	private boolean isForOneSession(Message<?> message) {
-		// Throws for a destination without a user name, which is thus never published.
-		UserDestinationResult resolved = this.users.getUserDestinationResolver().resolveDestination(message);
+	/** A message for a session must reach no other session of its user. */
+	private boolean hasRecipientHere(Message<?> message) {
 		String session = SimpMessageHeaderAccessor.getSessionId(message.getHeaders());
-		return session != null && (SimpMessageHeaderAccessor.getSessionAttributes(message.getHeaders()) == null
-				|| (resolved != null && resolved.getSessionIds().equals(Set.of(session))));
+		UserDestinationResult user = (session != null && this.sessions.contains(session)) ? resolve(message) : null;
+		return session == null || (user != null && user.getSessionIds().equals(Set.of(session)));
 	}
 
 	@Override
 	public void onMessage(Message<?> message) {
 		String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
-		if (destination != null && this.destinations.contains(destination)) {
+		if (destination != null && this.destinations.contains(destination) && hasRecipientHere(message)) {
 			// Both, as on a channel: the prefixes of a broker may include that of users.
 			this.broker.handleMessage(message);
 			this.users.handleMessage(message);

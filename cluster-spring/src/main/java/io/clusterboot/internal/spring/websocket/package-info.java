@@ -2,6 +2,7 @@
  * Carries STOMP messages between the simple brokers of the members.
  * {@link io.clusterboot.internal.spring.websocket.BrokerBridge} sends and receives them,
  * {@code SharedDestinations} selects them, and {@code BrokerMessageFormat} encodes them.
+ * {@code SessionExchange} shares the sessions that {@code ClusterUserRegistry} shows.
  */
 @NullMarked
 package io.clusterboot.internal.spring.websocket;
