@@ -68,7 +68,7 @@ class UsersAcrossMembersTests {
 	}
 
 	@Test
-	void gapIsRepairedAndUsersOfACrashedSeedNodeDisappear() throws Exception {
+	void gapIsRepairedAndUsersOfAFrozenOrCrashedMemberDisappear() throws Exception {
 		ApplicationContext seed = start();
 		ApplicationContext other = start();
 		Chat.awaitReady(this.nodes);
@@ -83,7 +83,17 @@ class UsersAcrossMembersTests {
 		local.onApplicationEvent(new SessionConnectedEvent(this, frame("3"), () -> "b\0b ü"));
 		seed.getBean(DefaultClusterTopics.class).onOpened((topic) -> topic.sendGap());
 		awaitUsers(other, "b\0b ü", "eve");
-		((ClusterRuntime) seed.getBean(Cluster.class)).close();
+		ClusterRuntime process = (ClusterRuntime) seed.getBean(Cluster.class);
+		process.suspend();
+		try {
+			awaitUsers(other, "eve");
+			assertThat(other.getBean(Cluster.class).state().members()).as("a minority removes no member").hasSize(2);
+		}
+		finally {
+			process.resume();
+		}
+		awaitUsers(other, "b\0b ü", "eve");
+		process.close();
 		awaitUsers(other, "eve");
 	}
 
