@@ -152,10 +152,10 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	/** The properties below {@code clusterboot} that are not in the records for it. */
 	private record OtherProperties(boolean standby, ClusterMessagingProperties messaging, Switch discovery,
-			Switch integration, Switch dashboard, ContactPointProperties contactPoints, KubernetesProperties kubernetes,
-			ClusterJdbcProperties jdbc, List<String> preferredNetworks, ClusterCacheProperties cache,
-			ClusterWebSocketProperties websocket, ClusterEntityProperties entities, ClusterWatchdogProperties watchdog,
-			ClusterReadinessProperties readiness, Locks locks) {
+			Switch integration, Switch dashboard, Switch hibernate, ContactPointProperties contactPoints,
+			KubernetesProperties kubernetes, ClusterJdbcProperties jdbc, List<String> preferredNetworks,
+			ClusterCacheProperties cache, ClusterWebSocketProperties websocket, ClusterEntityProperties entities,
+			ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness, Locks locks) {
 
 		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
 		}

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.spring.autoconfigure.cache.Library.Book;
 import io.clusterboot.spring.autoconfigure.cache.Library.Genre;
+import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.hibernate.SessionFactory;
@@ -89,7 +90,7 @@ class HibernateCoverageTests {
 		this.members.start(first.andThen((member) -> member.registerBean(LocalSessionFactoryBean.class, () -> second)),
 				"clusterboot.cache.names=*");
 		assertThat(log)
-			.contains("Hibernate's regions [" + "books, codes, contents, default-query-results-region, genres, "
+			.contains("Hibernate's regions [books, codes, contents, default-query-results-region, genres, "
 					+ Loan.class.getName() + ", shelves, tags].")
 			.doesNotContain("stale after");
 	}
@@ -161,7 +162,7 @@ class HibernateCoverageTests {
 	}
 
 	@Entity(name = "Loan")
-	@jakarta.persistence.Cacheable
+	@Cacheable
 	static class Loan {
 
 		@Id

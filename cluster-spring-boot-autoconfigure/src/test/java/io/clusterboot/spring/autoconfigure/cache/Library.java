@@ -13,6 +13,7 @@ import javax.cache.configuration.MutableConfiguration;
 import javax.sql.DataSource;
 
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
+import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.hibernate.ClusterHibernateAutoConfiguration;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
@@ -75,7 +76,8 @@ final class Library {
 						"create", "hibernate.cache.use_query_cache", "true", "hibernate.hbm2ddl.auto", "update"));
 	}
 
-	@ImportAutoConfiguration({ ClusterCacheAutoConfiguration.class, ClusterHibernateAutoConfiguration.class })
+	@ImportAutoConfiguration({ ClusterCacheAutoConfiguration.class, ClusterHibernateAutoConfiguration.class,
+			ClusterDiagnosticsAutoConfiguration.class })
 	static class Wiring {
 
 	}
