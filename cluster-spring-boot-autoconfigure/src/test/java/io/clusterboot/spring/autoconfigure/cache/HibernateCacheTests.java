@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -53,6 +55,8 @@ class HibernateCacheTests {
 
 	private static ApplicationContext first;
 
+	private static ApplicationContext second;
+
 	private static SessionFactory writer;
 
 	private static SessionFactory reader;
@@ -62,7 +66,7 @@ class HibernateCacheTests {
 	@BeforeAll
 	static void startMembers() {
 		first = start("v1", "clusterboot.cache.names=v1.shelves");
-		ApplicationContext second = start("v2", "clusterboot.cache.names=");
+		second = start("v2", "clusterboot.cache.names=");
 		writer = first.getBean(SessionFactory.class);
 		reader = second.getBean(SessionFactory.class);
 		cachesOf(second).region("marker", MARKERS::incrementAndGet);
@@ -78,7 +82,10 @@ class HibernateCacheTests {
 		return MEMBERS.start(LIBRARY.beans((factory) -> {
 			factory.getJpaPropertyMap().put("hibernate.cache.region_prefix", prefix);
 			factory.getJpaPropertyMap().put("hibernate.session_factory.statement_inspector", counter);
-		}), names, "clusterboot.hibernate.enabled=true", "clusterboot.cache.max-staleness=1h");
+		})
+			.andThen((member) -> member.registerBean(JdbcTransactionManager.class,
+					() -> new JdbcTransactionManager(LIBRARY.database))),
+				names, "clusterboot.hibernate.enabled=true", "clusterboot.cache.max-staleness=1h");
 	}
 
 	private static ClusterCaches cachesOf(ApplicationContext member) {
@@ -175,7 +182,7 @@ class HibernateCacheTests {
 
 	@Test
 	void evictionInATransactionOfSpringCountsAtItsEnd() {
-		new TransactionTemplate(new JdbcTransactionManager(LIBRARY.database)).executeWithoutResult((status) -> {
+		new TransactionTemplate(first.getBean(JdbcTransactionManager.class)).executeWithoutResult((status) -> {
 			JDBC.update("update Book set pages = 2 where id = ?", this.id);
 			writer.getCache().evict(Book.class, this.id);
 			awaitMessages();
@@ -230,8 +237,23 @@ class HibernateCacheTests {
 	}
 
 	@Test
+	void sessionThatJoinsAnOlderTransactionCachesNothing() {
+		new TransactionTemplate(second.getBean(JdbcTransactionManager.class)).executeWithoutResult((status) -> {
+			JDBC.execute("set session characteristics as transaction isolation level snapshot");
+			JDBC.queryForList("select * from Book");
+			writer.inTransaction((session) -> book(session).pages = 2);
+			awaitMessages();
+			Connection joined = DataSourceUtils.getConnection(LIBRARY.database);
+			try (Session late = reader.withOptions().connection(joined).openSession()) {
+				assertThat(pages(late)).isOne();
+			}
+		});
+		assertThat(readCached(this::pages)).isEqualTo(2);
+	}
+
+	@Test
 	void readsSendNothingAndATransactionSendsARegionOnce() {
-		JDBC.update("insert into Book (id, code, pages) select x, x, 7 from system_range(100000, 102000)");
+		JDBC.update("insert into Book (id, code, pages) select x, x, 7 from system_range(100000, 100500)");
 		awaitMessages();
 		int before = INVALIDATIONS_OF_BOOKS.get();
 		writer.inTransaction(this::pages);
@@ -257,7 +279,7 @@ class HibernateCacheTests {
 	/** Reads twice, and proves that the second result is from the cache. */
 	private static <T> T readCached(Function<Session, T> read) {
 		awaitMessages();
-		reader.inTransaction(read::apply);
+		reader.fromTransaction(read);
 		int before = STATEMENTS.get();
 		T result = reader.fromTransaction(read);
 		assertThat(STATEMENTS).as("statements").hasValue(before);

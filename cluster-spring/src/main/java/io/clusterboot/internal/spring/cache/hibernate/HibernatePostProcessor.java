@@ -17,6 +17,7 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.orm.jpa.hibernate.LocalSessionFactoryBean;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -73,6 +74,9 @@ public final class HibernatePostProcessor
 		}
 		else if (this.coverage != null && bean instanceof LocalSessionFactoryBean factory) {
 			factory.getHibernateProperties().put(Coverage.SETTING, this.coverage);
+		}
+		else if (this.coverage != null && bean instanceof AbstractPlatformTransactionManager manager) {
+			TransactionStart.observe(manager);
 		}
 		return bean;
 	}

@@ -27,11 +27,18 @@ final class SessionChanges extends AbstractCacheTransactionSynchronization imple
 	/** Each value ends the {@link ClusterCaches#reserve() reservation} of the message. */
 	private final Map<SharedRegion, Runnable> changed = new LinkedHashMap<>();
 
+	private final long joinedStart = TransactionStart.current();
+
 	private boolean listening;
 
 	SessionChanges(RegionFactory factory, ClusterCaches caches) {
 		super(factory);
 		this.caches = caches;
+	}
+
+	@Override
+	public long getCachingTimestamp() {
+		return Math.min(super.getCachingTimestamp(), this.joinedStart);
 	}
 
 	static void add(SharedSessionContractImplementor session, SharedRegion region) {
