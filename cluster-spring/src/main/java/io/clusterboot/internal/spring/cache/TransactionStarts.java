@@ -27,6 +27,9 @@ final class TransactionStarts {
 	private static final Map<TransactionExecution, Long> openReactive = Collections
 		.synchronizedMap(new WeakHashMap<>());
 
+	/** A search among the synchronizations would slow a transaction with many loads. */
+	private static final ThreadLocal<@Nullable Long> ofThread = new ThreadLocal<>();
+
 	private TransactionStarts() {
 	}
 
@@ -41,11 +44,8 @@ final class TransactionStarts {
 
 	static OptionalLong find() {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			return TransactionSynchronizationManager.getSynchronizations()
-				.stream()
-				.filter(Start.class::isInstance)
-				.mapToLong((start) -> ((Start) start).version())
-				.min();
+			Long version = ofThread.get();
+			return (version != null) ? OptionalLong.of(version) : OptionalLong.empty();
 		}
 		if (ReactiveTransactions.current(null) != null) {
 			return List.copyOf(openReactive.values()).stream().mapToLong(Long::longValue).min();
@@ -57,6 +57,22 @@ final class TransactionStarts {
 
 	/** Spring suspends and resumes it with its transaction. */
 	private record Start(long version) implements TransactionSynchronization {
+
+		@Override
+		public void suspend() {
+			ofThread.remove();
+		}
+
+		@Override
+		public void resume() {
+			ofThread.set(this.version);
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			suspend();
+		}
+
 	}
 
 	private static final class OfThreads implements TransactionExecutionListener {
@@ -65,7 +81,9 @@ final class TransactionStarts {
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && transaction.isNewTransaction()
 					&& TransactionSynchronizationManager.isSynchronizationActive()) {
-				TransactionSynchronizationManager.registerSynchronization(new Start(Versions.current()));
+				Start start = new Start(Versions.next());
+				TransactionSynchronizationManager.registerSynchronization(start);
+				start.resume();
 			}
 		}
 
@@ -76,7 +94,7 @@ final class TransactionStarts {
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null) {
-				openReactive.put(transaction, Versions.current());
+				openReactive.put(transaction, Versions.next());
 			}
 		}
 

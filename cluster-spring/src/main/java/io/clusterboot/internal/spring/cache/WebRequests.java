@@ -32,7 +32,7 @@ public final class WebRequests {
 
 		public static void observe(ServletContext context) {
 			Filter filter = (request, response, chain) -> {
-				started.set(Versions.current());
+				started.set(Versions.next());
 				try {
 					chain.doFilter(request, response);
 				}

@@ -244,6 +244,15 @@ class SharedCacheTests {
 		}
 	}
 
+	@Test
+	void transactionLoadsManyValues() {
+		Database database = new Database();
+		Transactions.observe(database);
+		new TransactionTemplate(database)
+			.executeWithoutResult((status) -> IntStream.range(0, 100_000).forEach((key) -> this.one.load(key, "new")));
+		assertThat(this.one.read(99_999)).isEqualTo("new");
+	}
+
 	record Price(String symbol, List<Long> cents) {
 	}
 
