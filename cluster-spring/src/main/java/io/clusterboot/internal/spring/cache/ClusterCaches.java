@@ -183,16 +183,17 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	 * first, and must not fill the caches before they are cleared.
 	 */
 	void onceReady() {
-		this.bound.locked(this::clearOnce);
+		this.bound.locked(this::distrustOnce);
+		applyDue();
 	}
 
-	private void clearOnce() {
+	private void distrustOnce() {
 		SplitWatch split = this.split;
 		if (!this.subscribed && split != null && this.ready.isDone() && !this.ready.isCompletedExceptionally()) {
 			// This clearing is also that for the nodes that were outside until now
 			split.outsiderAge();
 			this.losses = split.losses();
-			clearAll();
+			this.bound.distrustAll();
 			this.caches.values().forEach((cache) -> cache.local().forgetChangesByOthers());
 			this.subscribed = true;
 		}
@@ -321,7 +322,11 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private void clearAll() {
 		this.bound.distrustAll();
-		this.caches.forEach((name, cache) -> apply(name, cache.local()::clearIfDistrusted));
+		applyDue();
+	}
+
+	private void applyDue() {
+		this.caches.forEach((name, cache) -> apply(name, cache.local()::applyDue));
 	}
 
 	private void apply(String name, Runnable invalidation) {

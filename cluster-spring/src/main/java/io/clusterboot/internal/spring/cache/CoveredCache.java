@@ -3,12 +3,15 @@ package io.clusterboot.internal.spring.cache;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 import io.clusterboot.internal.spring.cache.AgeLimit.Expiry;
+import io.clusterboot.internal.spring.cache.Reviews.Review;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -25,6 +28,8 @@ import org.springframework.cache.Cache.ValueWrapper;
  */
 final class CoveredCache {
 
+	private static final long APPLY_TIMEOUT_MS = 1000;
+
 	private final StalenessBound bound;
 
 	private final List<Target> targets = new CopyOnWriteArrayList<>();
@@ -39,6 +44,11 @@ final class CoveredCache {
 
 	private volatile long changedByOthersAt = Versions.FIRST;
 
+	/**
+	 * Lets readers wait for one that applies what is due, rather than repeat its work.
+	 */
+	private final ReentrantLock applying = new ReentrantLock();
+
 	/** The lock of the bound guards this and the following fields. */
 	private final Reviews reviews = new Reviews();
 
@@ -46,13 +56,16 @@ final class CoveredCache {
 
 	private volatile long trustedUntilNanos;
 
-	private boolean mustClear;
+	private long renewAtNanos;
+
+	private @Nullable Review clearing;
 
 	CoveredCache(StalenessBound bound, AgeLimit ageLimit, long clearedAt) {
 		this.bound = bound;
 		this.ageLimit = ageLimit;
 		this.clearedAt = clearedAt;
-		this.trustedUntilNanos = bound.nowNanos();
+		this.renewAtNanos = bound.nowNanos();
+		this.trustedUntilNanos = this.renewAtNanos;
 	}
 
 	@Nullable Target findTarget(Cache cache) {
@@ -97,47 +110,99 @@ final class CoveredCache {
 	void enforceBound() {
 		if (this.bound.nowNanos() - this.trustedUntilNanos >= 0) {
 			this.bound.locked(this::renewTrust);
+			applyDue();
 		}
 	}
 
 	private void renewTrust() {
 		long until = this.bound.renew();
-		clearIfDistrusted();
-		long now = this.bound.nowNanos();
-		Expiry expiry = this.ageLimit.expire(now);
+		Expiry expiry = this.ageLimit.expire(this.bound.nowNanos());
 		if (expiry != null) {
-			forEachTarget((target) -> CacheProviders.expire(target, expiry));
-			if (expiry.whole()) {
-				clearRegions();
-			}
+			addDue((version) -> expire(expiry));
 		}
-		this.trustedUntilNanos = this.reviews.runDue(now, this.ageLimit.next(until));
+		this.renewAtNanos = this.ageLimit.next(until);
 	}
 
-	void clearIfDistrusted() {
-		this.bound.locked(() -> {
-			if (this.mustClear) {
-				clear();
-				this.mustClear = false;
-			}
-		});
+	private void expire(Expiry expiry) {
+		if (expiry.whole()) {
+			clearRegions();
+		}
+		forEachTarget((target) -> CacheProviders.expire(target, expiry));
 	}
 
 	/** Makes the next read clear the targets, or fail. */
 	void distrust() {
 		this.bound.locked(() -> {
 			onChangeByOthers();
-			this.mustClear = true;
-			this.trustedUntilNanos = this.bound.nowNanos();
+			if (this.clearing != null) {
+				this.reviews.remove(this.clearing);
+			}
+			this.clearing = addDue(this::clear);
 		});
 	}
 
+	private Review addDue(LongConsumer invalidation) {
+		Review review = new Review(this.bound.nowNanos(), invalidation);
+		this.reviews.addFirst(review);
+		this.trustedUntilNanos = review.dueNanos();
+		return review;
+	}
+
 	/** Runs an invalidation before the first read after the bound of a change. */
-	void review(Runnable invalidation) {
-		this.bound.locked(() -> {
-			this.reviews.add(this.bound.endForChange(), invalidation);
-			this.trustedUntilNanos = this.reviews.runDue(this.bound.nowNanos(), this.trustedUntilNanos);
+	void review(LongConsumer invalidation) {
+		this.bound.locked(() -> this.reviews.add(new Review(this.bound.endForChange(), invalidation)));
+		if (findDue() != null) {
+			applyDue();
+		}
+	}
+
+	/**
+	 * Runs the reviews that are due. A thread that waits for too long runs them as well,
+	 * because it may hold a lock of the provider that the other one needs.
+	 */
+	void applyDue() {
+		// A listener of the provider reads the cache
+		if (this.applying.isHeldByCurrentThread()) {
+			return;
+		}
+		boolean alone = awaitTurn();
+		try {
+			for (Review due = findDue(); due != null; due = findDue()) {
+				run(due);
+			}
+		}
+		finally {
+			if (alone) {
+				this.applying.unlock();
+			}
+		}
+	}
+
+	private boolean awaitTurn() {
+		try {
+			return this.applying.tryLock(APPLY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return this.applying.tryLock();
+		}
+	}
+
+	private @Nullable Review findDue() {
+		return this.bound.readLocked(() -> {
+			long now = this.bound.nowNanos();
+			this.trustedUntilNanos = this.reviews.next(now, this.renewAtNanos);
+			return this.reviews.findDue(now);
 		});
+	}
+
+	private void run(Review review) {
+		try {
+			review.run(this.bound.nowNanos());
+		}
+		finally {
+			this.bound.locked(() -> this.reviews.remove(review));
+		}
 	}
 
 	/** Precedes the invalidation for a change of another member, also a possible one. */
@@ -181,7 +246,7 @@ final class CoveredCache {
 			this.versionLock.unlock();
 		}
 		if (!origin.proven() && isChangedByOthersAfter(Versions.FIRST)) {
-			review(() -> drop(key));
+			review((version) -> drop(key));
 		}
 		return true;
 	}
@@ -198,7 +263,7 @@ final class CoveredCache {
 		try {
 			stored = storeIfUnchanged(key, origin, () -> {
 				if (committed) {
-					Versions.markEvicted(this, key);
+					Versions.markEvicted(this, key, Versions.next());
 				}
 				target.put(key, value);
 			});
@@ -214,16 +279,16 @@ final class CoveredCache {
 		}
 	}
 
-	void evict(Object key) {
-		markEvicted(key);
+	void evict(Object key, long version) {
+		markEvicted(key, version);
 		drop(key);
 	}
 
 	/**
 	 * Evicts a key, except from the targets that have a value that is known to be right.
 	 */
-	void evictUnless(Object key, Predicate<@Nullable Object> right) {
-		markEvicted(key);
+	void evictUnless(Object key, Predicate<@Nullable Object> right, long version) {
+		markEvicted(key, version);
 		forEachTarget((target) -> {
 			ValueWrapper present = CacheProviders.peek(target, key);
 			if (present != null && !right.test(present.get())) {
@@ -237,10 +302,10 @@ final class CoveredCache {
 		forEachTarget((target) -> target.evict(key));
 	}
 
-	private void markEvicted(Object key) {
+	private void markEvicted(Object key, long version) {
 		this.versionLock.lock();
 		try {
-			Versions.markEvicted(this, key);
+			Versions.markEvicted(this, key, version);
 		}
 		finally {
 			this.versionLock.unlock();
@@ -248,11 +313,11 @@ final class CoveredCache {
 	}
 
 	/** The regions are first, because a target may load its values from them. */
-	void clear() {
+	void clear(long version) {
 		clearRegions();
 		this.versionLock.lock();
 		try {
-			this.clearedAt = Versions.next();
+			this.clearedAt = Math.max(this.clearedAt, version);
 		}
 		finally {
 			this.versionLock.unlock();

@@ -57,7 +57,7 @@ final class Loads {
 		if (Transactions.isActive()) {
 			Transactions.defer((committed) -> {
 				if (!committed) {
-					this.cache.evict(key);
+					this.cache.evict(key, Versions.next());
 				}
 			});
 		}

@@ -1,7 +1,10 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
+import java.util.function.LongConsumer;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The invalidations of one cache that wait for the end of the bound. An eviction is
@@ -14,25 +17,47 @@ final class Reviews {
 	/** Beyond it, the oldest run early, which keeps the bound for all but late values. */
 	static final int CAPACITY = 20_000;
 
-	private final Queue<Review> waiting = new ArrayDeque<>();
+	private final Deque<Review> waiting = new ArrayDeque<>();
 
 	/** Adds a review that is due no earlier than those before it. */
-	void add(long dueNanos, Runnable invalidation) {
-		this.waiting.add(new Review(dueNanos, invalidation));
+	void add(Review review) {
+		this.waiting.add(review);
 	}
 
-	/** Runs those that are due, and returns the earlier of a limit and the next time. */
-	long runDue(long nowNanos, long limitNanos) {
-		for (Review next = this.waiting.peek(); next != null; next = this.waiting.peek()) {
-			if (nowNanos - next.dueNanos() < 0 && this.waiting.size() <= CAPACITY) {
-				return StalenessBound.earlier(next.dueNanos(), limitNanos);
-			}
-			this.waiting.remove().invalidation().run();
+	/** Adds a review that is due already. */
+	void addFirst(Review review) {
+		this.waiting.addFirst(review);
+	}
+
+	void remove(Review review) {
+		this.waiting.remove(review);
+	}
+
+	/** Returns the earlier of a limit and the time at which the first one is due. */
+	long next(long nowNanos, long limitNanos) {
+		Review first = this.waiting.peek();
+		return (first == null) ? limitNanos
+				: StalenessBound.earlier((this.waiting.size() > CAPACITY) ? nowNanos : first.dueNanos(), limitNanos);
+	}
+
+	/** Returns the first one if it is due. It remains until it has run. */
+	@Nullable Review findDue(long nowNanos) {
+		return (next(nowNanos, nowNanos + 1) - nowNanos <= 0) ? this.waiting.peek() : null;
+	}
+
+	/**
+	 * An invalidation that waits.
+	 *
+	 * @param dueNanos the time from which no read may precede it
+	 * @param invalidation takes the {@link Versions version} as of which it counts
+	 */
+	record Review(long dueNanos, LongConsumer invalidation) {
+
+		/** It counts from its time, so that it rejects no load of a later transaction. */
+		void run(long nowNanos) {
+			this.invalidation.accept(Versions.next() - Math.max(0, nowNanos - this.dueNanos));
 		}
-		return limitNanos;
-	}
 
-	private record Review(long dueNanos, Runnable invalidation) {
 	}
 
 }

@@ -1,7 +1,8 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -74,13 +75,13 @@ final class SharedCache {
 	void put(Cache target, Object key, @Nullable Object value, Origin origin) {
 		change(() -> this.local.replace(target, key, value, origin, false), (committed) -> {
 			if (!committed || !this.local.replace(target, key, value, origin, true)) {
-				invalidate(() -> this.local.evict(key));
+				invalidate((version) -> this.local.evict(key, version));
 			}
 		}, key, new Invalidation(this.name, this.keys.encode(key)));
 	}
 
 	void evict(Object key) {
-		change(() -> this.local.drop(key), (committed) -> invalidate(() -> this.local.evict(key)), key,
+		change(() -> this.local.drop(key), (committed) -> invalidate((version) -> this.local.evict(key, version)), key,
 				new Invalidation(this.name, this.keys.encode(key)));
 	}
 
@@ -106,8 +107,9 @@ final class SharedCache {
 						+ "other members evict its key, and load it again. Load with Cache.get(key, loader) or @Cacheable.",
 						this.name, value.getClass().getName());
 		}
+		Predicate<@Nullable Object> same = has(fingerprint).or((held) -> held == value);
 		change(() -> {
-		}, (committed) -> review(() -> this.local.evictUnless(key, has(fingerprint).or((held) -> held == value))), key,
+		}, (committed) -> review((version) -> this.local.evictUnless(key, same, version)), key,
 				new Comparison(this.name, this.keys.encode(key), fingerprint));
 	}
 
@@ -155,13 +157,13 @@ final class SharedCache {
 		}
 	}
 
-	private void invalidate(Runnable invalidation) {
-		invalidation.run();
+	private void invalidate(LongConsumer invalidation) {
+		invalidation.accept(Versions.next());
 		review(invalidation);
 	}
 
 	/** A member that is alone keeps what it would keep without the cluster. */
-	private void review(Runnable invalidation) {
+	private void review(LongConsumer invalidation) {
 		if (this.others.exist()) {
 			this.local.review(invalidation);
 		}
@@ -169,24 +171,26 @@ final class SharedCache {
 
 	void onMessage(CacheMessage message) {
 		if (message instanceof Invalidation invalidation) {
-			onChange(() -> withKey(invalidation.key(), this.local::evict));
+			onChange(ofKey(invalidation.key(), this.local::evict));
 		}
 		else if (message instanceof Comparison comparison) {
-			this.local.review(() -> withKey(comparison.key(),
-					(key) -> this.local.evictUnless(key, has(comparison.fingerprint()))));
+			this.local.review(ofKey(comparison.key(),
+					(key, version) -> this.local.evictUnless(key, has(comparison.fingerprint()), version)));
 		}
 		else if (message instanceof KeyFormats other && this.keys.differFrom(other.formats())) {
 			onChange(this.local::clear);
 		}
 	}
 
-	private void withKey(String text, Consumer<Object> eviction) {
-		this.keys.decode(text).ifPresentOrElse(eviction, this.local::clear);
+	/** Decodes a key each time, as this member may have used its types meanwhile. */
+	private LongConsumer ofKey(String text, ObjLongConsumer<Object> eviction) {
+		return (version) -> this.keys.decode(text)
+			.ifPresentOrElse((key) -> eviction.accept(key, version), () -> this.local.clear(version));
 	}
 
-	private void onChange(Runnable invalidation) {
+	private void onChange(LongConsumer invalidation) {
 		this.local.onChangeByOthers();
-		invalidation.run();
+		invalidation.accept(Versions.next());
 		this.local.review(invalidation);
 	}
 

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides until when this member trusts its caches. An invalidation that it has missed is
@@ -59,11 +61,20 @@ final class StalenessBound {
 		return cache;
 	}
 
-	/** Readers wait for this lock while one of them applies what is due. */
+	/**
+	 * The action must not call a provider, which may hold its locks while it waits here.
+	 */
 	void locked(Runnable action) {
+		readLocked(() -> {
+			action.run();
+			return null;
+		});
+	}
+
+	<T> @Nullable T readLocked(Supplier<@Nullable T> action) {
 		this.lock.lock();
 		try {
-			action.run();
+			return action.get();
 		}
 		finally {
 			this.lock.unlock();

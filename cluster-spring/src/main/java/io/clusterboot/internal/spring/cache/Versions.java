@@ -5,7 +5,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Orders the changes of caches and the starts of loads. There is one order for all caches
- * of a process, because a transaction does not know at its start which it will use.
+ * of a process, because a transaction does not know at its start which it will use. A
+ * version is about the nanoseconds since this class was loaded.
  */
 final class Versions {
 
@@ -17,6 +18,8 @@ final class Versions {
 	 * one in 65 transactions of a second does not store a value.
 	 */
 	private static final int SLOT_BITS = 16;
+
+	private static final long START_NANOS = System.nanoTime();
 
 	private static final AtomicLong last = new AtomicLong(FIRST);
 
@@ -30,11 +33,11 @@ final class Versions {
 	}
 
 	static long next() {
-		return last.incrementAndGet();
+		return last.accumulateAndGet(System.nanoTime() - START_NANOS, (before, now) -> Math.max(before + 1, now));
 	}
 
-	static void markEvicted(Object cache, Object key) {
-		evictedAt.accumulateAndGet(slotOf(cache, key), next(), Math::max);
+	static void markEvicted(Object cache, Object key, long version) {
+		evictedAt.accumulateAndGet(slotOf(cache, key), version, Math::max);
 	}
 
 	/** Returns a version that no eviction of the key follows. */

@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
@@ -253,6 +255,33 @@ class SharedCacheTests {
 		assertThat(this.one.read(99_999)).isEqualTo("new");
 	}
 
+	@Test
+	void lateReviewRejectsNoLoadOfALaterTransaction() {
+		Database database = new Database();
+		Transactions.observe(database);
+		this.two.cache().clear();
+		pass(BOUND.multipliedBy(30));
+		new TransactionTemplate(database).executeWithoutResult((status) -> this.one.load("a", "new"));
+		assertThat(this.one.read("a")).isEqualTo("new");
+	}
+
+	@Test
+	void readerThatHoldsALockOfTheProviderDoesNotWaitForAReviewThatNeedsIt() throws Exception {
+		this.one.cache().evict("a");
+		pass(BOUND);
+		Thread reviewer = new Thread(() -> this.one.read("b"));
+		reviewer.setDaemon(true);
+		CompletableFuture<?> computed = CompletableFuture.runAsync(() -> {
+			synchronized (this.one.provider) {
+				reviewer.start();
+				await().until(() -> reviewer.getState() == Thread.State.BLOCKED);
+				this.one.read("b");
+			}
+		});
+		assertThat(computed).succeedsWithin(BOUND);
+		reviewer.join();
+	}
+
 	record Price(String symbol, List<Long> cents) {
 	}
 
@@ -260,7 +289,18 @@ class SharedCacheTests {
 
 		private final FakeMember member = new FakeMember();
 
-		private final Cache target = new ConcurrentMapCache("prices");
+		private final Object provider = new Object();
+
+		private final Cache target = new ConcurrentMapCache("prices") {
+
+			@Override
+			public void evict(Object key) {
+				synchronized (Replica.this.provider) {
+					super.evict(key);
+				}
+			}
+
+		};
 
 		private final SharedCache shared = this.member.share(this.target);
 
