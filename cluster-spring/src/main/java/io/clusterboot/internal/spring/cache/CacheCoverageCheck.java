@@ -28,6 +28,7 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -86,14 +87,15 @@ final class CacheCoverageCheck {
 	}
 
 	private void declareKeys(Set<String> names, List<CachingMethod> methods) {
+		String application = this.beans.getBean(Environment.class).getProperty("spring.application.name", "");
 		for (String name : names) {
 			SharedCache cache = this.caches.find(name);
 			if (cache != null) {
 				cache.keys()
-					.declare(methods.stream()
+					.declare(application, methods.stream()
 						.map(CachingMethod::operation)
 						.filter((load) -> load instanceof CacheableOperation && load.getCacheNames().contains(name))
-						.map(CacheOperation::getKey)
+						.map((load) -> load.getKey() + load.getKeyGenerator())
 						.toList());
 			}
 		}

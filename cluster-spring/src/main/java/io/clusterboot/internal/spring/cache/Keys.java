@@ -1,27 +1,23 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 
 /**
  * The keys of one cache. During a rolling update, another member may build them in
  * another way, so that its key would evict nothing. The receiver then clears the cache.
- * It notices that by the types in a key, and for texts by the literals in the key
- * expressions.
+ * It notices that by the types in a key, and for texts by the key expressions.
  */
 final class Keys {
 
 	private static final int MAX_SHAPES = 1000;
-
-	private static final Pattern LITERAL = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
 	private final String cache;
 
@@ -32,31 +28,41 @@ final class Keys {
 
 	private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
 
-	private volatile List<String> formats = List.of();
+	private final AtomicBoolean reportedFormats = new AtomicBoolean();
+
+	private volatile String formats = "";
 
 	Keys(String cache, KeyCodec codec) {
 		this.cache = cache;
 		this.codec = codec;
 	}
 
-	/** Takes the key expressions of the {@code @Cacheable} methods of this cache. */
-	void declare(Collection<String> expressions) {
-		this.formats = expressions.stream()
-			.map((key) -> LITERAL.matcher(key).results().map(MatchResult::group).collect(Collectors.joining()))
-			.map((literals) -> Integer.toHexString(literals.hashCode()))
-			.distinct()
-			.toList();
+	/** Takes the key expressions and generators of the {@code @Cacheable} methods. */
+	void declare(String application, Collection<String> expressions) {
+		this.formats = expressions.isEmpty() ? "" : hash(application) + ":" + hash(new TreeSet<>(expressions));
 	}
 
-	/** Returns a hash of the literals of each expression, separated by commas. */
+	private static String hash(Object texts) {
+		return Integer.toHexString(texts.toString().hashCode());
+	}
+
+	/** Returns the hashes of the application and its expressions; empty without any. */
 	String formats() {
-		return String.join(",", this.formats);
+		return this.formats;
 	}
 
-	/** Returns whether an expression has changed, rather than was added or removed. */
-	boolean differFrom(String otherFormats) {
-		List<String> others = List.of(otherFormats.split(",", -1));
-		return !others.containsAll(this.formats) && !this.formats.containsAll(others);
+	/** Another application has other expressions even for the same keys. */
+	boolean differFrom(String other) {
+		String own = this.formats;
+		boolean differ = !own.isEmpty() && !own.equals(other)
+				&& other.startsWith(own.substring(0, own.indexOf(':') + 1));
+		if (differ && !this.reportedFormats.getAndSet(true)) {
+			Loggers.MESSAGING.info(
+					"Another member builds the keys of a cache in another way: '{}'. Each of its "
+							+ "evictions clears the cache. That is normal during a rolling update.",
+					Printable.of(this.cache));
+		}
+		return differ;
 	}
 
 	void learn(Object key) {

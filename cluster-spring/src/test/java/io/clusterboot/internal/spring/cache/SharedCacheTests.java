@@ -206,14 +206,16 @@ class SharedCacheTests {
 
 	@Test
 	void textThatAnotherExpressionHasBuiltClearsTheCache() {
-		this.two.shared.keys().declare(List.of("#company + ':' + #article"));
-		this.two.load("acme:nail", "old");
-		this.one.shared.keys().declare(List.of("#firm + ':' + #item", "'all'"));
-		this.one.cache().evict("acme:screw");
-		assertThat(this.two.read("acme:nail")).isEqualTo("old");
-		this.one.shared.keys().declare(List.of("'v2/' + #company + ':' + #article"));
-		this.one.cache().evict("v2/acme:nail");
-		assertThat(this.two.read("acme:nail")).isNull();
+		this.two.shared.keys().declare("shop", List.of("#id", "#name"));
+		this.two.load("nail", "old");
+		this.one.shared.keys().declare("shop", List.of("#name", "#id"));
+		this.one.cache().evict("screw");
+		this.one.shared.keys().declare("billing", List.of("#article"));
+		this.one.cache().evict("screw");
+		assertThat(this.two.read("nail")).isEqualTo("old");
+		this.one.shared.keys().declare("shop", List.of("'v2:' + #id", "#name"));
+		this.one.cache().evict("v2:nail");
+		assertThat(this.two.read("nail")).isNull();
 	}
 
 	@Test
