@@ -99,6 +99,7 @@ class CacheInvalidationTests {
 		assertReaches(two, "a", () -> endpoint.clearCache("prices", null));
 		assertReaches(two, "a", first.getBean(CaffeineCacheManager.class)::resetCaches);
 		assertReaches(one, "a", second.getBean(CacheManager.class)::resetCaches);
+		assertReaches(two, "a", () -> first.getBean(CaffeineCacheManager.class).removeCache("prices"));
 		assertThat(first.getBean(CacheManager.class).getCache("other")).isInstanceOf(CaffeineCache.class);
 
 		assertReaches(two, Set.of("a"), () -> one.evict(Set.of("a")));

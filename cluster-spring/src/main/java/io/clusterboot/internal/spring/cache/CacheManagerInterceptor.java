@@ -46,7 +46,10 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 			return getCache((String) Objects.requireNonNull(arguments[0]));
 		}
 		if (arguments.length == 0 && method.getName().equals("resetCaches")) {
-			return resetCaches(invocation);
+			return clearAfter(invocation, List.copyOf(this.manager.getCacheNames()));
+		}
+		if (arguments.length == 1 && arguments[0] instanceof String name && method.getName().equals("removeCache")) {
+			return clearAfter(invocation, List.of(name));
 		}
 		return invocation.proceed();
 	}
@@ -112,17 +115,19 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 		return (again != null && Transactions.targetOf(again) == target) || this.caches.isConnected();
 	}
 
-	/** Managers reset the provider's caches directly, and may forget their names. */
-	private @Nullable Object resetCaches(MethodInvocation invocation) throws Throwable {
-		List<String> names = this.manager.getCacheNames().stream().filter(this.caches::isListed).toList();
+	/**
+	 * Managers reset and remove the provider's caches directly, and may forget their
+	 * names.
+	 */
+	private @Nullable Object clearAfter(MethodInvocation invocation, List<String> names) throws Throwable {
 		try {
 			return invocation.proceed();
 		}
 		finally {
 			for (String name : names) {
-				Cache cache = getCache(name);
-				if (cache != null) {
-					cache.invalidate();
+				SharedCache shared = this.caches.find(name);
+				if (shared != null) {
+					shared.clear();
 				}
 			}
 		}
