@@ -93,14 +93,17 @@ class OrdinaryCachingCodeTests {
 	}
 
 	private static void assertAclsAreWithdrawn(ApplicationContext one, ApplicationContext two) {
-		AclCache here = acls(one);
-		AclCache there = acls(two);
+		Cache cached = cache(one, "acls");
+		AclCache here = acls(cached);
+		AclCache there = acls(cache(two, "acls"));
 		MutableAcl contract = acl(1);
 		assertThat(there.getFromCache(contract.getObjectIdentity())).isNull();
 		there.putInCache(contract);
 		// A lookup also stores the parent
 		assertThat(here.getFromCache(acl(2).getObjectIdentity())).isNull();
-		List.of(acl(2), acl(3)).forEach(here::putInCache);
+		here.putInCache(acl(2));
+		// A transaction-aware manager puts later
+		cached.put(acl(3).getObjectIdentity(), acl(3));
 		awaitMessages(one, two);
 		assertThat(there.getFromCache(contract.getObjectIdentity())).isSameAs(contract);
 		here.evictFromCache(contract.getObjectIdentity());
@@ -177,7 +180,12 @@ class OrdinaryCachingCodeTests {
 		caches.forEach((cache) -> cache.get("a", () -> 1));
 		assertThat(caffeine.getNativeCache().estimatedSize()).isOne();
 		assertThat(caffeine.getAsyncCache().getIfPresent("a")).isCompletedWithValue(1);
-		assertThat(output).doesNotContain("native cache");
+		assertThat(output).doesNotContain("native cache", "follows a hit");
+		if (simple.get("a") != null) {
+			simple.evict("a");
+		}
+		assertThat(output).contains("An eviction follows a hit of its key: cache 'prices'");
+		caches.forEach((cache) -> cache.get("a", () -> 1));
 		caffeine.getNativeCache().asMap().keySet().removeIf("a"::equals);
 		((ConcurrentHashMap<Object, Object>) simple.getNativeCache()).keySet().removeIf("a"::equals);
 		jcache.getNativeCache().remove("a");
@@ -218,9 +226,9 @@ class OrdinaryCachingCodeTests {
 			.until(() -> cache(to, "prices").get("marker") == null);
 	}
 
-	private static AclCache acls(ApplicationContext member) {
-		return new SpringCacheBasedAclCache(cache(member, "acls"),
-				new DefaultPermissionGrantingStrategy(new ConsoleAuditLogger()), ANYBODY);
+	private static AclCache acls(Cache cache) {
+		return new SpringCacheBasedAclCache(cache, new DefaultPermissionGrantingStrategy(new ConsoleAuditLogger()),
+				ANYBODY);
 	}
 
 	private static MutableAcl acl(long id) {
@@ -272,6 +280,7 @@ class OrdinaryCachingCodeTests {
 		@EventListener
 		void load(ApplicationReadyEvent event) {
 			Cache cache = cache(event.getApplicationContext(), "prices");
+			cache.clear();
 			cache.get("loaded", () -> 1);
 			cache.put("put", 1);
 		}

@@ -33,6 +33,9 @@ final class CacheView implements Cache {
 
 	private volatile @Nullable Misses misses;
 
+	/** Serves only a warning, so threads need not agree on it. */
+	private @Nullable Object lastHit;
+
 	CacheView(SharedCache shared, Cache target) {
 		this.shared = shared;
 		this.target = target;
@@ -108,12 +111,7 @@ final class CacheView implements Cache {
 			return;
 		}
 		Caller caller = Caller.find();
-		Misses misses = this.misses;
-		Lookup ofAcls = (caller == Caller.ACL_LOAD && misses != null) ? misses.peek(ACLS) : null;
-		if (ofAcls != null) {
-			load(key, value, ofAcls);
-		}
-		else if (caller == Caller.STANDARD_ANNOTATION) {
+		if (caller == Caller.STANDARD_ANNOTATION) {
 			evict(key);
 		}
 		else {
@@ -148,7 +146,11 @@ final class CacheView implements Cache {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality") // the same variable in both calls
 	public void evict(Object key) {
+		if (key == this.lastHit && Caller.find() == Caller.APPLICATION) {
+			this.shared.reportConditionalEviction();
+		}
 		forgetMiss(key);
 		this.shared.evict(key);
 	}
@@ -180,6 +182,7 @@ final class CacheView implements Cache {
 
 	private void onLookup(Object key, boolean hit, boolean asynchronous) {
 		if (hit) {
+			this.lastHit = key;
 			forgetMiss(key);
 			return;
 		}
@@ -218,7 +221,11 @@ final class CacheView implements Cache {
 
 	private @Nullable Lookup takeMiss(Object key) {
 		Misses misses = this.misses;
-		return (misses != null) ? misses.take(key) : null;
+		if (misses == null) {
+			return null;
+		}
+		Lookup ofAcls = misses.peek(ACLS);
+		return (ofAcls != null) ? ofAcls : misses.take(key);
 	}
 
 }

@@ -84,7 +84,7 @@ final class Keys {
 				&& this.reported.add(key.getClass())) {
 			Loggers.MESSAGING.warn("Cannot send a key of cache '{}': {}. The other members clear the whole cache "
 					+ "instead. Use keys of up to {} characters that consist of texts, numbers, UUIDs, dates, enums, "
-					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", this.cache,
+					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", Printable.of(this.cache),
 					key.getClass().getName(), KeyCodec.MAX_LENGTH);
 		}
 		return text.orElse(CacheMessage.ALL_KEYS);

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class NativeWatch {
 	private final AtomicBoolean warned = new AtomicBoolean();
 
 	NativeWatch(String name, Runnable beforeUse) {
-		this.name = name;
+		this.name = Printable.of(name);
 		this.beforeUse = beforeUse;
 	}
 

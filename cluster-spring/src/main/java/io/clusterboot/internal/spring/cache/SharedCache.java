@@ -6,6 +6,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
@@ -34,6 +35,8 @@ final class SharedCache {
 	private final Loads loads;
 
 	private final AtomicBoolean reportedValue = new AtomicBoolean();
+
+	private final AtomicBoolean reportedCondition = new AtomicBoolean();
 
 	SharedCache(String name, CoveredCache local, KeyCodec codec, Others others) {
 		this.name = name;
@@ -105,12 +108,21 @@ final class SharedCache {
 			Loggers.MESSAGING
 				.warn("Cannot compare a value of cache '{}': {}. A put after a miss may be a write, so the "
 						+ "other members evict its key, and load it again. Load with Cache.get(key, loader) or @Cacheable.",
-						this.name, value.getClass().getName());
+						Printable.of(this.name), value.getClass().getName());
 		}
 		Predicate<@Nullable Object> same = has(fingerprint).or((held) -> held == value);
 		change(() -> {
 		}, (committed) -> review((version) -> this.local.evictUnless(key, same, version)), key,
 				new Comparison(this.name, this.keys.encode(key), fingerprint));
+	}
+
+	void reportConditionalEviction() {
+		if (!this.reportedCondition.getAndSet(true)) {
+			Loggers.MESSAGING
+				.warn("An eviction follows a hit of its key: cache '{}'. If the code skips it where the key "
+						+ "is absent, the other members serve the old value for up to {}. Evict without that check.",
+						Printable.of(this.name), ClusterCaches.MAX_AGE_PROPERTY);
+		}
 	}
 
 	private static Predicate<@Nullable Object> has(String fingerprint) {

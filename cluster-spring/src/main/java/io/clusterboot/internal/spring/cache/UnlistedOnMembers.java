@@ -1,6 +1,8 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.messaging.Messenger;
 
 /**
@@ -40,13 +43,15 @@ final class UnlistedOnMembers {
 
 	/** Asks each member about the caches that it has not had so far. Does not block. */
 	void ask(List<String> caches) {
+		List<String> shuffled = new ArrayList<>(caches);
+		Collections.shuffle(shuffled);
 		List<Member> members = this.cluster.state().members();
 		this.settled.keySet()
 			.retainAll(members.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new)));
 		for (Member member : members) {
 			if (member.reachable() && !member.id().equals(this.cluster.self())) {
 				Set<String> done = this.settled.computeIfAbsent(member.id(), (id) -> ConcurrentHashMap.newKeySet());
-				caches.stream().limit(MAX_CACHES).filter(done::add).forEach((cache) -> ask(member, cache, done));
+				shuffled.stream().filter(done::add).limit(MAX_CACHES).forEach((cache) -> ask(member, cache, done));
 			}
 		}
 	}
@@ -54,18 +59,15 @@ final class UnlistedOnMembers {
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback receives a failure
 	private void ask(Member member, String cache, Set<String> done) {
 		Question.CACHE.ask(member.id(), cache, this.messenger, TIMEOUT).whenComplete((findings, failure) -> {
-			if (failure != null) {
-				// It leaves, or runs a version that cannot answer
+			if (failure != null || findings.isEmpty()) {
 				Loggers.MESSAGING.debug("No answer about cache '{}' from {}", cache, member.address(), failure);
-			}
-			else if (findings.isEmpty()) {
 				done.remove(cache);
 			}
 			else if (findings.get(0).state().equals(CacheFindings.UNSHARED)) {
 				Loggers.MESSAGING.warn(
 						"Another member does not list a cache: '{}' on {}. Its evictions do not reach this member, "
 								+ "which serves the old value for up to {}. Give all members the same {}.",
-						cache, member.address(), ClusterCaches.MAX_AGE_PROPERTY, ClusterCaches.PROPERTY);
+						Printable.of(cache), member.address(), ClusterCaches.MAX_AGE_PROPERTY, ClusterCaches.PROPERTY);
 			}
 		});
 	}
