@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.Ordered;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 
 /**
  * Checks the caches, and connects them to the other members.
  */
-public final class CacheStart
-		implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>, Ordered, DisposableBean {
+public final class CacheStart implements SmartInitializingSingleton, SmartApplicationListener, DisposableBean {
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -60,8 +60,20 @@ public final class CacheStart
 	}
 
 	@Override
-	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.caches.onceReady();
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return type == ApplicationReadyEvent.class || type == AvailabilityChangeEvent.class;
+	}
+
+	/**
+	 * Spring Boot reports the readiness when the listeners of the first have returned.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		boolean warmingUp = event instanceof ApplicationReadyEvent;
+		if (warmingUp) {
+			this.caches.onceReady();
+		}
+		this.caches.setWarmingUp(warmingUp ? Thread.currentThread() : null);
 	}
 
 	@Override

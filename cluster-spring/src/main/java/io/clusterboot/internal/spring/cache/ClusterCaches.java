@@ -77,6 +77,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	/** Guarded by the lock of the bound. */
 	private long losses;
 
+	private volatile @Nullable Thread warmingUp;
+
 	private volatile boolean trustsAnnotations = true;
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
@@ -208,9 +210,14 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	}
 
 	@Override
-	public boolean exist() {
+	public boolean canRace() {
 		Cluster cluster = this.cluster;
-		return cluster != null && cluster.state().members().size() > 1;
+		return cluster != null && cluster.state().members().size() > 1 && Thread.currentThread() != this.warmingUp;
+	}
+
+	/** Sets the thread that fills the caches at the start, and may clear them first. */
+	void setWarmingUp(@Nullable Thread thread) {
+		this.warmingUp = thread;
 	}
 
 	@Override

@@ -103,7 +103,7 @@ final class SharedCache {
 			this.local.drop(key);
 		}
 		String fingerprint = Fingerprint.of(value);
-		if (fingerprint.equals(Fingerprint.NONE) && value != null && this.others.exist()
+		if (fingerprint.equals(Fingerprint.NONE) && value != null && this.others.canRace()
 				&& !this.reportedValue.getAndSet(true)) {
 			Loggers.MESSAGING
 				.warn("Cannot compare a value of cache '{}': {}. A put after a miss may be a write, so the "
@@ -174,9 +174,9 @@ final class SharedCache {
 		review(invalidation);
 	}
 
-	/** A member that is alone keeps what it would keep without the cluster. */
+	/** A member that is alone or starts keeps what it would keep without the cluster. */
 	private void review(LongConsumer invalidation) {
-		if (this.others.exist()) {
+		if (this.others.canRace()) {
 			this.local.review(invalidation);
 		}
 	}
@@ -212,7 +212,8 @@ final class SharedCache {
 		/** Returns whether a put after the miss of an annotation is its load. */
 		boolean trustsAnnotations();
 
-		boolean exist();
+		/** Returns whether a change of this thread can race with other members. */
+		boolean canRace();
 
 		void send(CacheMessage message);
 

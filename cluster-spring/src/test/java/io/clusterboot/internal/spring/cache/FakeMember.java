@@ -46,7 +46,7 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	}
 
 	@Override
-	public boolean exist() {
+	public boolean canRace() {
 		return !this.alone;
 	}
 
