@@ -164,6 +164,20 @@ class OrdinaryCachingCodeTests {
 	}
 
 	@Test
+	void warnsOfAMemberWhoseRegionsAreNotCovered(CapturedOutput output) {
+		Library library = new Library();
+		Consumer<AnnotationConfigApplicationContext> beans = library.beans((factory) -> factory.getJpaPropertyMap()
+			.put("hibernate.cache.region_prefix", "unlike-the-caches-of-spring"));
+		ApplicationContext covered = this.members.start(beans, "clusterboot.hibernate.enabled=true",
+				"clusterboot.cache.max-staleness=2s");
+		this.members.start(beans, "clusterboot.cache.names=");
+		await().atMost(TIMEOUT).untilAsserted(() -> {
+			assertThat(cache(covered, "prices").get("a")).isNull();
+			assertThat(output).contains("Another member does not list a cache: 'books'");
+		});
+	}
+
+	@Test
 	void cachesKeepTheirClassesAndWarnOfNativeChanges(CapturedOutput output) {
 		ApplicationContext member = this.members.start((beans) -> {
 			beans.registerBean("caffeine", CacheManager.class, () -> CacheMembers.caffeine(true),

@@ -19,12 +19,15 @@ record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 	static final String UNSHARED = "unshared";
 
 	List<Finding> find(String name) {
-		if (!this.caches.isListed(name)) {
+		if (!this.caches.isShared(name)) {
 			boolean local = this.beans.getBeanProvider(CacheManager.class)
 				.stream()
 				.filter((manager) -> !CacheProviders.isRemote(manager.getClass())
 						&& !(manager instanceof NoOpCacheManager))
-				.anyMatch((manager) -> manager.getCacheNames().contains(name));
+				.anyMatch((manager) -> manager.getCacheNames().contains(name))
+					|| this.beans.getBeanProvider(RegionSource.class)
+						.stream()
+						.anyMatch((source) -> source.hasRegion(name));
 			return local ? List.of(new Finding(UNSHARED, "It is not in " + ClusterCaches.PROPERTY)) : List.of();
 		}
 		long lagMs = (System.nanoTime() - this.caches.currentAsOfNanos()) / 1_000_000;

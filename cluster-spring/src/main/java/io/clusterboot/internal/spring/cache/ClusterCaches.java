@@ -100,6 +100,10 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		return this.names.match(name);
 	}
 
+	boolean isShared(String name) {
+		return this.caches.containsKey(name) || isListed(name);
+	}
+
 	/** Returns the cache of a name, or null if this member does not share it. */
 	@Nullable SharedCache find(String name) {
 		SharedCache cache = this.caches.get(name);

@@ -66,9 +66,9 @@ final class SharedCache {
 			.apply(new CacheView(this, cache));
 	}
 
-	/** Returns whether the application has stored or evicted a key. */
+	/** Returns whether the application has a region, or has stored or evicted a key. */
 	boolean isUsed() {
-		return this.keys.hasAny();
+		return this.keys.hasAny() || this.local.hasRegions();
 	}
 
 	boolean trustsAnnotations() {

@@ -17,6 +17,8 @@ import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
 
 /**
  * Warns of a member that keeps a cache without listing it, and so sends no evictions.
@@ -61,13 +63,18 @@ final class UnlistedOnMembers {
 		Question.CACHE.ask(member.id(), cache, this.messenger, TIMEOUT).whenComplete((findings, failure) -> {
 			if (failure != null || findings.isEmpty()) {
 				Loggers.MESSAGING.debug("No answer about cache '{}' from {}", cache, member.address(), failure);
-				done.remove(cache);
+				// An earlier version has no handler
+				if (failure == null || !(failure.getCause() instanceof UndeliveredException lost
+						&& lost.reason() == Reason.NO_HANDLER)) {
+					done.remove(cache);
+				}
 			}
 			else if (findings.get(0).state().equals(CacheFindings.UNSHARED)) {
-				Loggers.MESSAGING.warn(
-						"Another member does not list a cache: '{}' on {}. Its evictions do not reach this member, "
-								+ "which serves the old value for up to {}. Give all members the same {}.",
-						Printable.of(cache), member.address(), ClusterCaches.MAX_AGE_PROPERTY, ClusterCaches.PROPERTY);
+				Loggers.MESSAGING
+					.warn("Another member does not list a cache: '{}' on {}. Its evictions do not reach this member, "
+							+ "which serves the old value for up to {}. Give all members the same {} and clusterboot.hibernate.enabled.",
+							Printable.of(cache), member.address(), ClusterCaches.MAX_AGE_PROPERTY,
+							ClusterCaches.PROPERTY);
 			}
 		});
 	}

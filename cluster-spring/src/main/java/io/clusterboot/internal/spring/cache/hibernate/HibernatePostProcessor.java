@@ -88,4 +88,10 @@ public final class HibernatePostProcessor
 		}
 	}
 
+	@Override
+	public boolean hasRegion(String name) {
+		return isPresent("org.hibernate.SessionFactory")
+				&& RegionCheck.hasRegion(Objects.requireNonNull(this.beans), name);
+	}
+
 }

@@ -62,6 +62,14 @@ final class RegionCheck {
 		}
 	}
 
+	static boolean hasRegion(ConfigurableListableBeanFactory beans, String name) {
+		return Stream.of(beans.getBeanNamesForType(EntityManagerFactory.class, false, false))
+			.filter(beans::containsSingleton)
+			.flatMap((bean) -> Stream.ofNullable(unwrap(beans.getBean(bean, EntityManagerFactory.class))))
+			.map((factory) -> factory.getCache().getCacheRegionNames())
+			.anyMatch((names) -> names != null && names.contains(name));
+	}
+
 	private static @Nullable SessionFactoryImplementor unwrap(EntityManagerFactory factory) {
 		// This waits for a bootstrap in the background, and throws its failure
 		if (!factory.isOpen()) {
