@@ -99,7 +99,9 @@ class PropertiesPageTests {
 			case "clusterboot.contact-points" -> "[Contact points](contact-points.md)";
 			case "clusterboot.jdbc" -> "[The witness](witness.md#tables)";
 			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
-			case "clusterboot.cache", "clusterboot.websocket" -> "[Events and topics](events.md)";
+			case "clusterboot.cache" -> "[Caches](caches.md)";
+			case "clusterboot.hibernate" -> "[Hibernate](hibernate.md)";
+			case "clusterboot.websocket" -> "[WebSocket](websocket.md)";
 			case "clusterboot.locks" -> "[Locks](locks.md#transactions)";
 			case "clusterboot.readiness" -> "[Locks](locks.md#readiness)";
 			case "clusterboot.watchdog" -> "[Long work and liveness](watchdog.md)";
