@@ -93,6 +93,18 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 
 	}
 
+	/** How a transaction around a write ends. */
+	enum End {
+
+		COMMIT, ROLLBACK_ONLY, EXCEPTION_AFTER_SAVE
+
+	}
+
+	@SuppressWarnings("serial")
+	private static final class RefusedPriceException extends RuntimeException {
+
+	}
+
 	/** One call of an application, which runs on one thread. */
 	static final class Call {
 
@@ -112,12 +124,14 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 
 		private final boolean readsAfterWrite;
 
-		private final boolean rollsBack;
+		private final End end;
 
 		private Scope scope;
 
 		private Consumer<Point> pause = (point) -> {
 		};
+
+		private long begunNanos;
 
 		private long price;
 
@@ -136,7 +150,7 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 			this.findsFirst = random.nextBoolean();
 			this.usesJpa = random.nextInt(3) > 0;
 			this.readsAfterWrite = random.nextInt(3) == 0;
-			this.rollsBack = random.nextInt(3) == 0;
+			this.end = random.nextBoolean() ? End.COMMIT : anyOf(List.of(End.values()), random);
 		}
 
 		/** A task does not run in a web request. */
@@ -164,38 +178,42 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 
 		void read() {
 			note("begins to read: " + this.scope + ", " + describeLoad());
-			inScope((begun) -> this.row.places().forEach((place) -> note(place + " is " + read(place, begun))), false);
+			inScope(this::readAll, false);
 			note("has read");
 		}
 
 		void write() {
 			note("begins to write: " + this.scope + ", " + this.announcement + ", " + this.update
 					+ (this.readsAfterWrite ? ", then reads " + describeLoad() : ""));
-			inScope((begun) -> {
+			inScope(() -> {
 				announce();
 				if (this.readsAfterWrite) {
-					this.row.places().forEach((place) -> note(place + " is " + read(place, begun)));
+					readAll();
 				}
-			}, this.rollsBack);
+			}, this.end == End.ROLLBACK_ONLY);
 			if (this.price > 0) {
 				this.row.history.onWriteReturned(this.price, this.committed);
 			}
 			note((this.committed ? "has written " : "has rolled back ") + this.price);
 		}
 
+		private void readAll() {
+			this.row.places().forEach((place) -> note(place + " is " + read(place, this.begunNanos)));
+		}
+
 		private String describeLoad() {
 			return this.load + (this.usesJpa ? " from JPA" : " from JDBC");
 		}
 
-		private void inScope(Consumer<Long> work, boolean rollsBack) {
-			long begun = System.nanoTime();
+		private void inScope(Runnable work, boolean rollsBack) {
+			this.begunNanos = System.nanoTime();
 			Runnable body = () -> {
 				this.shop.jdbc().queryForObject("select price from Uncached where id = ?", Long.class, CONSTANT_ID);
 				if (this.findsFirst) {
 					note("finds the entity with " + find().price);
 				}
 				this.pause.accept(Point.BEGUN);
-				work.accept(begun);
+				work.run();
 				this.pause.accept(Point.CACHE_USED);
 			};
 			try {
@@ -204,6 +222,9 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 					case WEB_REQUEST -> CompletableFuture.runAsync(body, this.shop::runInRequest).join();
 					default -> inTransaction(body, rollsBack);
 				}
+			}
+			catch (RefusedPriceException ex) {
+				note("has thrown an exception before it could evict or put");
 			}
 			catch (RuntimeException ex) {
 				// The class 40 of SQL states, and the conflict of MariaDB with a snapshot
@@ -317,6 +338,12 @@ record PriceRow(Class<? extends Priced> type, long id, PriceHistory history) {
 			});
 			note("has saved " + this.price);
 			this.pause.accept(Point.DATABASE_USED);
+			if (this.end == End.EXCEPTION_AFTER_SAVE && TransactionSynchronizationManager.isActualTransactionActive()) {
+				if (this.readsAfterWrite) {
+					readAll();
+				}
+				throw new RefusedPriceException();
+			}
 			return this.price;
 		}
 
