@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
+import org.hibernate.Hibernate;
+import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.AnnotationIntrospector;
@@ -33,10 +35,12 @@ import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * Compares a message with its decoded copy, field by field, because {@code equals} may be
@@ -44,6 +48,9 @@ import org.springframework.beans.BeanUtils;
  * application tells Jackson to ignore.
  */
 final class Differences {
+
+	private static final boolean HIBERNATE_PRESENT = ClassUtils.isPresent("org.hibernate.Hibernate",
+			Differences.class.getClassLoader());
 
 	private final Map<Class<?>, List<Part>> parts = new ConcurrentHashMap<>();
 
@@ -63,12 +70,12 @@ final class Differences {
 		if (sent == copy) {
 			return null;
 		}
-		if (sent instanceof Optional<?> || copy instanceof Optional<?>) {
-			return (sent == null || copy == null || sent.getClass() == copy.getClass())
-					? compare(unwrap(sent), unwrap(copy), seen) : Difference.of(sent, copy);
-		}
 		if (sent == null || copy == null) {
-			return Difference.of(sent, copy);
+			Object present = (sent != null) ? sent : copy;
+			return (Optional.empty().equals(present) || present instanceof NullNode) ? null : Difference.of(sent, copy);
+		}
+		if (sent instanceof Optional<?> optional && copy instanceof Optional<?> other) {
+			return compare(optional.orElse(null), other.orElse(null), seen);
 		}
 		if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> other) {
 			return compareUnordered(map.entrySet(), other.entrySet(), seen);
@@ -84,6 +91,9 @@ final class Differences {
 		if (sent instanceof Object[] elements && copy instanceof Object[] other) {
 			return compareOrdered(elements, other, seen);
 		}
+		if (HIBERNATE_PRESENT && sent instanceof HibernateProxy && Hibernate.isInitialized(sent)) {
+			return compare(Hibernate.unproxy(sent), copy, seen);
+		}
 		if (sent.getClass() != copy.getClass() || ClassUtil.isJDKClass(sent.getClass()) || sent.getClass().isArray()
 				|| sent instanceof JsonNode || sent instanceof Enum) {
 			return isSameValue(sent, copy) ? null : Difference.of(sent, copy);
@@ -91,17 +101,17 @@ final class Differences {
 		return (seen.put(sent, copy) != copy) ? compareFields(sent, copy, seen) : null;
 	}
 
-	private static @Nullable Object unwrap(@Nullable Object value) {
-		return (value instanceof Optional<?> optional) ? optional.orElse(null) : null;
-	}
-
 	/**
-	 * Text stands in where {@code equals} is missing, asks the DNS, or tells an
-	 * {@code int} from a {@code long} in a tree. A {@code Date} equals a
-	 * {@code Timestamp} only in one direction.
+	 * Text stands in where {@code equals} is missing or asks the DNS. A {@code Date}
+	 * equals a {@code Timestamp} only in one direction.
 	 */
 	private static boolean isSameValue(Object sent, Object copy) {
-		if (sent instanceof URL || sent instanceof JsonNode) {
+		if (sent instanceof JsonNode tree && copy instanceof JsonNode other) {
+			return tree.equals((one, two) -> (one.isBigDecimal() && two.isNumber())
+					? one.decimalValue().compareTo(two.decimalValue()) : one.toString().compareTo(two.toString()),
+					other);
+		}
+		if (sent instanceof URL) {
 			return sent.toString().equals(copy.toString());
 		}
 		return Objects.deepEquals(sent, copy) || copy.equals(sent)
@@ -119,7 +129,11 @@ final class Differences {
 		for (Part part : this.parts.computeIfAbsent(sent.getClass(), this::partsOf)) {
 			Difference difference;
 			try {
-				difference = compare(part.field().get(sent), part.field().get(copy), seen);
+				Object value = part.field().get(sent);
+				Object other = part.field().get(copy);
+				// A getter may replace null with a default, which the copy then holds.
+				difference = compare((value == null && other != null && part.getter() != null)
+						? part.getter().getValue(sent) : value, other, seen);
 			}
 			catch (IllegalAccessException | LinkageError ex) {
 				// A native image has no hint for the field.
@@ -189,12 +203,12 @@ final class Differences {
 			SerializationContext context = (SerializationContext) generator.objectWriteContext();
 			BeanDescription bean = context.introspectBeanDescription(context.constructType(type));
 			Set<String> ignored = ignoredIn(bean, context);
-			Map<String, Boolean> properties = new HashMap<>();
+			Map<String, AnnotatedMember> getters = new HashMap<>();
 			for (BeanPropertyDefinition property : bean.findProperties()) {
 				AnnotatedMember getter = property.getAccessor();
 				if (getter != null) {
-					properties.put(stem(property.getInternalName()), !getter.hasAnnotation(JsonIgnoreProperties.class)
-							&& !getter.hasAnnotation(JsonIncludeProperties.class));
+					getter.fixAccess(false);
+					getters.put(stem(property.getInternalName()), getter);
 				}
 			}
 			List<Part> found = new ArrayList<>();
@@ -203,9 +217,12 @@ final class Differences {
 				String name = field.getName();
 				if (!member.isTransient() && !name.contains("$") && !ignored.contains(stem(name))
 						&& field.trySetAccessible()) {
-					boolean fixed = Modifier.isFinal(field.getModifiers())
-							&& BeanUtils.isSimpleValueType(field.getType());
-					found.add(new Part(field, "." + name, properties.getOrDefault(stem(name), fixed)));
+					AnnotatedMember getter = getters.get(stem(name));
+					boolean certain = (getter != null)
+							? !getter.hasAnnotation(JsonIgnoreProperties.class)
+									&& !getter.hasAnnotation(JsonIncludeProperties.class)
+							: Modifier.isFinal(field.getModifiers()) && BeanUtils.isSimpleValueType(field.getType());
+					found.add(new Part(field, getter, "." + name, certain));
 				}
 			}
 			return found;
@@ -240,7 +257,7 @@ final class Differences {
 		return name.replaceFirst("^(get|set|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
 	}
 
-	private record Part(Field field, String step, boolean certain) {
+	private record Part(Field field, @Nullable AnnotatedMember getter, String step, boolean certain) {
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,6 +17,8 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.internal.spring.messaging.Differences.Difference;
@@ -24,9 +27,11 @@ import io.clusterboot.messaging.MessageCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
@@ -37,6 +42,8 @@ import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.ValueSerializerModifier;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -60,6 +67,8 @@ final class ExactJsonCodec implements MessageCodec {
 
 	private final JsonCodec complete;
 
+	private final JsonCodec stored;
+
 	private final Differences differences;
 
 	ExactJsonCodec(JsonMapper application) {
@@ -70,6 +79,8 @@ final class ExactJsonCodec implements MessageCodec {
 			.build();
 		this.usual = new JsonCodec(this.mapper);
 		this.complete = new JsonCodec(complete(this.mapper.rebuild()));
+		this.stored = new JsonCodec(complete(this.mapper.rebuild()
+			.addModule(new SimpleModule("clusterboot-stored").setSerializerModifier(new WithoutDerived()))));
 		this.differences = new Differences(this.mapper);
 	}
 
@@ -153,7 +164,8 @@ final class ExactJsonCodec implements MessageCodec {
 		Object message = read(json, type);
 		Map<String, Map<String, JsonNode>> received;
 		Map<String, Map<String, JsonNode>> expected;
-		Map<String, Map<String, JsonNode>> possible;
+		Set<String> unknown;
+		Set<String> lacking;
 		try {
 			byte[] again = this.usual.encode(message, type);
 			if (Arrays.equals(json, again)) {
@@ -161,20 +173,28 @@ final class ExactJsonCodec implements MessageCodec {
 			}
 			received = objectsOf(json);
 			expected = objectsOf(again);
-			possible = (onlyIn(received, expected).isEmpty()) ? expected
+			Map<String, Map<String, JsonNode>> possible = onlyIn(received, expected).isEmpty() ? expected
 					: objectsOf(this.complete.encode(message, type));
+			unknown = onlyIn(received, possible).keySet();
+			lacking = onlyIn(possible, received).keySet();
+			if (!lacking.isEmpty()) {
+				lacking.retainAll(onlyIn(objectsOf(this.stored.encode(message, type)), received).keySet());
+			}
 		}
 		catch (RuntimeException ex) {
 			warnOnce("A change of an event or message would go unnoticed", type,
 					"A getter fails on the receiver: " + ex);
 			return message;
 		}
-		Set<String> unknown = onlyIn(received, possible).keySet();
-		Set<String> lacking = onlyIn(possible, received).keySet();
+		unknown.removeIf((path) -> path.endsWith("hibernateLazyInitializer"));
 		Map<String, JsonNode> missing = onlyIn(expected, received);
 		// What the usual JSON omits counts only if it may have come under another name.
 		if (unknown.isEmpty()) {
-			lacking.retainAll(missing.keySet());
+			// An omitted Optional becomes an empty one, which is written as null.
+			boolean omitsNull = this.mapper.serializationConfig()
+				.getDefaultPropertyInclusion()
+				.getValueInclusion() == Include.NON_NULL;
+			lacking.removeIf((path) -> !missing.containsKey(path) || (omitsNull && missing.get(path).isNull()));
 		}
 		if (!lacking.isEmpty()) {
 			if (!unknown.isEmpty() && missing.values().stream().anyMatch(JsonNode::isNull)) {
@@ -242,14 +262,37 @@ final class ExactJsonCodec implements MessageCodec {
 	private record Attempt(byte[] json, Loss loss, String problem, @Nullable Throwable cause) {
 	}
 
+	/** Omits the properties that a getter derives, as no receiver needs them. */
+	private static final class WithoutDerived extends ValueSerializerModifier {
+
+		@Override
+		public List<BeanPropertyWriter> changeProperties(SerializationConfig config, BeanDescription.Supplier bean,
+				List<BeanPropertyWriter> writers) {
+			bean.get()
+				.findProperties()
+				.stream()
+				.filter((property) -> property.getMutator() == null)
+				.forEach((derived) -> writers.removeIf((writer) -> writer.getName().equals(derived.getName())));
+			return writers;
+		}
+
+	}
+
 	/**
-	 * Includes each value, and takes {@code id()} as the getter of a field {@code id}.
+	 * Includes each value, also a read-only one, and takes {@code id()} as the getter of
+	 * a field {@code id}.
 	 */
 	private static final class AllContent extends NopAnnotationIntrospector {
 
 		@Override
 		public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
 			return ALL;
+		}
+
+		@Override
+		public @Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
+			JsonProperty property = annotated.getAnnotation(JsonProperty.class);
+			return (property != null && property.access() == Access.READ_ONLY) ? Access.READ_WRITE : null;
 		}
 
 		@Override

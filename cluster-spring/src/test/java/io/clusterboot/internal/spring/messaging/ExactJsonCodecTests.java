@@ -40,6 +40,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.clusterboot.internal.topics.IncompleteMessageException;
 import io.clusterboot.messaging.MessageCodec;
+import org.hibernate.proxy.HibernateProxy;
+import org.hibernate.proxy.LazyInitializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,10 +52,12 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.aot.hint.RuntimeHints;
@@ -64,6 +68,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ExactJsonCodec}. A plain {@link JsonCodec} stands for a member of an
@@ -149,6 +155,10 @@ class ExactJsonCodecTests {
 		assertFails(new Rounded(LocalDateTime.parse("2030-01-02T03:04:05")), "Rounded.at would arrive with another");
 		assertFails(new Widened(Set.of(new Locked("bob", "fraud"))),
 				"Widened.causes[] would change from Locked to Stamped");
+		record Tree(JsonNode amount) {
+		}
+		assertFails(new Tree(JsonNodeFactory.instance.numberNode(new BigDecimal("0.12345678901234567890123"))),
+				"Tree.amount would change");
 		assertFails(new Hidden(), "Hidden.secret would arrive with another value");
 	}
 
@@ -174,6 +184,13 @@ class ExactJsonCodecTests {
 				return UUID.randomUUID();
 			}
 		}
+		record Json(JsonNode absent, JsonNode amount) {
+		}
+		record Generated(@JsonProperty(access = JsonProperty.Access.READ_ONLY) Long id) {
+		}
+		record Ordered(Customer customer) {
+		}
+		JsonNodeFactory nodes = JsonNodeFactory.instance;
 		Linked cycle = new Linked();
 		cycle.next = cycle;
 		return Stream.of(
@@ -182,7 +199,9 @@ class ExactJsonCodecTests {
 						new AtomicInteger(3), new JsonMapper().createObjectNode().put("id", 7L), "f",
 						new java.sql.Timestamp(5)),
 				new Ignoring("a", "b", "c", "d"), new Wrapped("a"), new Derived(1), cycle, new Helped().touch(),
-				new Paid(new Card(1)), Level.LOW);
+				new Paid(new Card(1)), Level.LOW,
+				new Json(null, nodes.objectNode().put("net", new BigDecimal("10.50"))), new Generated(7L),
+				new Customer(), new Ordered(new LazyCustomer()));
 	}
 
 	@ParameterizedTest
@@ -232,6 +251,27 @@ class ExactJsonCodecTests {
 			.isThrownBy(() -> read(PLAIN, "{'symbol':'A'}", Renamed.class));
 		assertThat(read(PLAIN, "{'symbol':'A','reason':'B','n\\new':1}", Price.class)).isEqualTo(new Price("A", "B"));
 		assertThat(output).contains("The listeners receive it without [n?ew]");
+	}
+
+	@Test
+	void aDerivedPropertyThatThePublisherLacksIsNoGap() {
+		record Basket(List<String> items) {
+			@JsonProperty
+			int count() {
+				return this.items.size();
+			}
+		}
+		assertThat(read(PLAIN, "{'items':['A']}", Basket.class)).isEqualTo(new Basket(List.of("A")));
+		assertThatExceptionOfType(IncompleteMessageException.class).isThrownBy(() -> read(PLAIN, "{}", Stamped.class))
+			.withMessageContaining("lacks [id]");
+	}
+
+	@Test
+	void anOptionalThatIsOmittedAsNullIsNoGap() {
+		record Note(Optional<String> text) {
+		}
+		MessageCodec exact = new JsonCodec(including(JsonMapper.builder(), Include.NON_NULL).build()).exact();
+		assertThat(copy(new Note(null), exact, exact)).isIn(new Note(null), new Note(Optional.empty()));
 	}
 
 	@Test
@@ -317,6 +357,38 @@ class ExactJsonCodecTests {
 
 		String user() {
 			return this.user;
+		}
+
+	}
+
+	static class Customer {
+
+		private String currency;
+
+		public String getCurrency() {
+			return (this.currency != null) ? this.currency : "EUR";
+		}
+
+		public void setCurrency(String currency) {
+			this.currency = currency;
+		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class LazyCustomer extends Customer implements HibernateProxy {
+
+		@Override
+		public Object writeReplace() {
+			return new Customer();
+		}
+
+		@Override
+		@JsonSerialize(using = ToStringSerializer.class)
+		public LazyInitializer getHibernateLazyInitializer() {
+			LazyInitializer loaded = mock();
+			given(loaded.getImplementation()).willReturn(new Customer());
+			return loaded;
 		}
 
 	}
