@@ -53,8 +53,8 @@ class ArchitectureTests {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
 			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
-					"EntityTransactions", "Fingerprint", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver",
-					"ReactiveCall");
+					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall",
+					"ValueHash");
 	}
 
 	@Test

@@ -36,9 +36,9 @@ sealed interface CacheMessage {
 	 *
 	 * @param cache the name of the cache
 	 * @param key the key
-	 * @param fingerprint that of the value; empty if it has none
+	 * @param hash that of the value; empty if it has none
 	 */
-	record Comparison(String cache, String key, String fingerprint) implements CacheMessage {
+	record Comparison(String cache, String key, String hash) implements CacheMessage {
 	}
 
 	/**
@@ -53,8 +53,8 @@ sealed interface CacheMessage {
 	/**
 	 * The length of the name in bytes, the name, and the key or the formats. A type that
 	 * a later version adds is a gap, because to skip it would leave a stale value. So the
-	 * other messages add a null character, a letter and any fingerprint to the name, and
-	 * a member that does not know them sees a cache that it does not list.
+	 * other messages add a null character, a letter and any hash to the name, and a
+	 * member that does not know them sees a cache that it does not list.
 	 */
 	final class Format implements TopicFormat<CacheMessage> {
 
@@ -72,7 +72,7 @@ sealed interface CacheMessage {
 		@Override
 		public byte[] encode(CacheMessage message) {
 			if (message instanceof Comparison comparison) {
-				return encode(message.cache() + COMPARISON + comparison.fingerprint(), comparison.key());
+				return encode(message.cache() + COMPARISON + comparison.hash(), comparison.key());
 			}
 			return (message instanceof KeyFormats keys) ? encode(message.cache() + KEY_FORMATS, keys.formats())
 					: encode(message.cache(), ((Invalidation) message).key());

@@ -102,18 +102,18 @@ final class SharedCache {
 		if (!stored) {
 			this.local.drop(key);
 		}
-		String fingerprint = Fingerprint.of(value);
-		if (fingerprint.equals(Fingerprint.NONE) && value != null && this.others.canRace()
+		String hash = ValueHash.of(value);
+		if (hash.equals(ValueHash.NONE) && value != null && this.others.canRace()
 				&& !this.reportedValue.getAndSet(true)) {
 			Loggers.MESSAGING
 				.warn("Cannot compare a value of cache '{}': {}. A put after a miss may be a write, so the "
 						+ "other members evict its key, and load it again. Load with Cache.get(key, loader) or @Cacheable.",
 						Printable.of(this.name), value.getClass().getName());
 		}
-		Predicate<@Nullable Object> same = has(fingerprint).or((held) -> held == value);
+		Predicate<@Nullable Object> same = has(hash).or((held) -> held == value);
 		change(() -> {
 		}, (committed) -> review((version) -> this.local.evictUnless(key, same, version)), key,
-				new Comparison(this.name, this.keys.encode(key), fingerprint));
+				new Comparison(this.name, this.keys.encode(key), hash));
 	}
 
 	void reportConditionalEviction() {
@@ -125,8 +125,8 @@ final class SharedCache {
 		}
 	}
 
-	private static Predicate<@Nullable Object> has(String fingerprint) {
-		return (value) -> !fingerprint.equals(Fingerprint.NONE) && fingerprint.equals(Fingerprint.of(value));
+	private static Predicate<@Nullable Object> has(String hash) {
+		return (value) -> !hash.equals(ValueHash.NONE) && hash.equals(ValueHash.of(value));
 	}
 
 	/** Tells the others of a change of a region, which has applied it here. */
@@ -187,7 +187,7 @@ final class SharedCache {
 		}
 		else if (message instanceof Comparison comparison) {
 			this.local.review(ofKey(comparison.key(),
-					(key, version) -> this.local.evictUnless(key, has(comparison.fingerprint()), version)));
+					(key, version) -> this.local.evictUnless(key, has(comparison.hash()), version)));
 		}
 		else if (message instanceof KeyFormats other && this.keys.differFrom(other.formats())) {
 			onChange(this.local::clear);

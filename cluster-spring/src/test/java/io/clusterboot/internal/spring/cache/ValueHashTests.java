@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link Fingerprint}. */
-class FingerprintTests {
+/** Tests for {@link ValueHash}. */
+class ValueHashTests {
 
 	private static List<Object> values() {
 		return List.of("1", 1, 1L, new BigDecimal("1.0"), new BigDecimal("1.00"), new byte[] { 1 }, new int[] { 1 },
@@ -36,9 +36,9 @@ class FingerprintTests {
 
 	@Test
 	void isTheSameOnlyForTheSameContent() {
-		List<String> fingerprints = values().stream().map(Fingerprint::of).toList();
-		assertThat(fingerprints).doesNotContain(Fingerprint.NONE, Fingerprint.of(null)).doesNotHaveDuplicates();
-		assertThat(values()).map(Fingerprint::of).containsExactlyElementsOf(fingerprints);
+		List<String> hashes = values().stream().map(ValueHash::of).toList();
+		assertThat(hashes).doesNotContain(ValueHash.NONE, ValueHash.of(null)).doesNotHaveDuplicates();
+		assertThat(values()).map(ValueHash::of).containsExactlyElementsOf(hashes);
 	}
 
 	@Test
@@ -48,8 +48,8 @@ class FingerprintTests {
 			deep = List.of(deep);
 		}
 		for (Object value : List.of(List.of(new Object()), Thread.currentThread(), deep,
-				Collections.nCopies(10 * Fingerprint.MAX_OBJECTS, 1))) {
-			assertThat(Fingerprint.of(value)).isEqualTo(Fingerprint.NONE);
+				Collections.nCopies(10 * ValueHash.MAX_OBJECTS, 1))) {
+			assertThat(ValueHash.of(value)).isEqualTo(ValueHash.NONE);
 		}
 	}
 

@@ -35,7 +35,7 @@ import org.springframework.core.NativeDetector;
  * the same. It reads fields, because {@code equals} may compare only an id, and a getter
  * may load from the database.
  */
-final class Fingerprint {
+final class ValueHash {
 
 	/** That of a value that cannot be read completely. It matches no value. */
 	static final String NONE = "";
@@ -56,12 +56,12 @@ final class Fingerprint {
 
 	private int objects;
 
-	private Fingerprint() throws NoSuchAlgorithmException {
+	private ValueHash() throws NoSuchAlgorithmException {
 	}
 
 	static String of(@Nullable Object value) {
 		try {
-			return new Fingerprint().hash(value);
+			return new ValueHash().hash(value);
 		}
 		// A field is closed, or another thread changes a collection
 		catch (NoSuchAlgorithmException | IllegalAccessException | RuntimeException | LinkageError ex) {
