@@ -43,6 +43,7 @@ class HibernateCoverageTests {
 
 	private static final String ENABLED = "clusterboot.hibernate.enabled=true";
 
+	@SuppressWarnings("UnnecessaryLambda") // the name says that it changes nothing
 	private static final Consumer<LocalContainerEntityManagerFactoryBean> PLAIN = (factory) -> {
 	};
 

@@ -50,7 +50,7 @@ final class ValueHash {
 			Locale.class, URI.class, Class.class);
 
 	/** The objects that contain the current one, with their depths. */
-	private final Map<Object, Integer> path = new IdentityHashMap<>();
+	private final IdentityHashMap<Object, Integer> path = new IdentityHashMap<>();
 
 	private final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
 
@@ -83,6 +83,7 @@ final class ValueHash {
 		return Base64.getEncoder().encodeToString(this.sha256.digest(content.getBytes(StandardCharsets.UTF_8)));
 	}
 
+	@SuppressWarnings("JavaUtilDate") // it is a value of the application
 	private String contentOf(Object value) throws IllegalAccessException {
 		Class<?> type = value.getClass();
 		if (value instanceof Enum<?> constant) {
