@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.security.acls.domain.AclAuthorizationStrategy;
 import org.springframework.security.acls.domain.AclImpl;
 import org.springframework.security.acls.domain.ConsoleAuditLogger;
@@ -208,19 +211,27 @@ class OrdinaryCachingCodeTests {
 				"method remove");
 	}
 
+	/** The seed node answers only when the start has stopped waiting for it. */
 	@Test
-	void valuesThatAStartingMemberLoadsStay() {
-		ApplicationContext first = this.members.start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class),
-				"clusterboot.cache.max-staleness=2s");
+	void valuesThatAStartingMemberLoadsStay() throws IOException {
+		int seed;
+		try (ServerSocket free = new ServerSocket(0)) {
+			seed = free.getLocalPort();
+		}
+		CompletableFuture<Void> warmingUp = new CompletableFuture<>();
+		CompletableFuture<ApplicationContext> first = warmingUp.thenApplyAsync((now) -> this.members
+			.start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class), "clusterboot.port=" + seed));
 		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(CacheMembers.Caching.class,
-				ConcurrentMapCacheManager.class, WarmUp.class)
+				ConcurrentMapCacheManager.class)
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
+			.initializers(
+					(GenericApplicationContext beans) -> beans.registerBean(WarmUp.class, () -> new WarmUp(warmingUp)))
 			.run("--clusterboot.port=0", "--clusterboot.cache.names=prices", "--clusterboot.cache.max-staleness=4s",
-					"--clusterboot.seed-nodes=" + first.getBean(Cluster.class).self().address())) {
-			// The review of this eviction marks the end of a bound
+					"--clusterboot.seed-nodes=127.0.0.1:" + seed)) {
+			// The repetition of this eviction marks the end of a bound
 			Cache cache = cache(second, "prices");
-			awaitMessages(first, second);
+			awaitMessages(first.join(), second);
 			cache.get("marker", () -> 1);
 			await().atMost(TIMEOUT).until(() -> cache.get("marker") == null);
 			assertThat(List.of("loaded", "put")).allMatch((key) -> cache.get(key) != null);
@@ -289,10 +300,11 @@ class OrdinaryCachingCodeTests {
 
 	}
 
-	static class WarmUp {
+	record WarmUp(CompletableFuture<Void> began) {
 
 		@EventListener
 		void load(ApplicationReadyEvent event) {
+			this.began.complete(null);
 			Cache cache = cache(event.getApplicationContext(), "prices");
 			cache.clear();
 			cache.get("loaded", () -> 1);

@@ -71,6 +71,7 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 			}
 			return cache;
 		}
+		this.caches.beforeUse();
 		if (shared.local().findTarget(cache) != null) {
 			return shared.viewOf(cache);
 		}

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.clusterboot.Cluster;
@@ -41,6 +42,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	static final String MAX_AGE_PROPERTY = "clusterboot.cache.max-age";
 
 	private static final String TOPIC = "clusterboot.caches";
+
+	private static final long WARM_UP_WAIT_S = 10;
 
 	private final CacheNames names;
 
@@ -79,6 +82,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private volatile @Nullable Thread warmingUp;
 
+	private boolean waitedForWarmUp;
+
 	private volatile boolean trustsAnnotations = true;
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
@@ -108,6 +113,15 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	@Nullable SharedCache find(String name) {
 		SharedCache cache = this.caches.get(name);
 		return (cache == null && isListed(name)) ? share(name) : cache;
+	}
+
+	/** Delays a warm-up until the node has joined, because it clears its caches then. */
+	void beforeUse() {
+		if (!this.subscribed && Thread.currentThread() == this.warmingUp && !this.waitedForWarmUp) {
+			this.waitedForWarmUp = true;
+			this.ready.handle((done, failure) -> null).completeOnTimeout(null, WARM_UP_WAIT_S, TimeUnit.SECONDS).join();
+			onceReady();
+		}
 	}
 
 	private SharedCache share(String name) {
