@@ -186,6 +186,10 @@ final class CacheView implements Cache {
 			forgetMiss(key);
 			return;
 		}
+		if (asynchronous) {
+			// The put may come from a thread outside the transaction
+			this.shared.loads().evictAfterRollback(key);
+		}
 		Caller caller = Caller.find();
 		Origin origin = Origin.after(Versions.current(), this.shared.local());
 		if (caller == Caller.ACL_EVICTION) {

@@ -53,7 +53,7 @@ final class Loads {
 	}
 
 	/** A load in a transaction may have read a change that is never committed. */
-	private void evictAfterRollback(Object key) {
+	void evictAfterRollback(Object key) {
 		if (Transactions.isActive()) {
 			Transactions.defer((committed) -> {
 				if (!committed) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -44,6 +46,11 @@ final class TransactionStarts {
 
 	static OptionalLong find() {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			if (Objects.equals(TransactionSynchronizationManager.getCurrentTransactionIsolationLevel(),
+					TransactionDefinition.ISOLATION_READ_UNCOMMITTED)) {
+				// No eviction follows the rollback of what it reads, so it stores nothing
+				return OptionalLong.of(Versions.FIRST - 1);
+			}
 			Long version = ofThread.get();
 			return (version != null) ? OptionalLong.of(version) : OptionalLong.empty();
 		}

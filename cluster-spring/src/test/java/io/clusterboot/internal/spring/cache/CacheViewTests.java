@@ -319,6 +319,7 @@ class CacheViewTests {
 	@Test
 	void loadDoesNotOutliveARollback() {
 		CompletableFuture<Object> loading = new CompletableFuture<>();
+		Cache later = view();
 		inTransaction(false, () -> {
 			Cache view = view();
 			view.get("a");
@@ -326,9 +327,11 @@ class CacheViewTests {
 			view().putIfAbsent("b", "uncommitted");
 			view().get("c", () -> "uncommitted");
 			assertThat(view().retrieve("d", () -> loading)).isNotDone();
+			assertThat(later.retrieve("e")).isNull();
 		});
 		loading.complete("uncommitted");
-		assertThat(List.of("a", "b", "c", "d")).map(this::stored).containsOnlyNulls();
+		later.put("e", "uncommitted");
+		assertThat(List.of("a", "b", "c", "d", "e")).map(this::stored).containsOnlyNulls();
 		assertThat(this.sent).isEmpty();
 	}
 

@@ -284,6 +284,14 @@ class SharedCacheTests {
 		reviewer.join();
 	}
 
+	@Test
+	void transactionThatReadsUncommittedValuesStoresNone() {
+		TransactionTemplate dirty = new TransactionTemplate(new Database());
+		dirty.setIsolationLevel(TransactionDefinition.ISOLATION_READ_UNCOMMITTED);
+		dirty.executeWithoutResult((status) -> this.one.load("a", "uncommitted"));
+		assertThat(this.one.read("a")).isNull();
+	}
+
 	record Price(String symbol, List<Long> cents) {
 	}
 
