@@ -106,9 +106,10 @@ final class StalenessBound {
 		return (end - this.trustedUntilNanos > 0) ? end : this.trustedUntilNanos;
 	}
 
-	/** Makes the next read of each cache clear it. */
+	/** Makes the next read of each cache clear it, which begins a new bound. */
 	void distrustAll() {
 		locked(() -> {
+			this.trustedUntilNanos = nowNanos() + this.maxStalenessNanos;
 			this.distrustedAt = Versions.next();
 			this.caches.forEach(CoveredCache::distrust);
 		});
