@@ -212,10 +212,10 @@ final class PriceRaces implements AutoCloseable {
 			SplittableRandom random = this.random.split();
 			races.add(CompletableFuture.runAsync(() -> {
 				pause(Duration.ofMillis(random.nextInt(500)));
-				boolean outlastsBound = longer && random.nextInt(3) == 0;
+				boolean outlastsBound = longer && random.nextBoolean();
 				for (int count = (longer && !outlastsBound) ? 2 : 1; count > 0; count--) {
 					PriceRow row = newRow(type, fault);
-					race(row, random, outlastsBound ? List.of(BOUND.plusMillis(300)) : SHORT_PAUSES);
+					race(row, random, outlastsBound);
 					restAndRead(row, random);
 				}
 			}, this.threads));
@@ -224,7 +224,7 @@ final class PriceRaces implements AutoCloseable {
 	}
 
 	/** Each member begins a call and is held up in it, while one further call runs. */
-	private void race(PriceRow row, SplittableRandom random, List<Duration> pauses) {
+	private void race(PriceRow row, SplittableRandom random, boolean outlastsBound) {
 		for (Shop shop : this.shops) {
 			if (random.nextBoolean()) {
 				row.places().forEach(row.call(shop, random)::readOnce);
@@ -236,7 +236,16 @@ final class PriceRaces implements AutoCloseable {
 		boolean written = false;
 		for (Shop shop : this.shops) {
 			Call call = row.call(shop, random);
-			Hold hold = new Hold(anyOf(List.of(Point.values()), random), anyOf(pauses, random), heldUp, overtaken);
+			Point point = (random.nextInt(3) == 0) ? Point.BEGUN : anyOf(List.of(Point.values()), random);
+			Duration delay = anyOf(SHORT_PAUSES, random);
+			Hold hold = new Hold(point, () -> {
+				if (outlastsBound) {
+					// The second wait covers a write that has returned during the first
+					pause(BOUND);
+					pause(row.history().timeToRest());
+				}
+				pause(delay);
+			}, heldUp, overtaken);
 			int kind = random.nextInt(6);
 			written |= (kind == 0);
 			Runnable work = switch (kind) {
@@ -335,7 +344,7 @@ final class PriceRaces implements AutoCloseable {
 
 		private final Point point;
 
-		private final Duration pause;
+		private final Runnable pause;
 
 		private final CountDownLatch heldUp;
 
@@ -343,7 +352,7 @@ final class PriceRaces implements AutoCloseable {
 
 		private final AtomicBoolean arrived = new AtomicBoolean();
 
-		Hold(Point point, Duration pause, CountDownLatch heldUp, CountDownLatch overtaken) {
+		Hold(Point point, Runnable pause, CountDownLatch heldUp, CountDownLatch overtaken) {
 			this.point = point;
 			this.pause = pause;
 			this.heldUp = heldUp;
@@ -354,7 +363,7 @@ final class PriceRaces implements AutoCloseable {
 			if (reached == this.point && !this.arrived.get()) {
 				arrive();
 				waitFor(this.overtaken, WAIT_FOR_OTHER_CALL);
-				pause(this.pause);
+				this.pause.run();
 			}
 		}
 
