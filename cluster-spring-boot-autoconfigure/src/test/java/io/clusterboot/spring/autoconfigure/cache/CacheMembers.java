@@ -3,27 +3,15 @@ package io.clusterboot.spring.autoconfigure.cache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import javax.cache.configuration.MutableConfiguration;
 
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ClusterChannelCustomizer;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -43,7 +31,7 @@ final class CacheMembers implements AutoCloseable {
 
 	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();
 
-	private volatile String cutOff = "";
+	private final NetworkCut network = new NetworkCut();
 
 	static JCacheCacheManager jcache(MutableConfiguration<Object, Object> configuration) {
 		javax.cache.CacheManager provider = new CaffeineCachingProvider().getCacheManager();
@@ -65,29 +53,23 @@ final class CacheMembers implements AutoCloseable {
 		AnnotationConfigApplicationContext member = new AnnotationConfigApplicationContext();
 		TestPropertyValues.of("clusterboot.port=0", "clusterboot.cache.names=prices").and(properties).applyTo(member);
 		if (!this.members.isEmpty()) {
-			TestPropertyValues.of("clusterboot.seed-nodes=" + addressOf(this.members.get(0))).applyTo(member);
+			TestPropertyValues.of("clusterboot.seed-nodes=" + NetworkCut.addressOf(this.members.get(0)))
+				.applyTo(member);
 		}
-		AtomicReference<String> address = new AtomicReference<>("unknown");
-		member.registerBean(ClusterChannelCustomizer.class, () -> (channel) -> channel.intercept(new Cut(address)));
 		beans.accept(member);
 		member.register(Caching.class);
 		this.members.add(member);
-		member.refresh();
-		address.set(addressOf(member));
+		this.network.refresh(member);
 		member.getBean(DefaultClusterTopics.class).ready().orTimeout(60, TimeUnit.SECONDS).join();
 		return member;
 	}
 
-	private static String addressOf(ApplicationContext member) {
-		return member.getBean(Cluster.class).self().address().toString();
-	}
-
 	void cutOff(ApplicationContext member) {
-		this.cutOff = addressOf(member);
+		this.network.cutOff(member);
 	}
 
 	void heal() {
-		this.cutOff = "";
+		this.network.heal();
 	}
 
 	@Override
@@ -104,64 +86,6 @@ final class CacheMembers implements AutoCloseable {
 			ClusterMessagingAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
 			ClusterCacheAutoConfiguration.class })
 	static class Caching {
-
-	}
-
-	/** Ends a call across the cut as soon as it carries a message. */
-	private final class Cut implements ClientInterceptor {
-
-		private final AtomicReference<String> self;
-
-		Cut(AtomicReference<String> self) {
-			this.self = self;
-		}
-
-		@Override
-		public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-			BooleanSupplier cut = () -> List.of(this.self.get(), next.authority()).contains(CacheMembers.this.cutOff);
-			return new SimpleForwardingClientCall<>(next.newCall(method,
-					cut.getAsBoolean() ? options.withDeadlineAfter(-1, TimeUnit.SECONDS) : options)) {
-
-				private volatile boolean broken;
-
-				@Override
-				public void start(Listener<A> listener, Metadata headers) {
-					super.start(new SimpleForwardingClientCallListener<>(listener) {
-
-						@Override
-						public void onMessage(A message) {
-							if (!isBroken()) {
-								super.onMessage(message);
-							}
-						}
-
-					}, headers);
-				}
-
-				@Override
-				public synchronized void sendMessage(Q message) {
-					if (!isBroken()) {
-						super.sendMessage(message);
-					}
-				}
-
-				@Override
-				public synchronized void halfClose() {
-					if (!isBroken()) {
-						super.halfClose();
-					}
-				}
-
-				private synchronized boolean isBroken() {
-					if (!this.broken && cut.getAsBoolean()) {
-						this.broken = true;
-						cancel("cut", null);
-					}
-					return this.broken;
-				}
-
-			};
-		}
 
 	}
 
