@@ -342,7 +342,11 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	/** A member that has crashed may also have committed without sending. */
 	@Override
 	public void onGap(TopicGapEvent gap) {
-		clearAll();
+		Cluster cluster = this.cluster;
+		// The own node reports a late readiness, for which the caches are cleared already
+		if (cluster == null || !gap.publisher().equals(cluster.self())) {
+			clearAll();
+		}
 	}
 
 	private void clearAll() {
