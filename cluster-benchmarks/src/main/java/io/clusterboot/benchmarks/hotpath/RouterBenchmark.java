@@ -1,6 +1,5 @@
 package io.clusterboot.benchmarks.hotpath;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,40 +23,33 @@ public class RouterBenchmark extends HotPath {
 
 	private final String[] keys = new String[KEYS];
 
-	private final byte[][] rawKeys = new byte[KEYS][];
-
-	private Router consistentHash = router(RoutingStrategy.CONSISTENT_HASH, 1);
-
-	private Router roundRobin = router(RoutingStrategy.ROUND_ROBIN, 1);
+	private Router consistentHash = router(1);
 
 	private int next;
 
 	/**
-	 * Creates the routers and some keys.
+	 * Creates the router and some keys.
 	 */
 	@Setup
 	public void prepare() {
 		for (int i = 0; i < KEYS; i++) {
 			this.keys[i] = "order-" + (10_000 + 37 * i);
-			this.rawKeys[i] = this.keys[i].getBytes(StandardCharsets.UTF_8);
 		}
 		close();
-		this.consistentHash = router(RoutingStrategy.CONSISTENT_HASH, this.members);
-		this.roundRobin = router(RoutingStrategy.ROUND_ROBIN, this.members);
+		this.consistentHash = router(this.members);
 	}
 
-	private static Router router(RoutingStrategy strategy, int members) {
+	private static Router router(int members) {
 		return new Router(new StaticCluster(members), new DiscardingSender(),
-				RouterSettings.builder("bench", strategy, "orders").build(), Runnable::run);
+				RouterSettings.builder("bench", RoutingStrategy.CONSISTENT_HASH, "orders").build(), Runnable::run);
 	}
 
 	/**
-	 * Closes the routers.
+	 * Closes the router.
 	 */
 	@TearDown
 	public void close() {
 		this.consistentHash.close();
-		this.roundRobin.close();
 	}
 
 	/**
@@ -67,24 +59,6 @@ public class RouterBenchmark extends HotPath {
 	@Benchmark
 	public CompletableFuture<Void> consistentHashOfText() {
 		return this.consistentHash.tell("payload", Map.of(), this.keys[this.next++ & (KEYS - 1)]);
-	}
-
-	/**
-	 * Routes by a binary key.
-	 * @return the completion
-	 */
-	@Benchmark
-	public CompletableFuture<Void> consistentHashOfBytes() {
-		return this.consistentHash.tell("payload", Map.of(), this.rawKeys[this.next++ & (KEYS - 1)]);
-	}
-
-	/**
-	 * Routes to the next member, as a baseline without hashing.
-	 * @return the completion
-	 */
-	@Benchmark
-	public CompletableFuture<Void> roundRobin() {
-		return this.roundRobin.tell("payload", Map.of(), null);
 	}
 
 }

@@ -28,8 +28,8 @@ class HotPathTests {
 			.shouldFailOnError(true)
 			.build();
 		assertThat(new Runner(options).run()).extracting((result) -> result.getParams().getBenchmark())
-			.hasSizeGreaterThan(20)
-			.anyMatch((name) -> name.endsWith("TablesBenchmark.applyStatus"))
+			.hasSize(5)
+			.anyMatch((name) -> name.endsWith("NodeBenchmark.idleSecond"))
 			.anyMatch((name) -> name.endsWith("RouterBenchmark.consistentHashOfText"));
 	}
 
