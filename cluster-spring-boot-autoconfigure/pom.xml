@@ -190,7 +190,7 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<!-- That of the version in use is not published. -->
+			<!-- The version that Spring Boot manages does not resolve everywhere. -->
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-acl</artifactId>
 			<version>7.0.6</version>
