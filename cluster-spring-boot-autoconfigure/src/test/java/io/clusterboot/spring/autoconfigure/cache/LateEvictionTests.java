@@ -7,8 +7,11 @@ import io.clusterboot.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -63,6 +66,21 @@ class LateEvictionTests {
 			change(writer);
 			await().atMost(LIMIT).until(() -> read(reader) > old);
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void evictionOfANodeThatContinuesAfterItsRemovalReachesTheOthers(CapturedOutput output) {
+		Cluster remaining = start("1h").getBean(Cluster.class);
+		AnnotationConfigApplicationContext removed = this.members.start(
+				(beans) -> beans.registerBean(ConcurrentMapCacheManager.class), "clusterboot.host=127.0.0.1",
+				"clusterboot.on-removed=stop-cluster");
+		Cluster cluster = removed.getBean(Cluster.class);
+		await().atMost(LIMIT).until(() -> remaining.state().leader() != null);
+		assertThat(remaining.down(cluster.self().address())).succeedsWithin(LIMIT);
+		await().atMost(LIMIT).until(() -> cluster.state().selfMember().isEmpty());
+		change(removed.getBean(CacheManager.class));
+		await().atMost(LIMIT).untilAsserted(() -> assertThat(output).contains("A node may write after it has left"));
 	}
 
 	private AnnotationConfigApplicationContext start(String bound) {
