@@ -78,15 +78,15 @@ final class Differences {
 			return compare(optional.orElse(null), other.orElse(null), seen);
 		}
 		if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> other) {
-			return compareUnordered(map.entrySet(), other.entrySet(), seen);
+			return withOwnFields(compareUnordered(map.entrySet(), other.entrySet(), seen), sent, copy, seen);
 		}
 		if (sent instanceof Map.Entry<?, ?> entry && copy instanceof Map.Entry<?, ?> other) {
 			Difference key = compare(entry.getKey(), other.getKey(), seen);
 			return worse(worse(null, key, ".key", true), compare(entry.getValue(), other.getValue(), seen), "", true);
 		}
 		if (sent instanceof Collection<?> elements && copy instanceof Collection<?> other) {
-			return (other instanceof Set) ? compareUnordered(elements, other, seen)
-					: compareOrdered(elements.toArray(), other.toArray(), seen);
+			return withOwnFields((other instanceof Set) ? compareUnordered(elements, other, seen)
+					: compareOrdered(elements.toArray(), other.toArray(), seen), sent, copy, seen);
 		}
 		if (sent instanceof Object[] elements && copy instanceof Object[] other) {
 			return compareOrdered(elements, other, seen);
@@ -99,6 +99,15 @@ final class Differences {
 			return isSameValue(sent, copy) ? null : Difference.of(sent, copy);
 		}
 		return (seen.put(sent, copy) != copy) ? compareFields(sent, copy, seen) : null;
+	}
+
+	/** JSON has only the elements of a subclass. Its fields may merely hold them. */
+	@SuppressWarnings("ReferenceEquality")
+	private @Nullable Difference withOwnFields(@Nullable Difference ofElements, Object sent, Object copy,
+			Map<Object, Object> seen) {
+		boolean subclass = sent.getClass() == copy.getClass() && !ClassUtil.isJDKClass(sent.getClass());
+		return (subclass && seen.put(sent, copy) != copy)
+				? worse(ofElements, compareFields(sent, copy, seen), "", false) : ofElements;
 	}
 
 	/**

@@ -225,6 +225,19 @@ class ExactJsonCodecTests {
 	}
 
 	@Test
+	void aFieldOfACollectionWarns(CapturedOutput output) {
+		record Found(Results results) {
+		}
+		Results results = new Results();
+		results.add("a");
+		assertThat(copy(new Found(results)).results()).containsExactly("a");
+		assertThat(output).doesNotContain("WARN");
+		results.total = 7;
+		assertThat(copy(new Found(results)).results()).containsExactly("a");
+		assertThat(output).contains("Found.results.total would arrive with another value");
+	}
+
+	@Test
 	void aLargeSetOfObjectsWithoutEqualsArrives() {
 		record Batch(Set<Stamped> all) {
 		}
@@ -458,6 +471,13 @@ class ExactJsonCodecTests {
 		public String getSession() {
 			return this.session;
 		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class Results extends ArrayList<String> {
+
+		public int total;
 
 	}
 
