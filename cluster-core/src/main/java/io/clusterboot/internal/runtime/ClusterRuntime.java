@@ -169,7 +169,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.contactPoints = new ContactPointLookup(settings, database, leases, this, this.loop::offer, this.gate,
 				this.split, this::now);
 		this.publisher.subscribe(this.split::onEvent);
-		this.lateWrites = new LateWrites(this, transport, this.publisher);
+		this.lateWrites = new LateWrites(this, transport, this.publisher, settings.onRemoved());
 		this.publisher.subscribe(this.lateWrites::onEvent);
 		this.problems.add(this.split::problems);
 		this.problems.add(this.gate::problems);

@@ -15,6 +15,7 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
+import io.clusterboot.settings.OnRemoved;
 
 /**
  * Lets a node that can no longer publish make the others clear their caches. It notifies
@@ -34,6 +35,8 @@ public final class LateWrites {
 
 	private final Executor events;
 
+	private final OnRemoved onRemoved;
+
 	private volatile List<Member> members = List.of();
 
 	private volatile Runnable listener = () -> {
@@ -45,10 +48,11 @@ public final class LateWrites {
 
 	private long sentAt = Validity.NEVER;
 
-	LateWrites(ClusterRuntime node, Transport transport, Executor events) {
+	LateWrites(ClusterRuntime node, Transport transport, Executor events, OnRemoved onRemoved) {
 		this.node = node;
 		this.transport = transport;
 		this.events = events;
+		this.onRemoved = onRemoved;
 	}
 
 	/** Returns those of a node. An application's own cluster has none. */
@@ -85,6 +89,13 @@ public final class LateWrites {
 		send();
 		if (this.closed) {
 			this.sent.join();
+		}
+	}
+
+	/** A node that was removed can still publish, but only a rejoin reveals that. */
+	public void reportIfRemoved() {
+		if (this.onRemoved != OnRemoved.REJOIN && !this.members.isEmpty() && this.node.state().selfMember().isEmpty()) {
+			report();
 		}
 	}
 

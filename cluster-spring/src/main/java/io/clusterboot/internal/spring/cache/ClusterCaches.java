@@ -301,11 +301,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		}
 		try {
 			topic.publish(message);
-			Cluster cluster = this.cluster;
-			// A node that was removed keeps its log, but may never join again
-			if (this.subscribed && cluster != null && cluster.state().selfMember().isEmpty()) {
-				this.lateWrites.ifPresent(LateWrites::report);
-			}
+			this.lateWrites.ifPresent(LateWrites::reportIfRemoved);
 		}
 		catch (UndeliveredException ex) {
 			if (ex.reason() == Reason.PAYLOAD_TOO_LARGE && !message.equals(Invalidation.ofAllKeys(message.cache()))) {
