@@ -38,11 +38,13 @@
 
 		<!-- Users of the starter get the versions of Spring Boot's bill of materials; none of them is raised here. The profile boot-4.2 has the next line, and .ci/boot-versions tests all supported ones. -->
 		<spring-boot.version>4.1.3</spring-boot.version>
+		<bucket4j.version>8.21.0</bucket4j.version>
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<okhttp.version>5.3.2</okhttp.version>
 		<picocli.version>4.7.7</picocli.version>
+		<resilience4j.version>2.4.0</resilience4j.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<!-- The last one with contract tests. -->
 		<shedlock-test-support.version>6.6.1</shedlock-test-support.version>
@@ -129,6 +131,16 @@
 				<groupId>org.springframework.cloud</groupId>
 				<artifactId>spring-cloud-loadbalancer</artifactId>
 				<version>${spring-cloud-commons.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>com.bucket4j</groupId>
+				<artifactId>bucket4j_jdk17-core</artifactId>
+				<version>${bucket4j.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.github.resilience4j</groupId>
+				<artifactId>resilience4j-ratelimiter</artifactId>
+				<version>${resilience4j.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>net.javacrumbs.shedlock</groupId>
