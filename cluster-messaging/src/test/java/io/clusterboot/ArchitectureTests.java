@@ -25,18 +25,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
-	private static final Map<String, List<String>> USES = Map
-		.ofEntries(Map.entry("messaging", List.of()),
-				Map.entry("internal.messaging", List.of("internal.runtime", "internal.transport", "messaging")),
-				Map.entry("internal.serving", List.of()),
-				Map.entry("routing", List.of("internal.serving", "messaging")),
-				Map.entry("internal.load", List.of("internal.runtime")),
-				Map.entry("internal.history", List.of("internal.runtime", "messaging")),
-				Map.entry("grpc", List.of("internal.serving", "internal.transport")),
-				Map.entry("topics", List.of("messaging")), Map.entry("internal.topics.protocol", List.of()),
-				Map.entry("internal.topics", List.of("internal.messaging", "internal.runtime",
-						"internal.topics.protocol", "messaging", "topics")),
-				Map.entry("internal.findings", List.of("internal.runtime", "messaging")));
+	private static final Map<String, List<String>> USES = Map.ofEntries(Map.entry("messaging", List.of()),
+			Map.entry("internal.messaging", List.of("internal.runtime", "internal.transport", "messaging")),
+			Map.entry("internal.serving", List.of()), Map.entry("routing", List.of("internal.serving", "messaging")),
+			Map.entry("internal.load", List.of("internal.runtime")),
+			Map.entry("internal.history", List.of("internal.runtime", "messaging")),
+			Map.entry("grpc", List.of("internal.serving", "internal.transport")),
+			Map.entry("topics", List.of("messaging")), Map.entry("internal.topics.protocol", List.of()),
+			Map.entry("internal.topics",
+					List.of("internal.messaging", "internal.runtime", "internal.topics.protocol", "messaging",
+							"topics")),
+			Map.entry("internal.buckets.protocol", List.of()),
+			Map.entry("internal.buckets",
+					List.of("internal.buckets.protocol", "internal.messaging", "internal.runtime", "messaging")),
+			Map.entry("internal.findings", List.of("internal.runtime", "messaging")));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -1,0 +1,389 @@
+package io.clusterboot.internal.buckets.protocol;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Action;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Answer;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Command;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.HandOver;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Status;
+import io.clusterboot.internal.buckets.protocol.BucketRules.Copy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rate limits of one process.
+ * <ol>
+ * <li>The owner of a bucket runs its commands.
+ * <li>A host that is silent is skipped until it answers a probe. A command that has found
+ * no host in time runs on the local copy. Silence never admits a request.
+ * <li>A host sends each copy to its owner until the owner has confirmed that state. The
+ * owner keeps the emptier copy.
+ * <li>While copies may be on their way, a command searches the first hosts for its bucket
+ * before the owner creates one. Otherwise each new owner would grant the limit again.
+ * <li>A host that leaves sends all copies again and confirms none, or two hosts that
+ * leave would rely on each other.
+ * </ol>
+ * Time is counted in ticks, so that a pause of this process is not taken for the silence
+ * of another one.
+ */
+public final class BucketProtocol {
+
+	/** The time between two calls of {@link #onTick}. */
+	public static final int TICK_MS = 50;
+
+	/** The first tick can follow at once, so a host has 250 to 300 ms to answer. */
+	private static final int SILENCE_TICKS = 6;
+
+	/** The first request to a bucket needs two commands, and must end within 1 s. */
+	private static final int COMMAND_TICKS = 400 / TICK_MS;
+
+	private static final int PROBE_TICKS = 200 / TICK_MS;
+
+	private static final int EXPIRY_TICKS = 1000 / TICK_MS;
+
+	private static final int LEAVE_TICKS = 5000 / TICK_MS;
+
+	private static final int SEARCH_TICKS = 10_000 / TICK_MS;
+
+	/** The last owner is among them, unless four hosts that outrank it join at once. */
+	private static final int SEARCHED_HOSTS = 4;
+
+	private static final byte[] NOTHING = {};
+
+	private final String flag;
+
+	private final BucketRules rules;
+
+	private final Output output;
+
+	private final Copies copies;
+
+	private final Set<NodeId> silent = new LinkedHashSet<>();
+
+	private final Map<Long, Request> requests = new LinkedHashMap<>();
+
+	private @Nullable ClusterState state;
+
+	private Hosts hosts = new Hosts(List.of());
+
+	private Phase phase = Phase.SERVING;
+
+	/** The incarnation that has announced the flag of the present phase. */
+	private @Nullable NodeId announcedAs;
+
+	private long tick;
+
+	private long searchUntil;
+
+	private long leaveUntil;
+
+	private long lastId;
+
+	private int openHandOvers;
+
+	public BucketProtocol(String application, long maxBytes, BucketRules rules, Output output) {
+		this.flag = Hosts.flagOf(application);
+		this.copies = new Copies(maxBytes);
+		this.rules = rules;
+		this.output = output;
+	}
+
+	/** Returns the metadata by which other members know this host. */
+	public Map<String, String> flag() {
+		return Map.of(Hosts.FLAG, ((this.phase == Phase.SERVING) ? "" : Hosts.LEAVING) + this.flag);
+	}
+
+	public void onState(ClusterState next) {
+		this.state = next;
+		this.silent.removeIf((id) -> next.member(id).isEmpty());
+		updateHosts();
+		MemberStatus own = next.selfMember().map(Member::status).orElse(null);
+		if (own == MemberStatus.LEAVING || own == MemberStatus.EXITING) {
+			leave();
+		}
+	}
+
+	private void updateHosts() {
+		ClusterState state = this.state;
+		if (state == null) {
+			return;
+		}
+		if (state.selfMember().isPresent() && !state.self().equals(this.announcedAs)) {
+			this.announcedAs = state.self();
+			this.output.announce(flag());
+		}
+		Hosts before = this.hosts;
+		this.hosts = Hosts.of(state, this.flag, this.silent, this.phase != Phase.SERVING);
+		if (!this.hosts.equals(before)) {
+			this.searchUntil = this.tick + SEARCH_TICKS;
+			this.copies.markAllUnsent();
+			// a first connection can take longer than a command waits
+			this.hosts.all()
+				.stream()
+				.filter((host) -> host.available() && !before.isAvailable(host.id()) && !isSelf(host.id()))
+				.forEach((host) -> probe(host.id()));
+			abandonRequests();
+		}
+	}
+
+	private boolean isSelf(NodeId id) {
+		return this.state != null && this.state.self().equals(id);
+	}
+
+	private @Nullable NodeId otherOwnerOf(String key) {
+		NodeId owner = this.hosts.ownerOf(key);
+		return (owner != null && !isSelf(owner)) ? owner : null;
+	}
+
+	/** Runs a command, and passes on its answer within 400 ms. */
+	public void run(String key, byte[] command, Consumer<Answer> onEnd) {
+		List<NodeId> search = (this.tick < this.searchUntil) ? this.hosts.rank(key, SEARCHED_HOSTS) : List.of();
+		advance(new Call(Action.RUN, key, command, search.iterator(), this.tick + COMMAND_TICKS, onEnd));
+	}
+
+	/** Removes a bucket, also from the hosts in which a search would find it. */
+	public void remove(String key, Consumer<Answer> onEnd) {
+		this.copies.remove(key);
+		advance(new Call(Action.REMOVE, key, NOTHING, this.hosts.rank(key, SEARCHED_HOSTS).iterator(),
+				this.tick + COMMAND_TICKS, onEnd));
+	}
+
+	private void advance(Call call) {
+		boolean late = this.tick >= call.endsAt();
+		boolean searching = !late && call.search().hasNext();
+		NodeId host = searching ? call.search().next() : late ? null : this.hosts.ownerOf(call.key());
+		Action action = (searching && call.action() == Action.RUN) ? Action.RUN_IF_PRESENT : call.action();
+		boolean local = host == null || isSelf(host);
+		Consumer<@Nullable Answer> onAnswer = (answer) -> {
+			if (answer == null || (searching && answer.status() == Status.DECLINED)) {
+				advance(call);
+				return;
+			}
+			this.output.onServed(
+					(answer.status() == Status.FULL) ? Served.REFUSED : (late || this.hosts.hasSubstitute(call.key()))
+							? Served.SUBSTITUTE : local ? Served.LOCAL : Served.REMOTE);
+			call.onEnd().accept(answer);
+		};
+		if (host == null || local) {
+			onAnswer.accept(serve(new Command(0, action, call.key(), call.command())));
+		}
+		else {
+			ask(host, (id) -> new Command(id, action, call.key(), call.command()), call.endsAt(), onAnswer);
+		}
+	}
+
+	private void ask(NodeId host, LongFunction<BucketFrame> frame, long endsAt, Consumer<@Nullable Answer> onAnswer) {
+		if (!this.hosts.isAvailable(host)) {
+			onAnswer.accept(null);
+			return;
+		}
+		this.requests.put(++this.lastId, new Request(host, this.tick + SILENCE_TICKS, endsAt, onAnswer));
+		this.output.send(host, frame.apply(this.lastId));
+	}
+
+	private void probe(NodeId host) {
+		this.output.send(host, new HandOver(0, Map.of()));
+	}
+
+	public void onFrame(NodeId from, BucketFrame frame) {
+		if (frame instanceof Command command) {
+			this.output.send(from, serve(command));
+		}
+		else if (frame instanceof HandOver handOver) {
+			this.output.send(from, receive(handOver));
+		}
+		else if (frame instanceof Answer answer) {
+			if (this.silent.remove(from)) {
+				updateHosts();
+			}
+			Request request = this.requests.remove(answer.id());
+			if (request != null) {
+				request.onAnswer().accept(answer);
+			}
+		}
+	}
+
+	private Answer serve(Command command) {
+		Copy bucket = this.copies.get(command.key());
+		if (command.action() == Action.REMOVE) {
+			this.copies.remove(command.key());
+		}
+		if (command.action() == Action.REMOVE || (command.action() == Action.RUN_IF_PRESENT && bucket == null)) {
+			return new Answer(command.id(), Status.DECLINED, NOTHING);
+		}
+		try {
+			List<Copy> written = new ArrayList<>(1);
+			byte[] result = this.rules.run(command.command(), bucket, written::add);
+			boolean stored = written.isEmpty() || store(command.key(), written.get(0), bucket != null);
+			return stored ? new Answer(command.id(), Status.DONE, result)
+					: new Answer(command.id(), Status.FULL, NOTHING);
+		}
+		catch (RuntimeException ex) {
+			return new Answer(command.id(), Status.FAILED, ex.toString().getBytes(StandardCharsets.UTF_8));
+		}
+	}
+
+	private Answer receive(HandOver handOver) {
+		if (this.phase != Phase.SERVING) {
+			return new Answer(handOver.id(), Status.DECLINED, NOTHING);
+		}
+		handOver.copies().forEach((key, copy) -> {
+			Copy own = this.copies.get(key);
+			if (own == null || this.rules.isEmptier(copy, own)) {
+				store(key, copy, true);
+			}
+		});
+		return new Answer(handOver.id(), Status.DONE, NOTHING);
+	}
+
+	private boolean store(String key, Copy copy, boolean exists) {
+		if (!this.copies.put(key, copy, exists)) {
+			this.output.onFull();
+			return false;
+		}
+		if (otherOwnerOf(key) != null) {
+			this.copies.markUnsent(key);
+		}
+		return true;
+	}
+
+	public void onTick() {
+		this.tick++;
+		for (Request request : List.copyOf(this.requests.values())) {
+			if (this.tick >= request.silentAt() && this.silent.add(request.host())) {
+				this.output.onSilent(request.host());
+				updateHosts();
+			}
+		}
+		abandonRequests();
+		if (this.tick % PROBE_TICKS == 0) {
+			this.silent.forEach(this::probe);
+		}
+		if (this.tick % EXPIRY_TICKS == 0) {
+			this.copies.removeFull(this.rules.now());
+		}
+		handOver();
+	}
+
+	private void abandonRequests() {
+		List<Request> abandoned = new ArrayList<>();
+		this.requests.values()
+			.removeIf((request) -> (this.tick >= request.endsAt() || !this.hosts.isAvailable(request.host()))
+					&& abandoned.add(request));
+		abandoned.forEach((request) -> request.onAnswer().accept(null));
+	}
+
+	private void handOver() {
+		if (this.openHandOvers == 0 && this.copies.hasUnsent()) {
+			Map<NodeId, Map<String, Copy>> batches = this.copies.takeUnsent(this::otherOwnerOf);
+			this.openHandOvers = batches.size();
+			batches.forEach((owner, batch) -> ask(owner, (id) -> new HandOver(id, batch), Long.MAX_VALUE,
+					(answer) -> onHandedOver(owner, batch, answer != null && answer.status() == Status.DONE)));
+		}
+		if (this.phase == Phase.LEAVING) {
+			List<Hosts.Host> heirs = this.hosts.all().stream().filter(Hosts.Host::owns).toList();
+			boolean done = heirs.isEmpty() || this.copies.count() == 0 || (this.openHandOvers == 0
+					&& !this.copies.hasUnsent() && heirs.stream().anyMatch(Hosts.Host::available));
+			if (done || this.tick >= this.leaveUntil) {
+				this.phase = Phase.LEFT;
+				this.output.onLeft(done);
+			}
+		}
+	}
+
+	private void onHandedOver(NodeId owner, Map<String, Copy> batch, boolean confirmed) {
+		this.openHandOvers--;
+		if (!confirmed) {
+			batch.keySet().forEach(this.copies::markUnsent);
+			return;
+		}
+		// the confirmation may be from before this host began to leave
+		if (this.phase == Phase.SERVING) {
+			batch.forEach((key, copy) -> this.copies.confirm(key, copy, owner));
+		}
+		handOver();
+	}
+
+	/** Hands all buckets over. Commands are still served, and their changes follow. */
+	public void leave() {
+		if (this.phase == Phase.SERVING) {
+			this.phase = Phase.LEAVING;
+			this.leaveUntil = this.tick + LEAVE_TICKS;
+			this.announcedAs = null;
+			this.copies.forgetConfirmations();
+			this.copies.markAllUnsent();
+			updateHosts();
+			handOver();
+		}
+	}
+
+	/** Forgets all buckets of this process. */
+	public void clear() {
+		this.copies.clear();
+	}
+
+	public int buckets() {
+		return this.copies.count();
+	}
+
+	public long bytes() {
+		return this.copies.bytes();
+	}
+
+	private enum Phase {
+
+		SERVING, LEAVING, LEFT
+
+	}
+
+	/** A command of this process, with the hosts that it has yet to search. */
+	@SuppressWarnings("ArrayRecordComponent")
+	private record Call(Action action, String key, byte[] command, Iterator<NodeId> search, long endsAt,
+			Consumer<Answer> onEnd) {
+	}
+
+	/** A frame that awaits its answer, which is null if the request is abandoned. */
+	private record Request(NodeId host, long silentAt, long endsAt, Consumer<@Nullable Answer> onAnswer) {
+	}
+
+	/** Who has served a command of this process. */
+	public enum Served {
+
+		LOCAL, REMOTE, SUBSTITUTE, REFUSED
+
+	}
+
+	/** What the protocol asks of its node. No method may call the protocol. */
+	public interface Output {
+
+		void send(NodeId to, BucketFrame frame);
+
+		/** Adds entries to the metadata of this member. */
+		void announce(Map<String, String> metadata);
+
+		void onServed(Served by);
+
+		void onSilent(NodeId host);
+
+		/** A bucket has found no room in this process. */
+		void onFull();
+
+		/** The process may leave. */
+		void onLeft(boolean handedOver);
+
+	}
+
+}

@@ -1,0 +1,143 @@
+package io.clusterboot.internal.buckets.protocol;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.buckets.protocol.BucketRules.Copy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The buckets in the memory of one node, and which of them their owners may lack. A copy
+ * stays after it was handed over, or a node that cannot reach the owner would begin with
+ * a full bucket again and again. No copy is evicted to make room, or a flood of keys
+ * would reset a limit.
+ */
+final class Copies {
+
+	/** The heap of an entry beyond its key and its state. */
+	private static final int OVERHEAD_BYTES = 200;
+
+	private static final long KEEP_FULL_MS = 10_000;
+
+	/** Keeps the hand-over of many buckets from delaying commands. */
+	private static final int BATCH_KEYS = 10_000;
+
+	private static final int BATCH_BYTES = 128 * 1024;
+
+	private final Map<String, Copy> copies = new HashMap<>();
+
+	/** The owner that has confirmed the present state of a copy. */
+	private final Map<String, NodeId> confirmedBy = new HashMap<>();
+
+	private final Set<String> unsent = new LinkedHashSet<>();
+
+	private final long maxBytes;
+
+	private long bytes;
+
+	Copies(long maxBytes) {
+		this.maxBytes = maxBytes;
+	}
+
+	@Nullable Copy get(String key) {
+		return this.copies.get(key);
+	}
+
+	/**
+	 * Stores a copy if there is room. Buckets that exist, here or on the host that hands
+	 * them over, have twice as much.
+	 */
+	boolean put(String key, Copy copy, boolean exists) {
+		long growth = sizeOf(key, copy) - sizeOf(key, get(key));
+		if (growth > 0 && this.bytes + growth > (exists ? 2 : 1) * this.maxBytes) {
+			return false;
+		}
+		this.bytes += growth;
+		this.copies.put(key, copy);
+		this.confirmedBy.remove(key);
+		return true;
+	}
+
+	private static int sizeOf(String key, @Nullable Copy copy) {
+		return (copy != null) ? OVERHEAD_BYTES + 2 * key.length() + copy.state().length : 0;
+	}
+
+	void remove(String key) {
+		this.bytes -= sizeOf(key, this.copies.remove(key));
+		this.confirmedBy.remove(key);
+		this.unsent.remove(key);
+	}
+
+	void removeFull(long now) {
+		this.copies.entrySet()
+			.stream()
+			.filter((entry) -> entry.getValue().fullAt() <= now - KEEP_FULL_MS)
+			.map(Map.Entry::getKey)
+			.toList()
+			.forEach(this::remove);
+	}
+
+	void clear() {
+		List.copyOf(this.copies.keySet()).forEach(this::remove);
+	}
+
+	void markUnsent(String key) {
+		this.unsent.add(key);
+	}
+
+	void markAllUnsent() {
+		this.unsent.addAll(this.copies.keySet());
+	}
+
+	void forgetConfirmations() {
+		this.confirmedBy.clear();
+	}
+
+	/** Records a confirmation, unless the copy has changed since it was sent. */
+	@SuppressWarnings("ReferenceEquality")
+	void confirm(String key, Copy sent, NodeId owner) {
+		if (get(key) == sent) {
+			this.confirmedBy.put(key, owner);
+		}
+	}
+
+	/**
+	 * Takes the next copies that their owners have not confirmed.
+	 * @param ownerOf returns null if no other host owns the key
+	 */
+	Map<NodeId, Map<String, Copy>> takeUnsent(Function<String, @Nullable NodeId> ownerOf) {
+		Map<NodeId, Map<String, Copy>> batches = new LinkedHashMap<>();
+		Iterator<String> keys = this.unsent.iterator();
+		for (int count = 0, size = 0; keys.hasNext() && count < BATCH_KEYS && size < BATCH_BYTES; count++) {
+			String key = keys.next();
+			keys.remove();
+			Copy copy = get(key);
+			NodeId owner = ownerOf.apply(key);
+			if (copy != null && owner != null && !owner.equals(this.confirmedBy.get(key))) {
+				batches.computeIfAbsent(owner, (id) -> new LinkedHashMap<>()).put(key, copy);
+				size += sizeOf(key, copy);
+			}
+		}
+		return batches;
+	}
+
+	boolean hasUnsent() {
+		return !this.unsent.isEmpty();
+	}
+
+	int count() {
+		return this.copies.size();
+	}
+
+	long bytes() {
+		return this.bytes;
+	}
+
+}
