@@ -20,6 +20,9 @@ public final class InternalHandlers {
 	/** The handler of calls to entities. */
 	public static final String ENTITIES = "clusterboot.entities";
 
+	/** The handler of rate limits. */
+	public static final String BUCKETS = "clusterboot.buckets";
+
 	/** With a type appended, asks {@link #ENTITIES} within that type's own share. */
 	public static final String ENTITIES_OF = ENTITIES + "/";
 

@@ -1,0 +1,233 @@
+package io.clusterboot.internal.buckets;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.buckets.protocol.BucketFrame;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Answer;
+import io.clusterboot.internal.buckets.protocol.BucketProtocol;
+import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.buckets.protocol.BucketRules;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.InternalHandlers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * The buckets of an application. Each thread calls the {@link BucketProtocol} itself,
+ * under one lock, under which nothing blocks. Without a cluster, all buckets are local.
+ * Keys often name users, so they appear in no log line and no exception.
+ */
+public final class Buckets implements AutoCloseable {
+
+	/** The size of a message that holds each frame. */
+	public static final int MIN_PAYLOAD_BYTES = 256 * 1024;
+
+	private static final int MAX_KEY_LENGTH = 255;
+
+	private static final int MAX_COMMAND_BYTES = 32 * 1024;
+
+	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+
+	private final VitalTimer timer = new VitalTimer("cluster-buckets");
+
+	private final AtomicLongArray served = new AtomicLongArray(Served.values().length);
+
+	private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+	private final BucketProtocol protocol;
+
+	private volatile @Nullable Membership membership;
+
+	public Buckets(String application, long maxBytes, BucketRules rules) {
+		this.protocol = new BucketProtocol(application, maxBytes, rules, new Output());
+		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> input(BucketProtocol::onTick),
+				BucketProtocol.TICK_MS, BucketProtocol.TICK_MS, TimeUnit.MILLISECONDS);
+	}
+
+	/** Shares the buckets with the members that have the same application. */
+	public void share(Cluster cluster, Messenger messenger) {
+		if (cluster instanceof ClusterRuntime node) {
+			node.putInitialMetadata(this.protocol.flag());
+		}
+		this.membership = new Membership(cluster, messenger);
+		this.timer.reportTo(Watchdog.of(cluster));
+		messenger
+			.handle(HandlerRegistration.of(InternalHandlers.BUCKETS, this::onFrame, byte[].class).runningOnEventLoop());
+		cluster.subscribe((event) -> input((protocol) -> {
+			if (!this.timer.isShutdown()) {
+				protocol.onState(event.state());
+			}
+		}));
+	}
+
+	private synchronized void input(Consumer<BucketProtocol> input) {
+		input.accept(this.protocol);
+	}
+
+	private @Nullable Object onFrame(IncomingMessage message) throws IOException {
+		BucketFrame frame = BucketFrameCodec.decode((byte[]) message.payload());
+		input((protocol) -> protocol.onFrame(message.sender(), frame));
+		return null;
+	}
+
+	/**
+	 * Runs a command on a bucket.
+	 * @return its result, on a thread that must not run code of the application
+	 */
+	public CompletableFuture<byte[]> run(String key, byte[] command) {
+		if (command.length > MAX_COMMAND_BYTES) {
+			throw new IllegalArgumentException("A command of a rate limit may have up to " + MAX_COMMAND_BYTES
+					+ " bytes, but has " + command.length + ". Use fewer limits for one bucket");
+		}
+		CompletableFuture<byte[]> result = resultFor(key);
+		input((protocol) -> protocol.run(key, command, (answer) -> complete(result, answer)));
+		return result;
+	}
+
+	public CompletableFuture<byte[]> remove(String key) {
+		CompletableFuture<byte[]> result = resultFor(key);
+		input((protocol) -> protocol.remove(key, (answer) -> complete(result, answer)));
+		return result;
+	}
+
+	private static CompletableFuture<byte[]> resultFor(String key) {
+		if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
+			throw new IllegalArgumentException("The key of a rate limit must have 1 to " + MAX_KEY_LENGTH
+					+ " characters, but has " + key.length() + ". Use a hash of a longer key");
+		}
+		return new CompletableFuture<>();
+	}
+
+	private static boolean complete(CompletableFuture<byte[]> result, Answer answer) {
+		return switch (answer.status()) {
+			case DONE, DECLINED -> result.complete(answer.result());
+			case FULL -> result.completeExceptionally(new UndeliveredException(Reason.QUEUE_FULL,
+					"the owner of a rate limit has no room for a new key (clusterboot.bucket4j.max-size)", false));
+			case FAILED -> result.completeExceptionally(new IllegalStateException(
+					"A command of a rate limit failed: " + new String(answer.result(), StandardCharsets.UTF_8)));
+		};
+	}
+
+	/** Hands the buckets over; completes when this node can leave. */
+	public CompletableFuture<Void> leave() {
+		input(BucketProtocol::leave);
+		return this.left;
+	}
+
+	/** Forgets the buckets of this node, between two tests. */
+	public void clear() {
+		input(BucketProtocol::clear);
+	}
+
+	public long commands(Served by) {
+		return this.served.get(by.ordinal());
+	}
+
+	public synchronized int count() {
+		return this.protocol.buckets();
+	}
+
+	public synchronized long bytes() {
+		return this.protocol.bytes();
+	}
+
+	/** Without ticks, no command may wait for another host. */
+	@Override
+	public synchronized void close() {
+		this.timer.shutdownNow();
+		Membership membership = this.membership;
+		if (membership != null) {
+			ClusterState last = membership.cluster().state();
+			this.protocol.onState(ClusterState.outside(last.name(), last.self(), last.view(), last.blockedBy()));
+		}
+		this.left.complete(null);
+	}
+
+	private record Membership(Cluster cluster, Messenger messenger) {
+	}
+
+	private final class Output implements BucketProtocol.Output {
+
+		private Membership membership() {
+			return Objects.requireNonNull(Buckets.this.membership);
+		}
+
+		/** A frame that is lost counts as silence, and is no dead letter. */
+		@Override
+		public void send(NodeId to, BucketFrame frame) {
+			try {
+				membership().messenger()
+					.tell(to, InternalHandlers.BUCKETS, BucketFrameCodec.encode(frame), Map.of(), false,
+							(failure) -> true);
+			}
+			catch (UndeliveredException ex) {
+				Loggers.MESSAGING.trace("A frame of the rate limits was not sent to {}", to, ex);
+			}
+		}
+
+		@Override
+		public void announce(Map<String, String> metadata) {
+			Buckets.this.timer.execute(() -> {
+				Future<?> unused = membership().cluster().putMetadata(metadata).exceptionally((failure) -> {
+					Loggers.MESSAGING.debug("The flag of the rate limits was not announced", failure);
+					return null;
+				});
+			});
+		}
+
+		@Override
+		public void onServed(Served by) {
+			Buckets.this.served.incrementAndGet(by.ordinal());
+		}
+
+		@Override
+		public void onSilent(NodeId host) {
+			log(Level.INFO, "silent", "A member does not answer for its rate limits: " + host.address()
+					+ ". Until it does, other members serve its keys, and may admit each limit once more");
+		}
+
+		@Override
+		public void onFull() {
+			log(Level.WARN, "full",
+					"The memory for rate limits is full: " + Buckets.this.protocol.buckets()
+							+ " buckets. Requests with new keys fail until buckets have refilled. "
+							+ "Raise clusterboot.bucket4j.max-size, or use fewer keys");
+		}
+
+		@Override
+		public void onLeft(boolean handedOver) {
+			if (!handedOver) {
+				log(Level.WARN, "left", "Could not hand over all rate limits within 5 s. "
+						+ "The others are full again. Check the connections to the other members");
+			}
+			// the next stage of the shutdown must not run under the lock
+			Buckets.this.timer.execute(() -> Buckets.this.left.complete(null));
+		}
+
+		private void log(Level level, String topic, String message) {
+			Buckets.this.log.log(level, topic, message);
+		}
+
+	}
+
+}
