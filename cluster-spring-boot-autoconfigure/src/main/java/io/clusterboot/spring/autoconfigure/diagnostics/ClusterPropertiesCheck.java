@@ -15,6 +15,7 @@ import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
 import io.clusterboot.spring.autoconfigure.VoteExpiry;
+import io.clusterboot.spring.autoconfigure.bucket4j.ClusterBucket4jProperties;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
@@ -154,8 +155,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 	private record OtherProperties(boolean standby, ClusterMessagingProperties messaging, Switch discovery,
 			Switch integration, Switch dashboard, Switch hibernate, ContactPointProperties contactPoints,
 			KubernetesProperties kubernetes, ClusterJdbcProperties jdbc, List<String> preferredNetworks,
-			ClusterCacheProperties cache, ClusterWebSocketProperties websocket, ClusterEntityProperties entities,
-			ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness, Locks locks) {
+			ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j, ClusterWebSocketProperties websocket,
+			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness,
+			Locks locks) {
 
 		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
 		}

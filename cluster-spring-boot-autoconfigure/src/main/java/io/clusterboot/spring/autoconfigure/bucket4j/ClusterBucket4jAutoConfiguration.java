@@ -1,0 +1,157 @@
+package io.clusterboot.spring.autoconfigure.bucket4j;
+
+import java.util.List;
+import java.util.Locale;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.messaging.CallbackExecutor;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
+import io.clusterboot.internal.spring.bucket4j.ClusterProxyManager;
+import io.clusterboot.internal.spring.messaging.MessageThreads;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
+import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.BaseUnits;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for rate limits that hold for the
+ * whole cluster. Without a cluster, they hold for this process. It precedes Spring Cloud
+ * Gateway, which has a limiter only if it finds an {@link AsyncProxyManager}.
+ */
+@AutoConfiguration(after = ClusterEntitiesAutoConfiguration.class,
+		beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
+public final class ClusterBucket4jAutoConfiguration {
+
+	private static final String ENABLED = "clusterboot.bucket4j.enabled";
+
+	/** The conditions below would ignore the property without a word. */
+	@Bean
+	static BeanFactoryPostProcessor clusterBucket4jCheck(Environment environment) {
+		return (beans) -> {
+			boolean enabled = Binder.get(environment).bind(ENABLED, Boolean.class).orElseGet(() -> false);
+			if (enabled && !ClassUtils.isPresent("io.github.bucket4j.Bucket", beans.getBeanClassLoader())) {
+				throw new InvalidSettingException(ENABLED, "needs the dependency com.bucket4j:bucket4j_jdk17-core");
+			}
+			if (enabled != (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, Buckets.class, true,
+					false).length > 0)) {
+				throw new InvalidSettingException(ENABLED, "must be true or false, and have the same value as during "
+						+ "ahead-of-time processing, if the application uses that");
+			}
+			if (enabled) {
+				Bucket4jConfiguration.requireNoOtherStore(beans);
+			}
+		};
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ProxyManager.class)
+	@ConditionalOnBooleanProperty(ENABLED)
+	@ConditionalOnMissingBean(Buckets.class)
+	@EnableConfigurationProperties(ClusterBucket4jProperties.class)
+	static class Bucket4jConfiguration {
+
+		static void requireNoOtherStore(ListableBeanFactory beans) {
+			for (Class<?> type : List.of(ProxyManager.class, AsyncProxyManager.class)) {
+				for (String name : beans.getBeanNamesForType(type, true, false)) {
+					if (!List.of("clusterProxyManager", "clusterAsyncProxyManager").contains(name)) {
+						throw new InvalidSettingException(ENABLED, "competes with the " + type.getSimpleName() + " '"
+								+ name + "'. Remove that bean, or this property");
+					}
+				}
+			}
+		}
+
+		/** A member serves the keys of others, even if it uses none itself. */
+		@Bean
+		@Lazy(false)
+		Buckets clusterBuckets(ClusterBucket4jProperties properties, Environment environment,
+				ObjectProvider<ClusterRuntime> cluster, ObjectProvider<Messenger> messenger,
+				ObjectProvider<ClusterMessagingProperties> messaging, ObjectProvider<ShutdownSequence> shutdown,
+				MessageThreads closedLater) {
+			long maxBytes = properties.maxSize().toBytes();
+			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofGigabytes(16).toBytes()) {
+				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 16GB");
+			}
+			ClusterRuntime node = cluster.getIfAvailable();
+			ClusterMessagingProperties limits = messaging.getIfAvailable();
+			if (node != null && (limits == null || limits.maxPayloadSize().toBytes() < Buckets.MIN_PAYLOAD_BYTES)) {
+				throw new InvalidSettingException(ENABLED, "needs clusterboot.messaging.enabled, and a "
+						+ "clusterboot.messaging.max-payload-size of at least 256KB");
+			}
+			Buckets buckets = new Buckets(environment.getProperty("spring.application.name", ""), maxBytes,
+					new Bucket4jRules(System::currentTimeMillis));
+			if (node != null) {
+				buckets.share(node, messenger.getObject());
+				shutdown.getObject().add(ShutdownStage.ENTITIES, buckets::leave);
+			}
+			return buckets;
+		}
+
+		@Bean
+		@Lazy(false)
+		ProxyManager<String> clusterProxyManager(Buckets buckets, MessageThreads threads) {
+			return new ClusterProxyManager(buckets, new CallbackExecutor(threads.executor()));
+		}
+
+		@Bean
+		AsyncProxyManager<String> clusterAsyncProxyManager(ProxyManager<String> clusterProxyManager) {
+			return clusterProxyManager.asAsync();
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(MeterBinder.class)
+		static class MetricsConfiguration {
+
+			@Bean
+			@ConditionalOnMissingBean(name = "clusterBucketMetrics")
+			MeterBinder clusterBucketMetrics(Buckets buckets) {
+				return (registry) -> {
+					for (Served by : Served.values()) {
+						FunctionCounter.builder("clusterboot.bucket4j.commands", buckets, (all) -> all.commands(by))
+							.description("Commands of this node, by what has served them")
+							.tag("served", by.name().toLowerCase(Locale.ROOT))
+							.register(registry);
+					}
+					Gauge.builder("clusterboot.bucket4j.buckets", buckets, Buckets::count)
+						.description("Buckets in the memory of this node")
+						.register(registry);
+					Gauge.builder("clusterboot.bucket4j.size", buckets, Buckets::bytes)
+						.description("Memory of the buckets of this node")
+						.baseUnit(BaseUnits.BYTES)
+						.register(registry);
+				};
+			}
+
+		}
+
+	}
+
+}

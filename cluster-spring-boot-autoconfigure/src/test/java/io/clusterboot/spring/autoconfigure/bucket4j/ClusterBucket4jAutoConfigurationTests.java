@@ -1,0 +1,140 @@
+package io.clusterboot.spring.autoconfigure.bucket4j;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.spring.bucket4j.ClusterProxyManager;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.BucketConfiguration;
+import io.github.bucket4j.ConfigurationBuilder;
+import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedExceptionUtils;
+
+import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.bucket;
+import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.limit;
+import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.limits;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+class ClusterBucket4jAutoConfigurationTests {
+
+	private final ApplicationContextRunner plain = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(LimitedMembers.CONFIGURATIONS))
+		.withPropertyValues("clusterboot.enabled=false", "clusterboot.port=0");
+
+	private final ApplicationContextRunner enabled = this.plain.withPropertyValues("clusterboot.bucket4j.enabled=true");
+
+	@Test
+	void hasNoBeansAndNeedsNoLibraryByDefault() {
+		this.plain
+			.run((context) -> assertThat(context).doesNotHaveBean(ProxyManager.class).doesNotHaveBean(Buckets.class));
+		this.plain.withClassLoader(new FilteredClassLoader("io.github.bucket4j"))
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	@SuppressWarnings("unchecked")
+	void limitsThisProcessWithoutACluster() {
+		this.enabled.run((context) -> {
+			assertThat(bucket(context, "ann", 3).tryConsume(2)).isTrue();
+			AsyncProxyManager<String> async = context.getBean(AsyncProxyManager.class);
+			assertThat(async.getProxy("ann", () -> CompletableFuture.completedFuture(limit(3))).tryConsume(2))
+				.isCompletedWithValue(false);
+			assertThat(async.removeProxy("ann")).isCompleted();
+			assertThat(limits(context).getProxyConfiguration("ann")).isEmpty();
+		});
+	}
+
+	@Test
+	void failsIfThePropertyCannotTakeEffect() {
+		assertFails(this.enabled.withClassLoader(new FilteredClassLoader("io.github.bucket4j")), "bucket4j_jdk17-core");
+		assertFails(this.plain.withPropertyValues("clusterboot.bucket4j.enabled=yes"), "must be true or false");
+		assertFails(this.enabled.withBean("redis", ProxyManager.class, () -> new ClusterProxyManager(null, null)),
+				"competes with the ProxyManager 'redis'");
+		assertFails(this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=32"), "between 64KB and 16GB");
+		ApplicationContextRunner member = this.enabled.withPropertyValues("clusterboot.enabled=true");
+		assertFails(member.withPropertyValues("clusterboot.messaging.enabled=false"), "clusterboot.messaging.enabled");
+		assertFails(member.withPropertyValues("clusterboot.messaging.max-payload-size=8KB"), "at least 256KB");
+	}
+
+	private static void assertFails(ApplicationContextRunner runner, String reason) {
+		runner.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
+			.isInstanceOf(InvalidSettingException.class)
+			.hasMessageContaining(reason));
+	}
+
+	@Test
+	void aChildContextUsesTheBucketsOfItsParent() {
+		this.enabled.run((parent) -> this.enabled.withParent(parent)
+			.run((child) -> assertThat(limits(child)).isSameAs(limits(parent))));
+	}
+
+	@Test
+	void refusesKeysAndCommandsBeyondTheLimits() {
+		this.enabled.run((context) -> {
+			assertThat(bucket(context, "k".repeat(255), 1).tryConsume(1)).isTrue();
+			assertThatIllegalArgumentException().isThrownBy(() -> bucket(context, "", 1).tryConsume(1));
+			assertThatIllegalArgumentException().isThrownBy(() -> bucket(context, "secret".repeat(50), 1).tryConsume(1))
+				.withMessageContaining("has 300")
+				.withMessageNotContaining("secret");
+			ConfigurationBuilder huge = BucketConfiguration.builder();
+			for (int i = 0; i < 1000; i++) {
+				huge.addLimit(limit(i + 1).getBandwidths()[0]);
+			}
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> limits(context).getProxy("huge", huge::build).tryConsume(1))
+				.withMessageContaining("up to 32768 bytes");
+		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aFloodOfKeysFailsNewKeysAndResetsNoLimit(CapturedOutput output) {
+		this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=64KB").run((context) -> {
+			Bucket old = bucket(context, "old", 2);
+			assertThat(old.tryConsume(1)).isTrue();
+			assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> {
+				for (int i = 0; i < 2000; i++) {
+					bucket(context, "secret" + i, 2).tryConsume(1);
+				}
+			}).matches((ex) -> ex.reason() == Reason.QUEUE_FULL).withMessageContaining("clusterboot.bucket4j.max-size");
+			assertThat(old.tryConsumeAsMuchAsPossible()).isEqualTo(1);
+			assertThat(output).containsOnlyOnce("The memory for rate limits is full").doesNotContain("secret1");
+
+			SimpleMeterRegistry meters = new SimpleMeterRegistry();
+			context.getBean("clusterBucketMetrics", MeterBinder.class).bindTo(meters);
+			assertThat(meters.get("clusterboot.bucket4j.commands").tag("served", "refused").functionCounter().count())
+				.isEqualTo(1);
+			assertThat(meters.get("clusterboot.bucket4j.size").gauge().value()).isBetween(65_000.0, 65_536.0);
+			assertThat(meters.get("clusterboot.bucket4j.buckets").gauge().value()).isBetween(150.0, 300.0);
+		});
+	}
+
+	@Test
+	void blocksUntilTheBucketHasRefilled() {
+		this.enabled.run((context) -> {
+			Bucket bucket = limits(context).getProxy("ann",
+					() -> BucketConfiguration.builder()
+						.addLimit((limit) -> limit.capacity(1).refillGreedy(1, Duration.ofMillis(50)).initialTokens(0))
+						.build());
+			assertThat(bucket.asBlocking().tryConsume(1, Duration.ofSeconds(10))).isTrue();
+		});
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.clusterboot.internal.spring.bucket4j;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+import io.clusterboot.internal.buckets.Buckets;
+import io.github.bucket4j.BucketConfiguration;
+import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
+import io.github.bucket4j.distributed.proxy.ClientSideConfig;
+import io.github.bucket4j.distributed.remote.CommandResult;
+import io.github.bucket4j.distributed.remote.Request;
+import io.github.bucket4j.distributed.remote.commands.CreateInitialStateAndExecuteCommand;
+import io.github.bucket4j.distributed.remote.commands.TryConsumeCommand;
+import io.github.bucket4j.distributed.serialization.Scope;
+
+/**
+ * Sends the commands of Bucket4j to the owners of their {@link Buckets}.
+ */
+public final class ClusterProxyManager extends AbstractProxyManager<String> {
+
+	private final Buckets buckets;
+
+	private final Executor callbacks;
+
+	/** Creates a manager whose futures complete on an executor, if they have to wait. */
+	public ClusterProxyManager(Buckets buckets, Executor callbacks) {
+		super(ClientSideConfig.getDefault());
+		this.buckets = buckets;
+		this.callbacks = callbacks;
+		loadClasses();
+	}
+
+	/** An owner that loads them for its first command can seem silent. */
+	private void loadClasses() {
+		BucketConfiguration limit = BucketConfiguration.builder()
+			.addLimit((builder) -> builder.capacity(1).refillGreedy(1, Duration.ofSeconds(1)))
+			.build();
+		Request<Boolean> request = new Request<>(
+				new CreateInitialStateAndExecuteCommand<>(limit, TryConsumeCommand.create(1)),
+				getBackwardCompatibilityVersion(), null, null);
+		new Bucket4jRules(System::currentTimeMillis).run(encode(request), null, (unused) -> {
+		});
+	}
+
+	@Override
+	protected <T> CommandResult<T> execute(String key, Request<T> request) {
+		return decode(await(this.buckets.run(key, encode(request))));
+	}
+
+	@Override
+	protected <T> CompletableFuture<CommandResult<T>> executeAsync(String key, Request<T> request) {
+		return onCallbackThread(this.buckets.run(key, encode(request))).thenApply(ClusterProxyManager::decode);
+	}
+
+	@Override
+	public void removeProxy(String key) {
+		await(this.buckets.remove(key));
+	}
+
+	@Override
+	protected CompletableFuture<Void> removeAsync(String key) {
+		return CompletableFuture.allOf(onCallbackThread(this.buckets.remove(key)));
+	}
+
+	@Override
+	public boolean isAsyncModeSupported() {
+		return true;
+	}
+
+	static byte[] encode(Request<?> request) {
+		return Bucket4jFormat.write(Request.SERIALIZATION_HANDLE, request, Scope.REQUEST);
+	}
+
+	@SuppressWarnings("unchecked")
+	private static <T> CommandResult<T> decode(byte[] result) {
+		return (CommandResult<T>) Bucket4jFormat.read(CommandResult.SERIALIZATION_HANDLE, result);
+	}
+
+	private CompletableFuture<byte[]> onCallbackThread(CompletableFuture<byte[]> result) {
+		return result.isDone() ? result : result.handleAsync((bytes, failure) -> await(result), this.callbacks);
+	}
+
+	private static byte[] await(CompletableFuture<byte[]> result) {
+		try {
+			return result.join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+		}
+	}
+
+}
