@@ -31,7 +31,6 @@
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-ownership</artifactId>
 		</dependency>
-		<!-- For the witness of the takeover command, and the application of the cache-hit command. -->
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
@@ -39,10 +38,6 @@
 		<dependency>
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>com.github.ben-manes.caffeine</groupId>
-			<artifactId>caffeine</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.hazelcast</groupId>
@@ -105,10 +100,6 @@
 			<groupId>org.postgresql</groupId>
 			<artifactId>postgresql</artifactId>
 			<scope>runtime</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-context-support</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.integration</groupId>

@@ -1,6 +1,5 @@
 package io.clusterboot.benchmarks;
 
-import io.clusterboot.benchmarks.cache.CacheHitCommand;
 import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.hotpath.JmhCommand;
@@ -17,9 +16,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, CacheHitCommand.class, EntitiesCommand.class,
-				EventsCommand.class, JmhCommand.class, MessagingCommand.class, MessagingRatioCommand.class,
-				OwnershipCommand.class, TakeoverCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, JmhCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
