@@ -2,7 +2,6 @@ package io.clusterboot.benchmarks;
 
 import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
-import io.clusterboot.benchmarks.hotpath.JmhCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, JmhCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, TakeoverCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, TakeoverCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
