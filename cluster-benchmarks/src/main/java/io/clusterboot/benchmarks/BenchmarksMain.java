@@ -5,7 +5,6 @@ import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.OwnershipCommand;
-import io.clusterboot.benchmarks.ownership.TakeoverCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class, TakeoverCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
