@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.local.FreePorts;
 import io.clusterboot.benchmarks.statistics.MedianRange;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -72,18 +72,17 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 		}
 		Path directory = Files.createTempDirectory("application-start");
 		try {
-			Jars extracted = packed.extract(directory);
-			measure((this.layout == Layout.cached) ? extracted.withClassCaches() : extracted);
+			measure(packed.extract(directory));
 		}
 		finally {
-			delete(directory);
+			FileSystemUtils.deleteRecursively(directory);
 		}
 		return 0;
 	}
 
 	private void measure(Jars jars) throws IOException, InterruptedException {
 		int seedPort = FreePorts.one();
-		try (StartedApplication seed = StartedApplication.start(javaOptions(jars, Variant.seed), jars.of(Variant.seed),
+		try (StartedApplication seed = StartedApplication.start(this.javaOptions, jars.of(Variant.seed),
 				List.of("--server.port=0", "--clusterboot.port=" + seedPort))) {
 			seed.memoryUsage();
 			List<Variant> order = new ArrayList<>(jars.variants());
@@ -107,17 +106,11 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 
 	private ApplicationStart start(Jars jars, Variant variant, int seedPort, int settle)
 			throws IOException, InterruptedException {
-		try (StartedApplication application = StartedApplication.start(javaOptions(jars, variant), jars.of(variant),
+		try (StartedApplication application = StartedApplication.start(this.javaOptions, jars.of(variant),
 				variant.arguments(seedPort))) {
 			Thread.sleep(Duration.ofSeconds(settle).toMillis());
 			return ApplicationStart.of(variant, application.start(), application.memoryUsage());
 		}
-	}
-
-	private List<String> javaOptions(Jars jars, Variant variant) {
-		List<String> options = new ArrayList<>(this.javaOptions);
-		options.addAll(jars.classCacheOptions(variant));
-		return options;
 	}
 
 	private void summarize(Map<Variant, List<ApplicationStart>> starts) {
@@ -147,16 +140,6 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 		return IntStream.range(0, plain.size()).mapToObj((round) -> others.get(round) - plain.get(round)).toList();
 	}
 
-	private static void delete(Path directory) throws IOException {
-		List<Path> deepestFirst;
-		try (Stream<Path> paths = Files.walk(directory)) {
-			deepestFirst = paths.sorted((one, other) -> other.compareTo(one)).toList();
-		}
-		for (Path path : deepestFirst) {
-			Files.delete(path);
-		}
-	}
-
 	/** The layouts of the application. */
 	enum Layout {
 
@@ -164,10 +147,7 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 		jar,
 
 		/** The extracted jar. */
-		extracted,
-
-		/** The extracted jar with a class data archive or an AOT cache. */
-		cached
+		extracted
 
 	}
 

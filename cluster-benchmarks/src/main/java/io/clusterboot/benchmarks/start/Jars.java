@@ -20,11 +20,8 @@ import org.jspecify.annotations.Nullable;
  * production.
  *
  * @param byBuild the jars to start
- * @param hasClassCaches whether there is a cache of classes next to each jar
  */
-record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
-
-	private static final boolean SUPPORTS_AOT_CACHE = Runtime.version().feature() >= 25;
+record Jars(Map<Build, Path> byBuild) {
 
 	/**
 	 * Finds the jars of the build.
@@ -40,7 +37,7 @@ record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
 		if (baseline != null) {
 			byBuild.put(Build.BASELINE, find(baseline, "starter"));
 		}
-		return new Jars(byBuild, false);
+		return new Jars(byBuild);
 	}
 
 	private static Path find(Path directory, String classifier) throws IOException {
@@ -74,37 +71,7 @@ record Jars(Map<Build, Path> byBuild, boolean hasClassCaches) {
 					"--destination", target.toString()));
 			extracted.put(entry.getKey(), target.resolve(entry.getValue().getFileName()));
 		}
-		return new Jars(extracted, false);
-	}
-
-	/**
-	 * Creates a cache of classes for each jar in a training run, as Spring Boot
-	 * recommends: an AOT cache as of Java 25, or a class data archive.
-	 * @return the jars with their caches
-	 * @throws IOException if a training run failed
-	 * @throws InterruptedException if the thread was interrupted
-	 */
-	Jars withClassCaches() throws IOException, InterruptedException {
-		String option = SUPPORTS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
-		for (Path jar : this.byBuild.values()) {
-			run(List.of(ReportingProcess.JAVA, option + classCache(jar), "-Dspring.context.exit=onRefresh", "-jar",
-					jar.toString()));
-		}
-		return new Jars(this.byBuild, true);
-	}
-
-	/**
-	 * Returns the JVM options that use the cache of classes.
-	 * @param variant the variant
-	 * @return the options; empty without a cache
-	 */
-	List<String> classCacheOptions(Variant variant) {
-		String option = SUPPORTS_AOT_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
-		return this.hasClassCaches ? List.of(option + classCache(of(variant))) : List.of();
-	}
-
-	private static Path classCache(Path jar) {
-		return jar.resolveSibling("classes.cache");
+		return new Jars(extracted);
 	}
 
 	private static void run(List<String> command) throws IOException, InterruptedException {
