@@ -1,6 +1,6 @@
 /**
- * What several commands need: their base class, and processes, ports and members on this
- * machine.
+ * What several commands need. A benchmark extends {@code Comparison}, and starts a
+ * {@code Contender} for each system from the processes, servers and members here.
  */
 @NullMarked
 package io.clusterboot.benchmarks.local;
