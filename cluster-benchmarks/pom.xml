@@ -45,10 +45,6 @@
 			<version>${hazelcast.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>com.zaxxer</groupId>
-			<artifactId>HikariCP</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
 		</dependency>
@@ -79,11 +75,6 @@
 			<version>${pekko.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>org.apache.pekko</groupId>
-			<artifactId>pekko-cluster-tools_2.13</artifactId>
-			<version>${pekko.version}</version>
-		</dependency>
-		<dependency>
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
 		</dependency>
@@ -96,15 +87,6 @@
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
-		</dependency>
-		<dependency>
-			<groupId>org.postgresql</groupId>
-			<artifactId>postgresql</artifactId>
-			<scope>runtime</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-jdbc</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>redis.clients</groupId>

@@ -4,7 +4,7 @@ import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
-import io.clusterboot.benchmarks.ownership.OwnershipCommand;
+import io.clusterboot.benchmarks.ownership.LocksCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, MessagingCommand.class, MessagingRatioCommand.class, OwnershipCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class, MessagingRatioCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

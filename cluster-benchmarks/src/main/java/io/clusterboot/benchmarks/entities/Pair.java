@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.benchmarks.ownership.Formation;
+import io.clusterboot.benchmarks.local.Members;
 
 /**
  * Two members of a system in this JVM. One only calls and the other only answers, so each
@@ -26,13 +26,8 @@ interface Pair extends AutoCloseable {
 
 	/** Waits until two members are UP and agree on a leader. */
 	static void awaitFormation(Cluster one, Cluster other) throws InterruptedException {
-		long start = System.nanoTime();
-		while (!Formation.isComplete(one.state(), 2) || !Formation.isComplete(other.state(), 2)) {
-			if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-				throw new IllegalStateException("No cluster after " + TIMEOUT);
-			}
-			Thread.sleep(10);
-		}
+		Members.awaitFormation(one, 2);
+		Members.awaitFormation(other, 2);
 	}
 
 }

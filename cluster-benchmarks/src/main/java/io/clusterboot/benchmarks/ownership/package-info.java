@@ -1,5 +1,5 @@
 /**
- * Measures locks and singletons, for Cluster Boot and what applications use instead.
+ * Measures locks.
  */
 @NullMarked
 package io.clusterboot.benchmarks.ownership;

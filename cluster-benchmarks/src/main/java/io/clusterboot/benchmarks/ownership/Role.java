@@ -1,8 +1,0 @@
-package io.clusterboot.benchmarks.ownership;
-
-/** Whether a member is the leader. */
-enum Role {
-
-	follower, leader
-
-}
