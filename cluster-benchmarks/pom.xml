@@ -70,11 +70,6 @@
 			<version>${pekko.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>org.apache.pekko</groupId>
-			<artifactId>pekko-cluster-sharding_2.13</artifactId>
-			<version>${pekko.version}</version>
-		</dependency>
-		<dependency>
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
 		</dependency>

@@ -1,6 +1,7 @@
 package io.clusterboot.benchmarks;
 
 import io.clusterboot.benchmarks.entities.EntitiesCommand;
+import io.clusterboot.benchmarks.entities.EntityHeapCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class, MessagingRatioCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EntityHeapCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class, MessagingRatioCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

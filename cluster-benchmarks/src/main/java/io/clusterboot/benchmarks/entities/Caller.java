@@ -1,9 +1,6 @@
 package io.clusterboot.benchmarks.entities;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -12,14 +9,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.entities.protocol.Shards;
 import org.jspecify.annotations.Nullable;
 
 /** Calls entities from one thread, and checks their answers. */
 final class Caller {
 
-	/** The number of the first entity of each shard. */
-	static final List<Integer> ONE_PER_SHARD = onePerShard();
+	/** The number of calls that wait for an answer in the benchmarks. */
+	static final int IN_FLIGHT = 64;
 
 	private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -43,14 +39,6 @@ final class Caller {
 		this.permits = new Semaphore(inFlight);
 	}
 
-	private static List<Integer> onePerShard() {
-		Map<Integer, Integer> first = new HashMap<>();
-		for (int entity = 0; first.size() < Shards.COUNT; entity++) {
-			first.putIfAbsent(Shards.of(Payload.id(entity)), entity);
-		}
-		return List.copyOf(first.values());
-	}
-
 	/** Calls all entities in turn, and returns the calls per second. */
 	long rate(Duration duration) throws InterruptedException {
 		long start = System.nanoTime();
@@ -65,15 +53,13 @@ final class Caller {
 		return Math.round(calls * 1e9 / (System.nanoTime() - start));
 	}
 
-	/** Calls the given entities, and returns the total time in ns. */
-	long call(IntStream entities) throws InterruptedException {
-		long start = System.nanoTime();
+	/** Calls the given entities, and waits for their answers. */
+	void call(IntStream entities) throws InterruptedException {
 		PrimitiveIterator.OfInt numbers = entities.iterator();
 		while (numbers.hasNext()) {
 			send(numbers.nextInt());
 		}
 		awaitAnswers();
-		return System.nanoTime() - start;
 	}
 
 	private void send(int entity) throws InterruptedException {

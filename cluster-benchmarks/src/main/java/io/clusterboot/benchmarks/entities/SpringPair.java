@@ -2,16 +2,15 @@ package io.clusterboot.benchmarks.entities;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.benchmarks.local.Members;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ImportClusterServices;
-
-import org.springframework.boot.Banner;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -23,16 +22,13 @@ abstract class SpringPair implements Pair {
 	private final ConfigurableApplicationContext host;
 
 	private SpringPair(Class<?> hostedBean) throws InterruptedException {
-		this.caller = application(Client.class).run();
+		// on a slow machine, a call in a full mailbox outlasts the default
+		this.caller = Members.application(Client.class).run("--clusterboot.entities.timeout=" + Members.TIMEOUT);
 		Cluster first = this.caller.getBean(Cluster.class);
-		this.host = application(hostedBean).run("--clusterboot.roles=host",
-				"--clusterboot.seed-nodes=" + first.self().address());
-		Pair.awaitFormation(first, this.host.getBean(Cluster.class));
-	}
-
-	private static SpringApplicationBuilder application(Class<?> bean) {
-		return new SpringApplicationBuilder(Application.class, bean).bannerMode(Banner.Mode.OFF)
-			.properties("clusterboot.host=127.0.0.1", "clusterboot.port=0");
+		this.host = Members.application(hostedBean)
+			.run("--clusterboot.roles=host", "--clusterboot.seed-nodes=" + first.self().address());
+		Members.awaitFormation(first, 2);
+		Members.awaitFormation(this.host.getBean(Cluster.class), 2);
 	}
 
 	@Override
@@ -71,11 +67,10 @@ abstract class SpringPair implements Pair {
 			return this.entities.get(Counting.class, id).call(payload);
 		}
 
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
-	static class Application {
+		/** Like {@link #call}, but the entity needs at least 1 ms. */
+		CompletionStage<byte[]> callSlowly(String id, byte[] payload) {
+			return this.entities.get(Counting.class, id).callSlowly(payload);
+		}
 
 	}
 
@@ -105,6 +100,8 @@ abstract class SpringPair implements Pair {
 
 		CompletableFuture<byte[]> call(byte[] payload);
 
+		CompletableFuture<byte[]> callSlowly(byte[] payload);
+
 	}
 
 	@ClusterEntity(Counting.class)
@@ -113,6 +110,12 @@ abstract class SpringPair implements Pair {
 		@Override
 		public CompletableFuture<byte[]> call(byte[] payload) {
 			return CompletableFuture.completedFuture(count(payload));
+		}
+
+		@Override
+		public CompletableFuture<byte[]> callSlowly(byte[] payload) {
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+			return call(payload);
 		}
 
 	}

@@ -1,6 +1,5 @@
 /**
- * Measures entities: their calls next to plain messages and to other systems, their
- * memory, and the effect of their shards on locks.
+ * Measures entities: their calls next to a service and to Hazelcast, and their memory.
  */
 @NullMarked
 package io.clusterboot.benchmarks.entities;
