@@ -15,7 +15,6 @@
 		<hazelcast.version>5.7.0</hazelcast.version>
 		<jmh.version>1.37</jmh.version>
 		<jnats.version>2.26.4</jnats.version>
-		<pekko.version>1.7.0</pekko.version>
 	</properties>
 
 	<dependencies>
@@ -49,10 +48,6 @@
 			<artifactId>picocli</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>io.grpc</groupId>
-			<artifactId>grpc-stub</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>io.nats</groupId>
 			<artifactId>jnats</artifactId>
 			<version>${jnats.version}</version>
@@ -63,11 +58,6 @@
 					<artifactId>bcprov-lts8on</artifactId>
 				</exclusion>
 			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.apache.pekko</groupId>
-			<artifactId>pekko-cluster_2.13</artifactId>
-			<version>${pekko.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.hdrhistogram</groupId>

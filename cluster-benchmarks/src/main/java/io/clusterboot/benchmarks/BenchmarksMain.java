@@ -4,7 +4,6 @@ import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.entities.EntityHeapCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
-import io.clusterboot.benchmarks.messaging.MessagingRatioCommand;
 import io.clusterboot.benchmarks.ownership.LocksCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
@@ -14,8 +13,8 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EntityHeapCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class, MessagingRatioCommand.class })
+		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, EntitiesCommand.class,
+				EntityHeapCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

@@ -8,13 +8,15 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 
+import io.clusterboot.benchmarks.local.Contender;
+
 /**
  * Loads a build and its libraries, with the messaging benchmark of this build, so that
  * the same program measures each build.
  */
 final class BuildClassLoader extends URLClassLoader {
 
-	private static final String BENCHMARK = BuildClassLoader.class.getPackageName() + ".";
+	private static final String BENCHMARK = "io.clusterboot.benchmarks.";
 
 	BuildClassLoader(String classPath) throws MalformedURLException {
 		super(new URL[0], ClassLoader.getPlatformClassLoader());
@@ -25,6 +27,9 @@ final class BuildClassLoader extends URLClassLoader {
 
 	@Override
 	protected Class<?> findClass(String name) throws ClassNotFoundException {
+		if (name.equals(Contender.class.getName())) {
+			return Contender.class;
+		}
 		if (!name.startsWith(BENCHMARK)) {
 			return super.findClass(name);
 		}

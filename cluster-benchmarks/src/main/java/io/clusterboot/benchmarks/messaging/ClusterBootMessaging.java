@@ -8,9 +8,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.benchmarks.local.Members;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -22,9 +22,10 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.settings.ClusterSettings;
 
 /**
- * Two members of Cluster Boot.
+ * Two members of Cluster Boot. The receiver counts one-way messages and returns the
+ * payload of requests.
  */
-final class ClusterBootMessaging implements MessagingSystem {
+final class ClusterBootMessaging implements AutoCloseable {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -48,11 +49,8 @@ final class ClusterBootMessaging implements MessagingSystem {
 
 	private final NodeId to;
 
-	/**
-	 * Starts two nodes and waits until both are UP.
-	 * @param direct whether the handlers run on the event-loop threads
-	 */
-	ClusterBootMessaging(boolean direct) {
+	/** Starts two nodes and waits until both are UP. */
+	ClusterBootMessaging() throws InterruptedException {
 		this.sender = start(List.of());
 		this.receiver = start(List.of(this.sender.runtime.self().address()));
 		HandlerRegistration count = HandlerRegistration.of("count", (message) -> {
@@ -60,16 +58,11 @@ final class ClusterBootMessaging implements MessagingSystem {
 			return null;
 		}, byte[].class);
 		HandlerRegistration echo = HandlerRegistration.of("echo", IncomingMessage::payload, byte[].class);
-		this.receiver.messenger.handle(direct ? count.runningOnEventLoop() : count);
-		this.receiver.messenger.handle(direct ? echo.runningOnEventLoop() : echo);
-		while (up(this.sender) < 2 || up(this.receiver) < 2) {
-			Thread.onSpinWait();
-		}
+		this.receiver.messenger.handle(count);
+		this.receiver.messenger.handle(echo);
+		Members.awaitFormation(this.sender.runtime, 2);
+		Members.awaitFormation(this.receiver.runtime, 2);
 		this.to = this.receiver.runtime.self();
-	}
-
-	private static long up(Node node) {
-		return node.runtime.state().members().stream().filter((member) -> member.status() == MemberStatus.UP).count();
 	}
 
 	private Node start(List<NodeAddress> seeds) {
@@ -77,7 +70,7 @@ final class ClusterBootMessaging implements MessagingSystem {
 		}, (channel) -> {
 		});
 		ClusterSettings settings = ClusterSettings.builder()
-			.address(new NodeAddress("127.0.0.1", 0))
+			.address(new NodeAddress(Members.HOST, 0))
 			.seedNodes(seeds)
 			.build();
 		ClusterRuntime runtime = new ClusterRuntime(settings, transport);
@@ -87,30 +80,20 @@ final class ClusterBootMessaging implements MessagingSystem {
 		return new Node(runtime, messenger);
 	}
 
-	@Override
-	public void tell(byte[] payload) {
+	void tell(byte[] payload) {
 		this.sender.messenger.tell(this.to, "count", payload, Map.of());
 	}
 
-	@Override
-	public long received() {
+	long received() {
 		return this.received.get();
 	}
 
-	@Override
-	public CompletionStage<byte[]> ask(byte[] payload) {
+	CompletionStage<byte[]> ask(byte[] payload) {
 		return this.sender.messenger.ask(this.to, "echo", payload, Map.of(), byte[].class, TIMEOUT);
 	}
 
-	@Override
-	public byte[] call(byte[] payload) {
-		try {
-			byte[] answer = this.sender.messenger.call(this.to, "echo", payload, Map.of(), byte[].class, TIMEOUT);
-			return (answer != null) ? answer : new byte[0];
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+	void call(byte[] payload) throws InterruptedException {
+		this.sender.messenger.call(this.to, "echo", payload, Map.of(), byte[].class, TIMEOUT);
 	}
 
 	@Override

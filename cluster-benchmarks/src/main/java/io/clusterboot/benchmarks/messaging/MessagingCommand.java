@@ -1,91 +1,45 @@
 package io.clusterboot.benchmarks.messaging;
 
+import java.io.File;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 
-import io.clusterboot.benchmarks.local.BenchmarkCommand;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
+import io.clusterboot.benchmarks.local.Comparison;
+import io.clusterboot.benchmarks.local.Contender;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the rate and the latency of messages between two nodes. Prints one line of
- * JSON for each measure.
+ * Measures this build and another one in one JVM.
  */
-@Command(name = "messaging", description = "Measures the rate and the latency of messages between two nodes.",
-		mixinStandardHelpOptions = true)
-public final class MessagingCommand extends BenchmarkCommand {
+@Command(name = "messaging", description = "Measures the rates of messages, next to those of another build.")
+public final class MessagingCommand extends Comparison {
 
-	@Option(names = "--system", required = true, description = "The system: ${COMPLETION-CANDIDATES}.")
-	private System system = System.clusterboot;
-
-	@Option(names = "--payload", defaultValue = "100",
-			description = "The size of a payload in bytes. Defaults to ${DEFAULT-VALUE}.")
-	private int payload;
-
-	@Option(names = "--seconds", defaultValue = "5",
-			description = "The duration of each measure. Defaults to ${DEFAULT-VALUE}.")
-	private int seconds;
-
-	@Option(names = "--warmup", defaultValue = "5",
-			description = "The warm-up in seconds before each measure. Defaults to ${DEFAULT-VALUE}.")
-	private int warmup;
-
-	@Option(names = "--direct", description = "Runs the handlers of clusterboot on the event-loop threads.")
-	private boolean direct;
+	@Option(names = "--baseline", description = "The benchmarks.jar or the class path of the other build.")
+	private String baseline = "";
 
 	MessagingCommand() {
+		super(List.of("clusterboot", "baseline"), 25, 100, 200);
 	}
 
 	@Override
-	public Integer call() throws Exception {
-		try (MessagingSystem messaging = start()) {
-			MessagingMeasures measures = new MessagingMeasures(messaging, this.payload);
-			Duration warmup = Duration.ofSeconds(this.warmup);
-			Duration duration = Duration.ofSeconds(this.seconds);
-			measures.tell(warmup);
-			print("tell_one_way", measures.tell(duration), null);
-			measures.askOne(warmup, new Histogram(3));
-			Histogram one = new Histogram(3);
-			print("ask_1", measures.askOne(duration, one), one);
-			measures.askMany(warmup, new ConcurrentHistogram(3));
-			Histogram many = new ConcurrentHistogram(3);
-			print("ask_" + MessagingMeasures.MAX_OUTSTANDING, measures.askMany(duration, many), many);
+	protected Contender start(String system) throws IOException, ReflectiveOperationException {
+		String classPath = system.equals("baseline") ? this.baseline : System.getProperty("java.class.path");
+		require(new File(classPath.split(File.pathSeparator, -1)[0]).exists(),
+				"--baseline must name a file, unless --system is clusterboot");
+		// The loader stays open, because threads of the build outlive its nodes.
+		ClassLoader loader = new BuildClassLoader(classPath);
+		Thread thread = Thread.currentThread();
+		ClassLoader before = thread.getContextClassLoader();
+		// libraries find their providers with it
+		thread.setContextClassLoader(loader);
+		try {
+			Object measures = loader.loadClass(MessagingMeasures.class.getName()).getConstructor().newInstance();
+			return (Contender) closeAtEnd((AutoCloseable) measures);
 		}
-		return 0;
-	}
-
-	private MessagingSystem start() throws IOException {
-		return switch (this.system) {
-			case clusterboot -> new ClusterBootMessaging(this.direct);
-			case pekko -> new PekkoMessaging();
-			case grpc -> new GrpcMessaging();
-		};
-	}
-
-	private void print(String measure, double rate, @Nullable Histogram latencies) {
-		Map<String, Object> line = new LinkedHashMap<>();
-		line.put("system", this.system.name());
-		line.put("direct", this.direct);
-		line.put("measure", measure);
-		line.put("payloadBytes", this.payload);
-		line.put("perSecond", Math.round(rate));
-		if (latencies != null) {
-			line.put("p50Micros", latencies.getValueAtPercentile(50) / 1000.0);
-			line.put("p99Micros", latencies.getValueAtPercentile(99) / 1000.0);
+		finally {
+			thread.setContextClassLoader(before);
 		}
-		printJson(line);
-	}
-
-	/** The measured systems. */
-	enum System {
-
-		clusterboot, pekko, grpc
-
 	}
 
 }

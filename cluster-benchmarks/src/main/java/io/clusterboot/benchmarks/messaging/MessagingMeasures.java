@@ -1,39 +1,50 @@
 package io.clusterboot.benchmarks.messaging;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-import org.HdrHistogram.Histogram;
+import io.clusterboot.benchmarks.local.Contender;
+import io.clusterboot.benchmarks.local.Repetition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measures of a {@link MessagingSystem}. Each returns messages per second.
+ * The rates of messages between two nodes of one build, per second.
+ * {@link BuildClassLoader} loads this class.
  */
-final class MessagingMeasures {
+public final class MessagingMeasures implements Contender, AutoCloseable {
 
-	static final int MAX_OUTSTANDING = 64;
+	private static final int MAX_OUTSTANDING = 64;
 
-	private final MessagingSystem messaging;
+	private static final int BURST_MESSAGES = 100;
 
-	private final int payload;
+	private final byte[] payload = new byte[100];
 
-	MessagingMeasures(MessagingSystem messaging, int payload) {
-		this.messaging = messaging;
-		this.payload = payload;
+	private final ClusterBootMessaging messaging;
+
+	/** Starts the nodes. */
+	public MessagingMeasures() throws InterruptedException {
+		this.messaging = new ClusterBootMessaging();
 	}
 
-	double tell(Duration duration) throws InterruptedException {
-		byte[] bytes = new byte[this.payload];
+	@Override
+	public Map<String, Long> measure(Duration duration, boolean warmup)
+			throws InterruptedException, ExecutionException {
+		return Map.of("tell_one_way", tell(duration), "ask_64", askMany(duration), "ask_1",
+				Repetition.of(1, duration, (thread) -> this.messaging.call(this.payload)).perSecond());
+	}
+
+	private long tell(Duration duration) throws InterruptedException {
 		long before = this.messaging.received();
 		long start = System.nanoTime();
-		long end = start + duration.toNanos();
 		long sent = 0;
-		while (System.nanoTime() < end) {
-			for (int i = 0; i < 100; i++) {
-				this.messaging.tell(bytes);
+		while (System.nanoTime() - start < duration.toNanos()) {
+			for (int i = 0; i < BURST_MESSAGES; i++) {
+				this.messaging.tell(this.payload);
 			}
-			sent += 100;
+			sent += BURST_MESSAGES;
 		}
 		while (this.messaging.received() - before < sent) {
 			Thread.sleep(1);
@@ -41,37 +52,17 @@ final class MessagingMeasures {
 		return rate(sent, start);
 	}
 
-	double askOne(Duration duration, Histogram latencies) {
-		byte[] bytes = new byte[this.payload];
-		long start = System.nanoTime();
-		long end = start + duration.toNanos();
-		long count = 0;
-		long now = start;
-		while (now < end) {
-			long before = now;
-			this.messaging.call(bytes);
-			now = System.nanoTime();
-			latencies.recordValue(now - before);
-			count++;
-		}
-		return rate(count, start);
-	}
-
-	double askMany(Duration duration, Histogram latencies) throws InterruptedException {
-		byte[] bytes = new byte[this.payload];
+	private long askMany(Duration duration) throws InterruptedException {
 		Semaphore outstanding = new Semaphore(MAX_OUTSTANDING);
 		AtomicReference<@Nullable Throwable> failures = new AtomicReference<>();
 		long start = System.nanoTime();
-		long end = start + duration.toNanos();
 		long count = 0;
-		while (System.nanoTime() < end) {
+		while (System.nanoTime() - start < duration.toNanos()) {
 			outstanding.acquire();
-			long before = System.nanoTime();
-			this.messaging.ask(bytes).whenComplete((answer, failure) -> {
+			this.messaging.ask(this.payload).whenComplete((answer, failure) -> {
 				if (failure != null) {
 					failures.compareAndSet(null, failure);
 				}
-				latencies.recordValue(System.nanoTime() - before);
 				outstanding.release();
 			});
 			count++;
@@ -84,8 +75,13 @@ final class MessagingMeasures {
 		return rate(count, start);
 	}
 
-	private static double rate(long count, long start) {
-		return count * 1e9 / (System.nanoTime() - start);
+	private static long rate(long count, long start) {
+		return Math.round(count * 1e9 / (System.nanoTime() - start));
+	}
+
+	@Override
+	public void close() {
+		this.messaging.close();
 	}
 
 }

@@ -1,5 +1,5 @@
 /**
- * Measures messages between two nodes, for Cluster Boot and comparable systems.
+ * Measures messages between two nodes, for this build and another one.
  */
 @NullMarked
 package io.clusterboot.benchmarks.messaging;

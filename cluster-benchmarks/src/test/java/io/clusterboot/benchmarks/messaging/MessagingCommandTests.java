@@ -1,41 +1,23 @@
 package io.clusterboot.benchmarks.messaging;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.List;
-
-import io.clusterboot.benchmarks.messaging.MessagingCommand.System;
+import io.clusterboot.benchmarks.local.Output;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import picocli.CommandLine;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * Tests that the command measures each system. The tests do not check the results.
- */
+/** Tests that the command measures two builds. */
 @Tag("long")
 @Tag("turn-messaging")
 class MessagingCommandTests {
 
-	@ParameterizedTest
-	@EnumSource
-	void printsALineForEachMeasure(System system) {
-		StringWriter out = new StringWriter();
-		int exit = new CommandLine(new MessagingCommand()).setOut(new PrintWriter(out))
-			.execute("--system", system.name(), "--seconds", "1", "--warmup", "0");
-		assertThat(exit).isZero();
-		List<JsonNode> lines = out.toString().lines().map(JsonMapper.shared()::readTree).toList();
-		assertThat(lines).extracting((line) -> line.path("measure").asString())
-			.containsExactly("tell_one_way", "ask_1", "ask_64");
-		assertThat(lines).allSatisfy((line) -> {
-			assertThat(line.path("system").asString()).isEqualTo(system.name());
-			assertThat(line.path("perSecond").asLong()).isPositive();
-		});
-		assertThat(lines.get(1).path("p50Micros").asDouble()).isPositive();
+	@Test
+	void printsARatioForEachMeasure() {
+		assertThat(Output.of(new MessagingCommand(), "ratio", "--baseline", System.getProperty("java.class.path"),
+				"--warmup-rounds=3", "--rounds=3", "--millis=100"))
+			.allSatisfy((line) -> assertThat(line.at("/ratio/mean").asDouble()).isPositive())
+			.extracting((line) -> line.path("measure").asString())
+			.containsExactly("ask_1", "ask_64", "tell_one_way");
 	}
 
 }
