@@ -14,7 +14,6 @@
 	<properties>
 		<hazelcast.version>5.7.0</hazelcast.version>
 		<jmh.version>1.37</jmh.version>
-		<jnats.version>2.26.4</jnats.version>
 	</properties>
 
 	<dependencies>
@@ -46,18 +45,6 @@
 		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.nats</groupId>
-			<artifactId>jnats</artifactId>
-			<version>${jnats.version}</version>
-			<exclusions>
-				<!-- Needed for authentication only. -->
-				<exclusion>
-					<groupId>org.bouncycastle</groupId>
-					<artifactId>bcprov-lts8on</artifactId>
-				</exclusion>
-			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.hdrhistogram</groupId>

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.util.ConcurrencyUtil;
@@ -18,7 +19,7 @@ import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import io.clusterboot.benchmarks.local.FreePorts;
-import io.clusterboot.benchmarks.local.LoopbackHazelcast;
+import io.clusterboot.benchmarks.local.Members;
 
 /**
  * A member of Hazelcast that owns all partitions, and a lite member that submits entry
@@ -47,8 +48,18 @@ final class HazelcastPair implements Pair {
 		ConcurrencyUtil.setDefaultAsyncExecutor(ConcurrencyUtil.CALLER_RUNS);
 	}
 
+	/** Configures a member that neither contacts nor accepts other machines. */
 	private static Config config(int port, int seedPort) {
-		Config config = LoopbackHazelcast.config(port, seedPort);
+		Config config = new Config("node-" + port);
+		config.setProperty("hazelcast.phone.home.enabled", "false");
+		config.setProperty("hazelcast.socket.server.bind.any", "false");
+		config.setProperty("hazelcast.logging.type", "slf4j");
+		config.getNetworkConfig().setPort(port).setPortAutoIncrement(false);
+		config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(Members.HOST);
+		JoinConfig join = config.getNetworkConfig().getJoin();
+		join.getAutoDetectionConfig().setEnabled(false);
+		join.getMulticastConfig().setEnabled(false);
+		join.getTcpIpConfig().setEnabled(true).addMember(Members.HOST + ":" + seedPort);
 		config.getMapConfig(MAP).setBackupCount(0).setInMemoryFormat(InMemoryFormat.OBJECT).setStatisticsEnabled(false);
 		config.getSerializationConfig().addDataSerializableFactory(FACTORY_ID, (type) -> new Count(new byte[0]));
 		return config;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.benchmarks.local.Members;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.topics.Topic;
@@ -17,8 +18,8 @@ final class ClusterBootClient implements EventClient {
 
 	ClusterBootClient(int port, int seedPort) {
 		ClusterSettings settings = ClusterSettings.builder()
-			.address(new NodeAddress(HOST, port))
-			.seedNodes(List.of(new NodeAddress(HOST, seedPort)))
+			.address(new NodeAddress(Members.HOST, port))
+			.seedNodes(List.of(new NodeAddress(Members.HOST, seedPort)))
 			.build();
 		this.topic = ClusterNode.start(settings).topics().topic(TOPIC, byte[].class);
 	}

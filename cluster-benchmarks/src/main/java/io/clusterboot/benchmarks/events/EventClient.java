@@ -8,11 +8,6 @@ import java.util.function.Consumer;
  */
 interface EventClient {
 
-	String HOST = "127.0.0.1";
-
-	/**
-	 * Does not contain "sub", which has slowed down the client of NATS (nats.java 344).
-	 */
 	String TOPIC = "events";
 
 	/** Publishes a message without waiting for the subscribers. */

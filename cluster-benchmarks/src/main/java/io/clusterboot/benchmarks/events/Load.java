@@ -9,16 +9,6 @@ package io.clusterboot.benchmarks.events;
  */
 record Load(long millis, int window, int fixedRate) {
 
-	/**
-	 * The fixed rate of a warm-up, at which the JIT compiler sees enough single messages.
-	 */
-	private static final int WARMUP_RATE = 5000;
-
-	/** Returns the load of a warm-up, which has at least as many timed messages. */
-	Load forWarmup() {
-		return new Load(this.millis, this.window, Math.max(this.fixedRate, WARMUP_RATE));
-	}
-
 	int timedMessages() {
 		return Math.toIntExact(Math.max(1, this.millis * this.fixedRate / 1000));
 	}

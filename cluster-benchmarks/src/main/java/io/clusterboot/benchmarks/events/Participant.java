@@ -7,13 +7,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -21,50 +16,39 @@ import tools.jackson.databind.json.JsonMapper;
  * It reports when it is connected. A publisher then answers each {@link Load} with a
  * {@link Round}.
  */
-@Command(name = "participant")
-public final class Participant implements Callable<Integer> {
+public final class Participant {
+
+	static final String PUBLISHER = "publisher";
 
 	private static final Duration LOSS_TIMEOUT = Duration.ofSeconds(10);
-
-	@Option(names = "--system", required = true)
-	private EventSystem system = EventSystem.clusterboot;
-
-	@Option(names = "--port", required = true)
-	private int port;
-
-	@Option(names = "--contact-port", required = true)
-	private int contactPort;
-
-	@Option(names = "--scoreboard", required = true)
-	private Path scoreboard = Path.of("");
-
-	@Option(names = "--subscriber")
-	private @Nullable Integer subscriber;
 
 	private Participant() {
 	}
 
 	/**
 	 * Runs the process.
-	 * @param args the options
+	 * @param args the system, {@link #PUBLISHER} or the number of the subscriber, a free
+	 * port, the port of the server or of the first member, and the file of the scoreboard
 	 */
-	public static void main(String[] args) {
-		System.exit(new CommandLine(new Participant()).execute(args));
-	}
-
-	@Override
-	public Integer call() throws Exception {
-		Scoreboard board = Scoreboard.map(this.scoreboard);
-		EventClient client = this.system.connect(this.port, this.contactPort);
+	public static void main(String[] args) throws IOException, TimeoutException {
+		// threads of the client would keep a failed process alive
+		Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+			thread.getThreadGroup().uncaughtException(thread, failure);
+			System.exit(1);
+		});
+		int contactPort = Integer.parseInt(args[3]);
+		Scoreboard board = Scoreboard.map(Path.of(args[4]));
+		EventClient client = args[0].equals("redis") ? new RedisClient(contactPort)
+				: new ClusterBootClient(Integer.parseInt(args[2]), contactPort);
 		System.out.println("{}");
-		if (this.subscriber != null) {
-			client.subscribe(new Subscriber(board, this.subscriber)::onMessage);
-			System.in.transferTo(OutputStream.nullOutputStream());
-		}
-		else {
+		if (args[1].equals(PUBLISHER)) {
 			measureOnRequest(new Publisher(client, board, LOSS_TIMEOUT));
 		}
-		return 0;
+		else {
+			client.subscribe(new Subscriber(board, Integer.parseInt(args[1]))::onMessage);
+			System.in.transferTo(OutputStream.nullOutputStream());
+		}
+		System.exit(0);
 	}
 
 	private static void measureOnRequest(Publisher publisher) throws IOException, TimeoutException {

@@ -3,6 +3,7 @@ package io.clusterboot.benchmarks.events;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
+import io.clusterboot.benchmarks.local.Members;
 import redis.clients.jedis.BinaryJedisPubSub;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -27,7 +28,7 @@ final class RedisClient implements EventClient {
 	private int unanswered;
 
 	RedisClient(int serverPort) {
-		this.redis = new Jedis(HOST, serverPort, TIMEOUT_MS);
+		this.redis = new Jedis(Members.HOST, serverPort, TIMEOUT_MS);
 		this.pipeline = this.redis.pipelined();
 	}
 
