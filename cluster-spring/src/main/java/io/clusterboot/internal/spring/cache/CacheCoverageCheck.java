@@ -33,8 +33,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Fails the start unless each cache that {@code clusterboot.cache.names} names is
- * covered. It warns of one that only a pattern matches, because a pattern has no
- * exceptions.
+ * covered. One that only a pattern matches is left to the {@link CacheCheck}, because a
+ * pattern has no exceptions.
  */
 final class CacheCoverageCheck {
 
@@ -66,9 +66,7 @@ final class CacheCoverageCheck {
 		this.caches.names().declare(annotated, derived);
 		methods.forEach((method) -> checkNamedManager(method.operation()));
 		entries.stream().filter((entry) -> !CacheNames.isPattern(entry)).forEach((name) -> check(name, managers));
-		if (this.caches.names().entries().stream().anyMatch(CacheNames::isPattern)) {
-			managers.forEach(this::checkPatterns);
-		}
+		managers.stream().filter(Candidate::isProxy).forEach(this::coverListed);
 		reportUnused(
 				unmatched(entries, used).stream().filter((entry) -> !(derived && CacheNames.isPattern(entry))).toList(),
 				used);
@@ -171,22 +169,12 @@ final class CacheCoverageCheck {
 		}
 	}
 
-	/** The proxy of a manager checks the caches that it creates later. */
-	private void checkPatterns(Candidate manager) {
-		if (manager.isRemote() || manager.bean() instanceof NoOpCacheManager) {
-			return;
-		}
-		if (!manager.isProxy()) {
-			CacheManagerInterceptor.warnOfUncovered(
-					"a pattern that matches a cache of " + manager.description() + " " + whyNoProxy(manager));
-			return;
-		}
-		for (String name : List.copyOf(manager.bean().getCacheNames())) {
-			Cache cache = this.caches.isListed(name) ? manager.bean().getCache(name) : null;
-			if (cache != null && !CacheProviders.isRemote(Transactions.targetOf(cache).getClass())) {
-				findObstacle(name, cache, manager).ifPresent(CacheManagerInterceptor::warnOfUncovered);
-			}
-		}
+	/** A proxy covers a cache when it is first asked for it. */
+	private void coverListed(Candidate manager) {
+		List.copyOf(manager.bean().getCacheNames())
+			.stream()
+			.filter(this.caches::isListed)
+			.forEach(manager.bean()::getCache);
 	}
 
 	/** It is no failure, as code may ask for a cache by its name. */
@@ -203,24 +191,11 @@ final class CacheCoverageCheck {
 	private boolean check(String name, Candidate manager) {
 		Cache cache = manager.bean().getCache(name);
 		if (cache != null && !(manager.bean() instanceof NoOpCacheManager)) {
-			findObstacle(name, cache, manager).ifPresent((obstacle) -> {
-				throw invalid(obstacle);
+			manager.findObstacle(name, cache, this.caches).ifPresent((obstacle) -> {
+				throw invalid("the cache '" + name + "' of " + manager.description() + " " + obstacle);
 			});
 		}
 		return cache != null;
-	}
-
-	private Optional<String> findObstacle(String name, Cache cache, Candidate manager) {
-		String subject = "the cache '" + name + "' of " + manager.description() + " ";
-		Cache target = Transactions.targetOf(cache);
-		if (ProviderView.isView(target) || Objects.requireNonNull(this.caches.find(name)).local().isWrappedBy(target)) {
-			Cache again = manager.bean().getCache(name);
-			return (again != null && Transactions.targetOf(again) == target) ? Optional.of(subject
-					+ "is kept from another manager, so a @CachePut could pass for the load of an earlier call. "
-					+ "Ask the other manager in each call of getCache, and wrap its result anew") : Optional.empty();
-		}
-		return Optional.of(subject + CacheProviders.findObstacle(target)
-			.orElseGet(() -> manager.isProxy() ? CacheManagerInterceptor.UNSTABLE : whyNoProxy(manager)));
 	}
 
 	private static String whyNoProxy(Candidate manager) {
@@ -236,7 +211,7 @@ final class CacheCoverageCheck {
 		return new InvalidSettingException(ClusterCaches.PROPERTY, reason);
 	}
 
-	private record Candidate(String description, CacheManager bean) {
+	record Candidate(String description, CacheManager bean) {
 
 		static Candidate of(String name, CacheManager bean) {
 			return new Candidate("the cache manager '" + name + "'", bean);
@@ -248,6 +223,20 @@ final class CacheCoverageCheck {
 
 		boolean isProxy() {
 			return CacheManagerPostProcessor.isProxy(this.bean);
+		}
+
+		/** Returns why a listed cache is not covered, as the end of a sentence. */
+		Optional<String> findObstacle(String name, Cache cache, ClusterCaches caches) {
+			Cache target = Transactions.targetOf(cache);
+			if (ProviderView.isView(target) || Objects.requireNonNull(caches.find(name)).local().isWrappedBy(target)) {
+				Cache again = this.bean.getCache(name);
+				return (again != null && Transactions.targetOf(again) == target) ? Optional
+					.of("is kept from another manager, so a @CachePut could pass for the load of an earlier call. "
+							+ "Ask the other manager in each call of getCache, and wrap its result anew")
+						: Optional.empty();
+			}
+			return CacheProviders.findObstacle(target)
+				.or(() -> Optional.of(isProxy() ? CacheManagerInterceptor.UNSTABLE : whyNoProxy(this)));
 		}
 
 	}

@@ -3,12 +3,9 @@ package io.clusterboot.internal.spring.cache;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +25,6 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 	private final CacheManager manager;
 
 	private final ClusterCaches caches;
-
-	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
 
@@ -86,25 +81,14 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 
 	/** Returns whether the cache has become a target. */
 	private boolean cover(String name, Cache cache, CoveredCache local) {
-		Optional<String> obstacle = CacheProviders.findObstacle(cache)
-			.or(() -> isStable(name, cache) ? Optional.empty() : Optional.of(UNSTABLE));
-		if (obstacle.isEmpty()) {
-			if (!local.hasTargets()) {
-				this.caches.onCovered(name);
-			}
-			local.addTarget(cache);
-			return true;
+		if (CacheProviders.findObstacle(cache).isPresent() || !isStable(name, cache)) {
+			return false;
 		}
-		// Until then, the start checks it
-		if (this.caches.isConnected() && !CacheProviders.isRemote(cache.getClass()) && !local.isWrappedBy(cache)
-				&& this.reported.add(name)) {
-			warnOfUncovered("the cache '" + name + "' of " + this.manager.getClass().getName() + " " + obstacle.get());
+		if (!local.hasTargets()) {
+			this.caches.onCovered(name);
 		}
-		return false;
-	}
-
-	static void warnOfUncovered(String reason) {
-		Loggers.MESSAGING.warn("Evictions do not reach all members: {}.", Printable.of(reason));
+		local.addTarget(cache);
+		return true;
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.report.Inspection;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,18 +26,23 @@ public record CachingMethod(Method method, CacheOperation operation) {
 
 	/** Returns those of all beans. It creates no bean. */
 	public static List<CachingMethod> in(ConfigurableListableBeanFactory beans) {
-		CacheOperationSource source = new AnnotationCacheOperationSource(false);
 		List<CachingMethod> found = new ArrayList<>();
 		for (String name : beans.getBeanDefinitionNames()) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
-			if (type != null && !type.getName().startsWith("org.springframework.")) {
-				addAll(ClassUtils.getUserClass(type), source, found);
+			if (type != null) {
+				found.addAll(of(ClassUtils.getUserClass(type)));
 			}
 		}
 		return found;
 	}
 
-	private static void addAll(Class<?> type, CacheOperationSource source, List<CachingMethod> found) {
+	/** Returns those of a class, unless it is part of Spring. */
+	static List<CachingMethod> of(Class<?> type) {
+		if (Inspection.isOfSpring(type)) {
+			return List.of();
+		}
+		CacheOperationSource source = new AnnotationCacheOperationSource(false);
+		List<CachingMethod> found = new ArrayList<>();
 		try {
 			for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type,
 					ReflectionUtils.USER_DECLARED_METHODS)) {
@@ -50,6 +56,7 @@ public record CachingMethod(Method method, CacheOperation operation) {
 			// A method names a missing class, or Spring itself rejects the annotation
 			Loggers.MESSAGING.debug("Skipped {} in the search for caching methods", type.getName(), ex);
 		}
+		return found;
 	}
 
 }

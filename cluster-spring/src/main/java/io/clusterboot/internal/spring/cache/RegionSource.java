@@ -1,5 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.Set;
+
 /**
  * A bean that has {@link SharedRegion regions}.
  */
@@ -10,5 +12,10 @@ public interface RegionSource {
 
 	/** Returns whether it has a region, whether or not that is shared. */
 	boolean hasRegion(String name);
+
+	/**
+	 * Returns the names of the caches that it uses, or would use, in a JCache manager.
+	 */
+	Set<String> cacheNames();
 
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.report.Inspection;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +86,7 @@ final class AnnotatedClass {
 
 	/** Searching all methods of the framework is slow. */
 	private static boolean isFrameworkType(Class<?> type) {
-		String name = type.getName();
-		return name.startsWith("java.")
-				|| (name.startsWith("org.springframework.") && !name.startsWith("org.springframework.samples."));
+		return type.getName().startsWith("java.") || Inspection.isOfSpring(type);
 	}
 
 	private static Set<Method> annotatedMethods(Class<?> type) {

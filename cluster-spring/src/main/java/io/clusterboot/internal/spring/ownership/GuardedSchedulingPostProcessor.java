@@ -50,6 +50,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 
 	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
 
+	private final Set<JobCheck.Unguarded> unguarded = ConcurrentHashMap.newKeySet();
+
 	/** ShedLock looks for the provider of a lock when all beans exist, or fails then. */
 	private final Map<Method, SingletonSupplier<Runnable>> lockedTasks = new ConcurrentHashMap<>();
 
@@ -117,6 +119,9 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		verifySameCover(bean, method, cover, found.beanName());
 		if (cover == null || this.fakeCluster.obtain()) {
 			super.processScheduled(scheduled, method, bean);
+			if (cover == null && !Scheduled.CRON_DISABLED.equals(this.resolver.resolveStringValue(scheduled.cron()))) {
+				this.unguarded.add(new JobCheck.Unguarded(type, method));
+			}
 			return;
 		}
 		type.verifyJob(method);
@@ -128,10 +133,19 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 			.read(scheduled, withSchedulerLock(runnable, method), this.resolver);
 	}
 
+	/** Returns the methods that Spring schedules on each member. */
+	Set<JobCheck.Unguarded> unguarded() {
+		return this.unguarded;
+	}
+
+	static boolean hasSchedulerLock(Method method) {
+		return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
+	}
+
 	/** ShedLock's proxy of the scheduler sees only the timers of a job, not its task. */
 	private Runnable withSchedulerLock(Runnable runnable, Method method) {
-		if (!MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
+		if (!hasSchedulerLock(method)) {
 			return runnable;
 		}
 		List<Advisor> advisors = beans().getBeanProvider(Advisor.class, false)

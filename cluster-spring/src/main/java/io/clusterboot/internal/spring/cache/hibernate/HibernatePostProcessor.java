@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.cache.hibernate;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 import io.clusterboot.InvalidSettingException;
@@ -92,6 +93,12 @@ public final class HibernatePostProcessor
 	public boolean hasRegion(String name) {
 		return isPresent("org.hibernate.SessionFactory")
 				&& RegionCheck.hasRegion(Objects.requireNonNull(this.beans), name);
+	}
+
+	@Override
+	public Set<String> cacheNames() {
+		return isPresent("org.hibernate.SessionFactory") ? RegionCheck.cacheNames(Objects.requireNonNull(this.beans))
+				: Set.of();
 	}
 
 }

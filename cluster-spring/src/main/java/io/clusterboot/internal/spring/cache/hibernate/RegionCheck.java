@@ -1,6 +1,8 @@
 package io.clusterboot.internal.spring.cache.hibernate;
 
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -8,9 +10,11 @@ import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.report.Inspection;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import org.hibernate.cache.spi.RegionFactory;
+import org.hibernate.cache.spi.support.RegionNameQualifier;
 import org.hibernate.cfg.CacheSettings;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +23,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Reports which regions are covered. One that is not fails the start if the property is
- * set. Otherwise it causes a warning, because it can refill a listed cache.
+ * set. Otherwise it is left to the {@link HibernateCheck}.
  */
 final class RegionCheck {
 
 	static final String JCACHE = "org.hibernate.cache.jcache.internal.JCacheRegionFactory";
+
+	static final String UNLISTED = "are not listed";
 
 	private final Coverage coverage;
 
@@ -45,14 +51,11 @@ final class RegionCheck {
 				inspect(factory);
 			}
 		}
-		this.uncoveredByObstacle.forEach((obstacle, regions) -> {
-			if (this.coverage.all()) {
+		if (this.coverage.all()) {
+			this.uncoveredByObstacle.forEach((obstacle, regions) -> {
 				throw invalid("Hibernate's regions " + regions + " " + obstacle);
-			}
-			Loggers.MESSAGING.warn("Hibernate's regions stay stale after a change on another member: {}. They {}. "
-					+ "Listed caches can load old values from them. Set {}=true, or list the regions in "
-					+ "clusterboot.cache.names.", regions, obstacle, HibernatePostProcessor.PROPERTY);
-		});
+			});
+		}
 		if (!this.covered.isEmpty()) {
 			Loggers.MESSAGING.info("Changes reach all members: Hibernate's regions {}.", this.covered);
 		}
@@ -63,11 +66,72 @@ final class RegionCheck {
 	}
 
 	static boolean hasRegion(ConfigurableListableBeanFactory beans, String name) {
+		return existing(beans).anyMatch((factory) -> regionsOf(factory).contains(name));
+	}
+
+	/** A test that switches the cache off still has the caches of its entities. */
+	static Set<String> cacheNames(ConfigurableListableBeanFactory beans) {
+		Set<String> names = new HashSet<>(Set.of(RegionFactory.DEFAULT_QUERY_RESULTS_REGION_UNQUALIFIED_NAME,
+				RegionFactory.DEFAULT_UPDATE_TIMESTAMPS_REGION_UNQUALIFIED_NAME));
+		existing(beans).forEach((factory) -> {
+			names.addAll(regionsOf(factory));
+			factory.getMappingMetamodel().forEachEntityDescriptor((entity) -> names.add(entity.getEntityName()));
+			factory.getMappingMetamodel().forEachCollectionDescriptor((role) -> names.add(role.getRole()));
+			names.addAll(names.stream()
+				.map((name) -> RegionNameQualifier.INSTANCE.qualify(name, factory.getSessionFactoryOptions()))
+				.toList());
+		});
+		return names;
+	}
+
+	/** Returns the regions that are neither covered nor remote, each with the reason. */
+	static Map<String, String> findUncovered(ConfigurableListableBeanFactory beans) {
+		Map<String, String> obstacles = new TreeMap<>();
+		existing(beans).filter((factory) -> !isRemote(factory))
+			.forEach((factory) -> regionsOf(factory)
+				.forEach((name) -> obstacles.computeIfAbsent(name, (key) -> findObstacle(factory, name))));
+		return obstacles;
+	}
+
+	private static Stream<SessionFactoryImplementor> existing(ConfigurableListableBeanFactory beans) {
 		return Stream.of(beans.getBeanNamesForType(EntityManagerFactory.class, false, false))
 			.filter(beans::containsSingleton)
-			.flatMap((bean) -> Stream.ofNullable(unwrap(beans.getBean(bean, EntityManagerFactory.class))))
-			.map((factory) -> factory.getCache().getCacheRegionNames())
-			.anyMatch((names) -> names != null && names.contains(name));
+			.flatMap((bean) -> Stream.ofNullable(unwrap(beans.getBean(bean, EntityManagerFactory.class))));
+	}
+
+	private static Set<String> regionsOf(SessionFactoryImplementor factory) {
+		return Objects.requireNonNullElse(factory.getCache().getCacheRegionNames(), Set.of());
+	}
+
+	private static String providerOf(SessionFactoryImplementor factory) {
+		RegionFactory regions = factory.getCache().getRegionFactory();
+		return Inspection.isA(regions.getClass(), JCACHE) ? SharedRegionFactory.providerOf(regions)
+				: regions.getClass().getName();
+	}
+
+	static boolean isLocal(String provider) {
+		return Stream.of("com.github.benmanes.caffeine.", "org.ehcache.").anyMatch(provider::startsWith);
+	}
+
+	private static boolean isRemote(SessionFactoryImplementor factory) {
+		return Stream.of("com.hazelcast.", "org.redisson.", "org.infinispan.")
+			.anyMatch(providerOf(factory)::startsWith);
+	}
+
+	/** Returns why a region is not covered, as the end of a sentence about several. */
+	private static @Nullable String findObstacle(SessionFactoryImplementor factory, String region) {
+		RegionFactory regions = factory.getCache().getRegionFactory();
+		boolean local = isLocal(providerOf(factory));
+		if (local && regions instanceof SharedRegionFactory shared) {
+			return shared.findObstacle(region);
+		}
+		if (local && regions.getClass().getName().equals(JCACHE)
+				&& !factory.getProperties().containsKey(Coverage.SETTING)) {
+			return UNLISTED;
+		}
+		return "belong to a " + (local ? regions.getClass().getName() : providerOf(factory))
+				+ " that cannot be covered. Use the region factory 'jcache' with "
+				+ "Caffeine or Ehcache, and let a factory bean of Spring build the session factory";
 	}
 
 	private static @Nullable SessionFactoryImplementor unwrap(EntityManagerFactory factory) {
@@ -87,27 +151,15 @@ final class RegionCheck {
 	private void inspect(SessionFactoryImplementor factory) {
 		this.switchedOff |= "false"
 			.equalsIgnoreCase(String.valueOf(factory.getProperties().get(CacheSettings.USE_SECOND_LEVEL_CACHE)));
-		Set<String> names = factory.getCache().getCacheRegionNames();
-		if (names == null || names.isEmpty()) {
-			return;
-		}
-		RegionFactory regions = factory.getCache().getRegionFactory();
-		SharedRegionFactory shared = (HibernatePostProcessor.isPresent(JCACHE)
-				&& regions instanceof SharedRegionFactory own) ? own : null;
-		String provider = (shared != null) ? shared.provider() : regions.getClass().getName();
-		if (!this.coverage.all()
-				&& Stream.of("com.hazelcast.", "org.redisson.", "org.infinispan.").anyMatch(provider::startsWith)) {
-			return;
-		}
-		for (String name : names) {
-			String obstacle = (shared != null && shared.isLocal()) ? shared.findObstacle(name)
-					: "belong to a " + provider + " that cannot be covered. Use the region factory 'jcache' with "
-							+ "Caffeine or Ehcache, and let a factory bean of Spring build the session factory";
+		for (String name : regionsOf(factory)) {
+			String obstacle = findObstacle(factory, name);
 			((obstacle != null) ? this.uncoveredByObstacle.computeIfAbsent(obstacle, (key) -> new TreeSet<>())
 					: this.covered)
 				.add(name);
 		}
-		if (shared != null && shared.coversQueries() && factory.getSessionFactoryOptions().isQueryCacheEnabled()) {
+		if (HibernatePostProcessor.isPresent(JCACHE)
+				&& factory.getCache().getRegionFactory() instanceof SharedRegionFactory shared && shared.coversQueries()
+				&& factory.getSessionFactoryOptions().isQueryCacheEnabled()) {
 			// The first result of a query would otherwise be older than its table
 			factory.getMappingMetamodel().forEachEntityDescriptor((entity) -> addTables(entity.getQuerySpaces()));
 			factory.getMappingMetamodel().forEachCollectionDescriptor((role) -> addTables(role.getCollectionSpaces()));

@@ -5,8 +5,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
 import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
 import org.hibernate.cache.cfg.spi.DomainDataRegionConfig;
 import org.hibernate.cache.jcache.internal.JCacheAccessImpl;
@@ -42,7 +40,7 @@ final class SharedRegionFactory extends JCacheRegionFactory {
 
 	/** Returns why a region is not covered, as the end of a sentence about it. */
 	@Nullable String findObstacle(String region) {
-		return this.obstacles.getOrDefault(region, this.covered.contains(region) ? null : "are not listed");
+		return this.obstacles.getOrDefault(region, this.covered.contains(region) ? null : RegionCheck.UNLISTED);
 	}
 
 	@Override
@@ -63,17 +61,7 @@ final class SharedRegionFactory extends JCacheRegionFactory {
 	@Override
 	protected StorageAccess createQueryResultsRegionStorageAccess(String region, SessionFactoryImplementor factory) {
 		StorageAccess storage = super.createQueryResultsRegionStorageAccess(region, factory);
-		if (coversQueries()) {
-			return cover(region, storage);
-		}
-		if (isLocal() && isWanted(region)) {
-			Loggers.MESSAGING.warn(
-					"Hibernate's query region '{}' stays stale after a change on another member. "
-							+ "It is listed, but '{}' is not. List both, or set {}=true.",
-					Printable.of(region), DEFAULT_QUERY_RESULTS_REGION_UNQUALIFIED_NAME,
-					HibernatePostProcessor.PROPERTY);
-		}
-		return storage;
+		return coversQueries() ? cover(region, storage) : storage;
 	}
 
 	@Override
@@ -92,12 +80,13 @@ final class SharedRegionFactory extends JCacheRegionFactory {
 		return isLocal() && isWanted(DEFAULT_QUERY_RESULTS_REGION_UNQUALIFIED_NAME);
 	}
 
-	boolean isLocal() {
-		return Stream.of("com.github.benmanes.caffeine.", "org.ehcache.").anyMatch(provider()::startsWith);
+	private boolean isLocal() {
+		return RegionCheck.isLocal(providerOf(this));
 	}
 
-	String provider() {
-		return getCacheManager().getClass().getName();
+	/** Returns the class of the manager behind a region factory for JCache. */
+	static String providerOf(RegionFactory regions) {
+		return ((JCacheRegionFactory) regions).getCacheManager().getClass().getName();
 	}
 
 	private boolean isWanted(String region) {

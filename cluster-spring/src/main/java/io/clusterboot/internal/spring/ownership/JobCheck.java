@@ -1,0 +1,55 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.clusterboot.internal.spring.report.Inspection;
+import io.clusterboot.internal.spring.report.LocalItem;
+import io.clusterboot.internal.spring.report.ReplicaCheck;
+
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+
+/** Finds the scheduled methods that neither the cluster nor ShedLock guards. */
+public final class JobCheck implements ReplicaCheck {
+
+	@Override
+	public List<LocalItem> find(Inspection application) {
+		boolean locking = application.types()
+			.anyMatch((type) -> type.getName().startsWith("net.javacrumbs.shedlock.spring."));
+		List<LocalItem> items = new ArrayList<>();
+		application.existing(ScheduledAnnotationBeanPostProcessor.class).forEach((name, processor) -> {
+			if (!(processor instanceof GuardedSchedulingPostProcessor guards)) {
+				items.add(new LocalItem("scheduler:" + name, "This processor runs scheduled methods on each replica.",
+						"Replace the bean with `@EnableScheduling`, and the report names them"));
+				return;
+			}
+			for (Unguarded job : guards.unguarded()) {
+				boolean locked = GuardedSchedulingPostProcessor.hasSchedulerLock(job.method());
+				if (!Inspection.isOfSpring(job.method().getDeclaringClass()) && !(locked && locking)) {
+					items.add(new LocalItem("job:" + job.type().name() + "." + job.method()
+						.getName(), "The @Scheduled method runs on each replica.", locked
+								? "Add `@EnableSchedulerLock(defaultLockAtMostFor = \"10m\")` to a configuration class"
+								: remedyFor(job)));
+				}
+			}
+		});
+		return items;
+	}
+
+	private static String remedyFor(Unguarded job) {
+		String remedy = "Add `@OnOneMember` (io.clusterboot.spring.OnOneMember) to the method";
+		try {
+			job.type().verifyJob(job.method());
+			return remedy;
+		}
+		catch (UnguardedAnnotationException ex) {
+			return ex.getAction() + " " + remedy;
+		}
+	}
+
+	/** A method that Spring has scheduled, with the class of its bean. */
+	record Unguarded(AnnotatedClass type, Method method) {
+	}
+
+}

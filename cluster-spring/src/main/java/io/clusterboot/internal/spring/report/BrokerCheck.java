@@ -1,0 +1,26 @@
+package io.clusterboot.internal.spring.report;
+
+import java.util.List;
+
+import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+
+/**
+ * Finds a simple broker without shared destinations.
+ *
+ * @param shared whether the application lists destinations
+ */
+public record BrokerCheck(boolean shared) implements ReplicaCheck {
+
+	@Override
+	public List<LocalItem> find(Inspection application) {
+		if (this.shared || application.existing(SimpleBrokerMessageHandler.class).isEmpty()) {
+			return List.of();
+		}
+		boolean alone = application.existing(AbstractBrokerMessageHandler.class).size() == 1;
+		return List.of(new LocalItem("websocket-broker", "A STOMP message reaches only the browsers of one replica.",
+				alone ? "Set `clusterboot.websocket.destinations=/**`"
+						: "Move the prefixes of enableSimpleBroker to the broker relay"));
+	}
+
+}

@@ -1,0 +1,164 @@
+package io.clusterboot.internal.spring.report;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberEvent;
+import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.report.ReplicaReport.Group;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Fails a strict start, and logs each item once as soon as there is a second replica.
+ * <p>
+ * The application of a member has the name of the cluster, which is the default, unless
+ * its metadata says otherwise. Members of the first release never say so.
+ */
+public final class ReplicaWatch implements SmartLifecycle {
+
+	private static final String APPLICATION_KEY = "clusterboot.application";
+
+	private static final String LIGHTHOUSE = "lighthouse";
+
+	/** Keeps the first report out of the start, which ends soon after the join. */
+	private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+
+	/** The delay doubles until it has this length. */
+	private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
+
+	/** An application may create caches without end. */
+	private static final int MAX_LOGGED = 10_000;
+
+	private final ReplicaReporter reporter;
+
+	private final boolean strict;
+
+	private final Cluster cluster;
+
+	private final String application;
+
+	private Cluster.@Nullable Subscription subscription;
+
+	private @Nullable Thread thread;
+
+	/**
+	 * Creates the watch.
+	 * @param application the name of the application; empty if it has none
+	 */
+	public ReplicaWatch(ReplicaReporter reporter, boolean strict, Cluster cluster, String application) {
+		this.reporter = reporter;
+		this.strict = strict;
+		this.cluster = cluster;
+		this.application = application;
+	}
+
+	@Override
+	public synchronized void start() {
+		ReplicaReport report = this.strict ? this.reporter.report() : null;
+		if (report != null && !report.open().isEmpty()) {
+			throw new LocalItemsException(report);
+		}
+		Map<String, String> name = Map.of(APPLICATION_KEY, this.application);
+		// The name must not take room that the application or its entities need
+		if (this.cluster instanceof ClusterRuntime runtime && !nameIn(runtime.state()).equals(runtime.state().name())
+				&& Limits.metadataBytes(runtime.initialMetadata()) + Limits.metadataBytes(name) < Limits.METADATA_BYTES
+						/ 2) {
+			runtime.putInitialMetadata(name);
+		}
+		this.subscription = this.cluster.subscribe(this::onEvent);
+	}
+
+	private synchronized void onEvent(ClusterEvent event) {
+		if (this.thread == null && isRunning() && event instanceof MemberEvent change && isReplica(change)) {
+			this.thread = new Thread(this::logRepeatedly, "cluster-replica-report");
+			this.thread.setDaemon(true);
+			this.thread.start();
+		}
+	}
+
+	/** A member at the address of this node is an earlier incarnation of it. */
+	private boolean isReplica(MemberEvent event) {
+		Member member = event.member();
+		Member self = event.state().selfMember().orElse(member);
+		return !member.address().equals(self.address()) && !member.hasRole(LIGHTHOUSE) && !self.hasRole(LIGHTHOUSE)
+				&& member.metadata().getOrDefault(APPLICATION_KEY, event.state().name()).equals(nameIn(event.state()));
+	}
+
+	private String nameIn(ClusterState state) {
+		return this.application.isBlank() ? state.name() : this.application;
+	}
+
+	private void logRepeatedly() {
+		Set<String> logged = new HashSet<>();
+		try {
+			Thread.sleep(FIRST_DELAY.toMillis());
+			ReplicaReport first = this.reporter.report();
+			if (!first.unmatched().isEmpty()) {
+				Loggers.MEMBERSHIP.warn(
+						"Accepted ids match nothing in the replica report so far: {}. "
+								+ "Correct {}, unless their items appear later.",
+						first.unmatched(), ReplicaReport.ACCEPTED);
+			}
+			logNew(first, logged);
+			for (long delayMs = FIRST_DELAY.toMillis(); logged.size() < MAX_LOGGED;) {
+				Thread.sleep(delayMs);
+				logNew(this.reporter.report(), logged);
+				delayMs = Math.min(2 * delayMs, LONGEST_DELAY.toMillis());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/** A context that stops may have made a check fail. */
+	private void logNew(ReplicaReport report, Set<String> logged) {
+		for (Group group : report.open()) {
+			List<String> ids = group.ids().stream().filter(logged::add).toList();
+			if (!ids.isEmpty() && isRunning()) {
+				Loggers.MEMBERSHIP.warn("Local to each replica: {}. If it is intended, add the id to {}.",
+						new Group(ids, group.consequence(), group.remedy()).describe(), ReplicaReport.ACCEPTED);
+			}
+		}
+	}
+
+	@Override
+	public synchronized void stop() {
+		if (this.subscription != null) {
+			this.subscription.close();
+			this.subscription = null;
+		}
+		if (this.thread != null) {
+			this.thread.interrupt();
+			this.thread = null;
+		}
+	}
+
+	@Override
+	public synchronized boolean isRunning() {
+		return this.subscription != null;
+	}
+
+	/** All beans exist, and no server, listener or job has started. */
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
+	}
+
+	@Override
+	public boolean isPauseable() {
+		return false;
+	}
+
+}
