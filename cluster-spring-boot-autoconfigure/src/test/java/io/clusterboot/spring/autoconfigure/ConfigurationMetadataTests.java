@@ -14,6 +14,7 @@ import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
+import io.clusterboot.spring.autoconfigure.report.ReplicaReportProperties;
 import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -70,7 +71,7 @@ class ConfigurationMetadataTests {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
 				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
 				ClusterJdbcProperties.class, ClusterCacheProperties.class, ClusterWebSocketProperties.class,
-				ClusterEntityProperties.class, ClusterWatchdogProperties.class)) {
+				ClusterEntityProperties.class, ClusterWatchdogProperties.class, ReplicaReportProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -23,6 +23,7 @@ import io.clusterboot.spring.autoconfigure.jdbc.ClusterJdbcProperties;
 import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
+import io.clusterboot.spring.autoconfigure.report.ReplicaReportProperties;
 import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +158,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			KubernetesProperties kubernetes, ClusterJdbcProperties jdbc, List<String> preferredNetworks,
 			ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j, ClusterWebSocketProperties websocket,
 			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness,
-			Locks locks) {
+			Locks locks, ReplicaReportProperties replicaReport) {
 
 		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
 		}

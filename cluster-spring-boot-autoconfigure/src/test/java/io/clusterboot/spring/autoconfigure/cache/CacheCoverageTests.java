@@ -159,16 +159,13 @@ class CacheCoverageTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void warnsOfWhatAPatternMissesOrCannotCover(CapturedOutput output) {
+	void warnsOfWhatAPatternMissesAndToleratesWhatItCannotCover(CapturedOutput output) {
 		assertFails(with(() -> {
 			CaffeineCacheManager manager = new CaffeineCacheManager("prices");
 			manager.registerCustomCache("presets", Caffeine.newBuilder().build((key) -> key));
 			return manager;
 		}).withBean(FinalManager.class).withPropertyValues("clusterboot.cache.names=pr*,stcok-*"), COVERED);
-		assertThat(output)
-			.contains("misspelt: [stcok-*]", "the cache 'presets' of the cache manager 'local' is a LoadingCache",
-					"FinalManager is final")
-			.doesNotContain("the cache 'prices'");
+		assertThat(output).contains("misspelt: [stcok-*]");
 	}
 
 	@Test

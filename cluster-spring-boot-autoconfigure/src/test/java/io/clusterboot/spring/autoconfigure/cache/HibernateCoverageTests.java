@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.spring.autoconfigure.cache.Library.Book;
 import io.clusterboot.spring.autoconfigure.cache.Library.Genre;
 import jakarta.persistence.Cacheable;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -57,13 +59,30 @@ class HibernateCoverageTests {
 	}
 
 	@Test
-	void coversListedRegionsAndWarnsOfTheOthers(CapturedOutput log) {
+	void coversListedRegionsAndReportsTheOthers(CapturedOutput log) {
 		ApplicationContext member = start(PLAIN, "clusterboot.cache.names=prices,books,co*,counts*");
-		assertThat(log).contains("Changes reach all members: Hibernate's regions [books, codes, contents].")
-			.containsPattern("WARN.*Hibernate's regions stay stale.*"
-					+ "\\[default-query-results-region, genres, shelves, tags].*clusterboot.hibernate.enabled=true");
+		assertThat(log).contains("Changes reach all members: Hibernate's regions [books, codes, contents].");
 		member.getBean(SessionFactory.class).getCache().evictQueryRegion("counts");
-		assertThat(log).containsPattern("WARN.*Hibernate's query region 'counts' stays stale");
+		assertThat(report(member))
+			.startsWith("- region:counts, region:default-query-results-region, region:genres, "
+					+ "region:shelves, region:tags. ")
+			.endsWith("`clusterboot.hibernate.enabled=true`");
+	}
+
+	@Test
+	@Tag("slow")
+	void reportNamesARegionOnceAlthoughSpringHasItAsACache() {
+		Consumer<LocalContainerEntityManagerFactoryBean> prefixed = (factory) -> factory.getJpaPropertyMap()
+			.put("hibernate.cache.region_prefix", "library");
+		ApplicationContext member = start(prefixed, "clusterboot.cache.names=");
+		assertThat(member.getBean(CacheManager.class).getCache("library.books")).isNotNull();
+		assertThat(report(member)).contains("region:books", "`clusterboot.cache.names=prices`", "`" + ENABLED + "`")
+			.hasLineCount(2);
+		assertThat(report(start(prefixed, ENABLED))).isEmpty();
+	}
+
+	private static String report(ApplicationContext member) {
+		return member.getBean(ReplicaReporter.class).report().describe();
 	}
 
 	@Test
@@ -90,32 +109,28 @@ class HibernateCoverageTests {
 			.beans((factory) -> factory.setBootstrapExecutor(new SimpleAsyncTaskExecutor()));
 		this.members.start(first.andThen((member) -> member.registerBean(LocalSessionFactoryBean.class, () -> second)),
 				"clusterboot.cache.names=*");
-		assertThat(log)
-			.contains("Hibernate's regions [books, codes, contents, default-query-results-region, genres, "
-					+ Loan.class.getName() + ", shelves, tags].")
-			.doesNotContain("stale after");
+		assertThat(log).contains("Hibernate's regions [books, codes, contents, default-query-results-region, genres, "
+				+ Loan.class.getName() + ", shelves, tags].");
 	}
 
 	@Test
 	@Tag("slow")
-	void regionThatCannotBeCoveredFailsTheStartOnlyWithTheProperty(CapturedOutput log) {
+	void regionThatCannotBeCoveredFailsTheStartOnlyWithTheProperty() {
 		assertObstacle((factory) -> factory.setManagedTypes(PersistenceManagedTypes.of(Fine.class.getName())),
-				"have the strategy TRANSACTIONAL", log);
+				"have the strategy TRANSACTIONAL");
 		assertObstacle(
 				(factory) -> factory.getJpaPropertyMap().put("hibernate.cache.region.factory_class", OwnFactory.class),
-				"belong to a " + OwnFactory.class.getName(), log);
+				"belong to a " + OwnFactory.class.getName());
 	}
 
-	private void assertObstacle(Consumer<LocalContainerEntityManagerFactoryBean> cause, String text,
-			CapturedOutput log) {
+	private void assertObstacle(Consumer<LocalContainerEntityManagerFactoryBean> cause, String text) {
 		try (CacheMembers failing = new CacheMembers()) {
 			assertThatExceptionOfType(InvalidSettingException.class)
 				.isThrownBy(() -> failing.start(this.library.beans(cause), ENABLED))
 				.withMessageContaining("clusterboot.hibernate.enabled")
 				.withMessageContaining(text);
 		}
-		start(cause, "clusterboot.cache.names=*");
-		assertThat(log).contains("They " + text);
+		assertThat(report(start(cause, "clusterboot.cache.names=*"))).contains("the regions that " + text);
 	}
 
 	@Test

@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.clusterboot.spring.autoconfigure.diagnostics.ClusterDiagnosticsAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.hibernate.ClusterHibernateAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.report.ReplicaReportAutoConfiguration;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -77,7 +78,7 @@ final class Library {
 	}
 
 	@ImportAutoConfiguration({ ClusterCacheAutoConfiguration.class, ClusterHibernateAutoConfiguration.class,
-			ClusterDiagnosticsAutoConfiguration.class })
+			ClusterDiagnosticsAutoConfiguration.class, ReplicaReportAutoConfiguration.class })
 	static class Wiring {
 
 	}

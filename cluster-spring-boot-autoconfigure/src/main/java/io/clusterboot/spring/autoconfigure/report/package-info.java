@@ -1,0 +1,7 @@
+/**
+ * Auto-configuration for the replica report.
+ */
+@NullMarked
+package io.clusterboot.spring.autoconfigure.report;
+
+import org.jspecify.annotations.NullMarked;
