@@ -192,6 +192,24 @@ public final class Clusterctl {
 		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
 	}
 
+	@Command(name = "replica-report",
+			description = "Lists what is local to each replica. Exits with 1 if an item is not accepted.")
+	int replicaReport() {
+		JsonObject report = askAny((node) -> readFromNewer(node, "replica-report"));
+		List<JsonObject> open = Report.list(report, "open");
+		List<String> lines = new ArrayList<>();
+		for (JsonObject group : open) {
+			group.getAsJsonArray("ids").forEach((id) -> lines.add(id.getAsString()));
+			lines.addAll(List.of("  " + Report.text(group, "consequence"), "  " + Report.text(group, "remedy"), ""));
+		}
+		lines.add(open.isEmpty() ? "No item is open"
+				: "If an item is intended, add its id to clusterboot.replica-report.accepted");
+		lines.add("Accepted: " + Report.text(report, "accepted"));
+		lines.add("Accepted, but not found: " + Report.text(report, "unmatched"));
+		print(report, lines);
+		return open.isEmpty() ? 0 : CommandException.FAILED;
+	}
+
 	@Command(description = "Shows whether a cache is coherent on each member. Exits with 1 if it is not.")
 	int cache(@Parameters(paramLabel = "NAME") Name name) {
 		return lookUp("caches/" + name.segment());

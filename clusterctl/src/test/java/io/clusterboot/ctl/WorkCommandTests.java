@@ -96,6 +96,29 @@ class WorkCommandTests {
 	}
 
 	@Test
+	void showsTheReplicaReportAndFailsWhileAnItemIsOpen() {
+		assertThat(run("replica-report")).isEqualTo(3);
+		assertThat(this.err.toString()).contains("is too old for this command");
+		this.answers.put("/replica-report",
+				"""
+						{ "open": [ { "ids": [ "cache:a", "cache:two\\nlines" ], "consequence": "Stale.", "remedy": "Set `x=y`" } ],
+						  "accepted": [ "http-sessions" ], "unmatched": [] }""");
+		assertThat(run("replica-report")).isEqualTo(1);
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				cache:a
+				cache:two\\nlines
+				  Stale.
+				  Set `x=y`
+
+				If an item is intended, add its id to clusterboot.replica-report.accepted
+				Accepted: http-sessions
+				Accepted, but not found: -
+				""");
+		this.answers.put("/replica-report", "{ \"open\": [], \"accepted\": [], \"unmatched\": [] }");
+		assertThat(run("replica-report")).isZero();
+	}
+
+	@Test
 	void listsJobsWithProblemsFirst() {
 		assertThat(run("jobs")).isZero();
 		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""

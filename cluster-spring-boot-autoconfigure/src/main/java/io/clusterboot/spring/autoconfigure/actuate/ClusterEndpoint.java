@@ -34,6 +34,7 @@ import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobCommand;
 import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.OwnedKey;
@@ -88,6 +89,8 @@ public class ClusterEndpoint {
 
 	private @Nullable ProblemSharing sharing;
 
+	private @Nullable ReplicaReporter reporter;
+
 	/**
 	 * Create a new endpoint.
 	 * @param cluster the cluster
@@ -124,6 +127,11 @@ public class ClusterEndpoint {
 	@Autowired(required = false)
 	void setMessagingServices(MessagingServices services) {
 		this.sharing = services.problems();
+	}
+
+	@Autowired(required = false)
+	void setReplicaReporter(ReplicaReporter reporter) {
+		this.reporter = reporter;
 	}
 
 	/**
@@ -265,6 +273,10 @@ public class ClusterEndpoint {
 	TopicDescriptor.Overview describeTopics() {
 		return new TopicDescriptor.Overview((this.topics != null)
 				? this.topics.statistics().stream().map(TopicDescriptor::of).toList() : List.of());
+	}
+
+	@Nullable ReplicaReportDescriptor replicaReport() {
+		return (this.reporter != null) ? ReplicaReportDescriptor.of(this.reporter.report()) : null;
 	}
 
 	Survey survey() {

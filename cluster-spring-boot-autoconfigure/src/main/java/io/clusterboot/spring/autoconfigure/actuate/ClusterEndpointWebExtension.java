@@ -19,7 +19,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
 		TopicDescriptor.Overview.class, JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class,
-		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class, Lookup.class })
+		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class, Lookup.class,
+		ReplicaReportDescriptor.class })
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;
@@ -33,10 +34,10 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Describe a member, the history, the jobs, the entities, or the topics or the
-	 * messages of this node.
+	 * Describe a member, the history, the jobs, the entities, or the topics, the messages
+	 * or the replica report of this node.
 	 * @param address the address of a member, {@code history}, {@code jobs},
-	 * {@code entities}, {@code topics} or {@code traffic}
+	 * {@code entities}, {@code topics}, {@code traffic} or {@code replica-report}
 	 * @return the description; null if there is no such member
 	 */
 	@ReadOperation

@@ -29,6 +29,7 @@ sealed interface Query {
 				case "topics" -> new Topics();
 				case "entities" -> new Entities();
 				case "jobs" -> new Jobs();
+				case "replica-report" -> new LocalItems();
 				default -> new MemberAt(path[0]);
 			});
 			case 2 -> switch (path[0]) {
@@ -140,6 +141,16 @@ sealed interface Query {
 		@Override
 		public @Nullable OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.describeJob(this.name);
+		}
+
+	}
+
+	/** What is local to this replica. */
+	record LocalItems() implements Query {
+
+		@Override
+		public @Nullable OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.replicaReport();
 		}
 
 	}

@@ -3,6 +3,7 @@ import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
 import { lookUp } from "./lookup.js";
+import { drawReport } from "./report.js";
 import { Ring } from "./ring.js";
 import { drawTraffic, withRates } from "./traffic.js";
 import { drawVerdict } from "./verdict.js";
@@ -11,6 +12,7 @@ const CLUSTER_INTERVAL_MILLIS = 1_000;
 const TRAFFIC_INTERVAL_MILLIS = 1_000;
 const HISTORY_INTERVAL_MILLIS = 2_000;
 const TOPICS_INTERVAL_MILLIS = 2_000;
+const REPORT_INTERVAL_MILLIS = 5_000;
 const JOBS_INTERVAL_MILLIS = 1_000;
 /** The answer grows with the number of jobs, so the page asks less often. */
 const INTERVAL_PER_JOB_MILLIS = 2;
@@ -65,6 +67,14 @@ async function refreshTopics() {
 		drawTopics(byId("topic-card"), byId("topics").tBodies[0], answer.topics);
 	}
 	setTimeout(refreshTopics, TOPICS_INTERVAL_MILLIS);
+}
+
+async function refreshReport() {
+	const answer = await read("replica-report").catch(() => null);
+	if (answer) {
+		drawReport(answer);
+	}
+	setTimeout(refreshReport, REPORT_INTERVAL_MILLIS);
 }
 
 async function refreshEntities() {
@@ -219,4 +229,5 @@ refreshHistory();
 refreshCluster().then(refreshEntities);
 refreshJobs();
 refreshTopics();
+refreshReport();
 refreshTraffic();

@@ -1,0 +1,23 @@
+/**
+ * Shows the replica report of this node.
+ */
+import { code, drawItems, element } from "./panels.js";
+
+const MAX_IDS = 50;
+
+const byId = (id) => document.getElementById(id);
+const list = (ids) => ids.slice(0, MAX_IDS).join(", ") + ((ids.length > MAX_IDS) ? ` and ${ids.length - MAX_IDS} more` : "");
+/** What is to be copied stands between backticks. */
+const withCode = (text) => text.split("`").map((part, index) => (index % 2 === 1) ? code(part) : part);
+
+export function drawReport({ open, accepted, unmatched }) {
+	const count = open.reduce((sum, { ids }) => sum + ids.length, 0);
+	byId("report-summary").textContent = (count === 0) ? "" : `${count} local ${(count === 1) ? "item" : "items"}`;
+	byId("report-card").hidden = count + accepted.length + unmatched.length === 0;
+	drawItems(byId("report"), open, ({ ids, consequence, remedy }) => element("li", "",
+		element("strong", "", list(ids)), element("p", "", consequence), element("p", "", ...withCode(remedy))));
+	drawItems(byId("report-notes"), [
+		count > 0 && "If an item is intended, add its id to clusterboot.replica-report.accepted.",
+		accepted.length > 0 && `Accepted: ${list(accepted)}`,
+		unmatched.length > 0 && `Accepted, but not found: ${list(unmatched)}`].filter(Boolean), (note) => element("p", "help", note));
+}
