@@ -14,8 +14,11 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
@@ -116,6 +119,15 @@ class AutoConfigureTestClusterTests {
 	}
 
 	@Test
+	void assertsThatTheReplicaReportHasNoOpenItem() {
+		ReplicaReportAssert.assertThatReplicaReport(this.context).hasNoOpenItems();
+		this.context.getBean(ConcurrentMapCacheManager.class).getCache("100%s");
+		assertThatExceptionOfType(AssertionError.class)
+			.isThrownBy(ReplicaReportAssert.assertThatReplicaReport(this.context)::hasNoOpenItems)
+			.withMessageContainingAll("cache:100%s", "clusterboot.replica-report.accepted");
+	}
+
+	@Test
 	void theMemberOfTheTestCannotStop() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.cluster.crash(this.cluster.self()))
 			.withMessageContaining("Use one of TestCluster.others()");
@@ -123,6 +135,11 @@ class AutoConfigureTestClusterTests {
 
 	@SpringBootApplication
 	static class Application {
+
+		@Bean
+		ConcurrentMapCacheManager caches() {
+			return new ConcurrentMapCacheManager();
+		}
 
 	}
 

@@ -1,0 +1,44 @@
+package io.clusterboot.spring.test;
+
+import io.clusterboot.internal.spring.report.ReplicaReport;
+import io.clusterboot.internal.spring.report.ReplicaReporter;
+import org.assertj.core.api.AbstractAssert;
+
+import org.springframework.context.ApplicationContext;
+
+/**
+ * AssertJ assertions about the replica report of an application, which names what each
+ * replica has or does separately. One member is enough.
+ */
+public final class ReplicaReportAssert extends AbstractAssert<ReplicaReportAssert, ApplicationContext> {
+
+	private ReplicaReportAssert(ApplicationContext actual) {
+		super(actual, ReplicaReportAssert.class);
+	}
+
+	/**
+	 * Begins an assertion.
+	 * @param context the application
+	 * @return the assertion
+	 */
+	public static ReplicaReportAssert assertThatReplicaReport(ApplicationContext context) {
+		return new ReplicaReportAssert(context);
+	}
+
+	/**
+	 * Verifies that {@code clusterboot.replica-report.accepted} lists each item that the
+	 * report has at this moment.
+	 * @return this
+	 */
+	public ReplicaReportAssert hasNoOpenItems() {
+		ReplicaReport report = this.actual.getBeanProvider(ReplicaReporter.class).getIfAvailable(() -> {
+			throw failure("Expected a replica report, which needs a @SpringBootTest without clusterboot.enabled=false");
+		}).report();
+		if (!report.open().isEmpty()) {
+			failWithMessage("Expected each item of the replica report to be mended, or listed in %s:%n%s",
+					ReplicaReport.ACCEPTED, report.describe());
+		}
+		return this;
+	}
+
+}
