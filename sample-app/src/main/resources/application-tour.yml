@@ -1,0 +1,3 @@
+clusterboot.bucket4j.enabled: true
+clusterboot.cache.names: [ times ]
+sample.report.cron: "*/5 * * * * *"
