@@ -2,6 +2,8 @@
  * Requests quotes: one at a time, or 20 per second for different symbols.
  */
 
+import { call, serving } from "./nodes.js";
+
 const INTERVAL_MILLIS = 50;
 const MAX_OPEN_REQUESTS = 8;
 const SYMBOLS = ["ACME", "APERTURE", "BLUTH", "CYBERDYNE", "DUFF", "GLOBEX", "GRINGOTTS", "HOOLI", "INITECH", "MONARCH", "OSCORP",
@@ -40,7 +42,7 @@ class Quotes {
 	async #request(symbol, showQuote) {
 		this.#openRequests++;
 		try {
-			const response = await fetch(`quotes/${encodeURIComponent(symbol)}`);
+			const response = await call(serving()[0], `/quotes/${encodeURIComponent(symbol)}`);
 			const answer = await response.json();
 			if (!response.ok) {
 				this.#show(`${answer.title}: ${answer.detail}`, true);
@@ -52,7 +54,7 @@ class Quotes {
 			}
 		}
 		catch (error) {
-			this.#show(`This node does not answer: ${error.message}`, true);
+			this.#show(`The node does not answer: ${error.message}`, true);
 		}
 		finally {
 			this.#openRequests--;

@@ -1,7 +1,9 @@
 package io.clusterboot.sample;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.clusterboot.Cluster;
@@ -9,12 +11,19 @@ import io.clusterboot.ClusterState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.web.cors.CorsConfiguration;
+import org.springframework.web.filter.CorsFilter;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Starts three nodes in one JVM. Each of them is a {@link SampleApplication} with its own
- * web server and cluster port.
+ * web server and cluster port. Only these nodes let their page stop and start a node.
  */
 public final class ThreeNodeDemo {
 
@@ -23,12 +32,17 @@ public final class ThreeNodeDemo {
 	static final List<Node> NODES = List.of(new Node(8080, 7946, "web"), new Node(8081, 7947, "web,pricing"),
 			new Node(8082, 7948, "web,pricing"));
 
-	private ThreeNodeDemo() {
+	private final Map<Node, ConfigurableApplicationContext> running = new HashMap<>();
+
+	private final List<Node> nodes;
+
+	ThreeNodeDemo(List<Node> nodes) {
+		this.nodes = nodes;
 	}
 
 	public static void main(String[] args) throws InterruptedException {
 		long start = System.nanoTime();
-		List<ConfigurableApplicationContext> contexts = start(NODES);
+		List<ConfigurableApplicationContext> contexts = NODES.stream().map(new ThreeNodeDemo(NODES)::start).toList();
 		while (!contexts.stream().allMatch(ThreeNodeDemo::seesAllNodes)) {
 			Thread.sleep(20);
 		}
@@ -37,18 +51,56 @@ public final class ThreeNodeDemo {
 				NODES.stream().map(Node::toString).collect(Collectors.joining("\n")));
 	}
 
-	static List<ConfigurableApplicationContext> start(List<Node> nodes) {
-		return nodes.stream().map((node) -> start(node, nodes)).toList();
+	/** Starts a node, unless it runs. */
+	synchronized ConfigurableApplicationContext start(Node node) {
+		String seeds = this.nodes.stream().map(Node::address).collect(Collectors.joining(","));
+		// The first node would wait for the others, which start after it.
+		String formationTimeout = this.running.isEmpty() ? "1s" : "5s";
+		return this.running.computeIfAbsent(node,
+				(absent) -> new SpringApplicationBuilder(SampleApplication.class).profiles("tour")
+					.initializers((context) -> addButtons((GenericApplicationContext) context))
+					.run("--server.address=127.0.0.1", "--server.port=" + node.httpPort(),
+							"--clusterboot.port=" + node.clusterPort(), "--clusterboot.seed-nodes=" + seeds,
+							"--clusterboot.formation-timeout=" + formationTimeout,
+							"--clusterboot.roles=" + node.roles(), "--management.endpoint.cluster.access=unrestricted",
+							"--spring.main.banner-mode=off", "--spring.main.log-startup-info=false",
+							"--logging.level.root=warn", "--logging.level.io.clusterboot=info",
+							"--logging.pattern.console=%d{HH:mm:ss.SSS} %-5level %msg%n%wEx"));
 	}
 
-	static ConfigurableApplicationContext start(Node node, List<Node> seedNodes) {
-		return SpringApplication.run(SampleApplication.class, "--server.address=127.0.0.1",
-				"--server.port=" + node.httpPort(), "--clusterboot.port=" + node.clusterPort(),
-				"--clusterboot.seed-nodes=" + seedNodes.stream().map(Node::address).collect(Collectors.joining(",")),
-				"--clusterboot.roles=" + node.roles(), "--management.endpoint.cluster.access=unrestricted",
-				"--spring.main.banner-mode=off", "--spring.main.log-startup-info=false", "--logging.level.root=warn",
-				"--logging.level.io.clusterboot=info",
-				"--logging.pattern.console=%d{HH:mm:ss.SSS} %-5level %msg%n%wEx");
+	/** Stops a node, unless it is the last one, which the page needs. */
+	private synchronized void stop(Node node) {
+		if (this.running.size() > 1 && this.running.containsKey(node)) {
+			this.running.remove(node).close();
+		}
+	}
+
+	/** The page may call each node, so that it outlives the one that has served it. */
+	private void addButtons(GenericApplicationContext context) {
+		List<String> origins = this.nodes.stream().map(Node::origin).toList();
+		CorsConfiguration cors = new CorsConfiguration().applyPermitDefaultValues();
+		cors.setAllowedOrigins(origins);
+		cors.addAllowedMethod("DELETE");
+		context.registerBean(CorsFilter.class, () -> new CorsFilter((request) -> cors));
+		RouterFunctions.Builder routes = RouterFunctions.route()
+			.GET("/demo", (request) -> ServerResponse.ok().body(origins));
+		for (Node node : this.nodes) {
+			routes.POST("/demo/" + node.httpPort() + "/start", (request) -> press(request, () -> start(node)));
+			routes.POST("/demo/" + node.httpPort() + "/stop", (request) -> press(request, () -> stop(node)));
+		}
+		context.registerBean(RouterFunction.class, routes::build);
+	}
+
+	private ServerResponse press(ServerRequest request, Runnable action) {
+		// CORS alone would admit a site whose name resolves to this machine.
+		if (this.nodes.stream().noneMatch((node) -> node.origin().equals(request.headers().firstHeader("Origin")))) {
+			return ServerResponse.status(403).build();
+		}
+		// A node that stops waits for its requests, and its class loader ends with it.
+		Thread thread = new Thread(action, "demo-button");
+		thread.setContextClassLoader(ThreeNodeDemo.class.getClassLoader());
+		thread.start();
+		return ServerResponse.accepted().build();
 	}
 
 	private static boolean seesAllNodes(ConfigurableApplicationContext context) {
@@ -62,10 +114,13 @@ public final class ThreeNodeDemo {
 			return "127.0.0.1:" + this.clusterPort;
 		}
 
+		String origin() {
+			return "http://localhost:" + this.httpPort;
+		}
+
 		@Override
 		public String toString() {
-			return "  http://localhost:%d/actuator/cluster/dashboard  member %s, roles %s".formatted(this.httpPort,
-					address(), this.roles);
+			return "  %s/  member %s, roles %s".formatted(origin(), address(), this.roles);
 		}
 
 	}
