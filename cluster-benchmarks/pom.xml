@@ -12,6 +12,7 @@
 	<description>Measures Cluster Boot and comparable systems</description>
 
 	<properties>
+		<bucket4j-lettuce.version>8.19.0</bucket4j-lettuce.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
 		<jmh.version>1.37</jmh.version>
 	</properties>
@@ -38,6 +39,15 @@
 			<artifactId>logback-classic</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>com.bucket4j</groupId>
+			<artifactId>bucket4j_jdk17-core</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>com.bucket4j</groupId>
+			<artifactId>bucket4j_jdk17-lettuce</artifactId>
+			<version>${bucket4j-lettuce.version}</version>
+		</dependency>
+		<dependency>
 			<groupId>com.hazelcast</groupId>
 			<artifactId>hazelcast</artifactId>
 			<version>${hazelcast.version}</version>
@@ -45,6 +55,10 @@
 		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.lettuce</groupId>
+			<artifactId>lettuce-core</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.hdrhistogram</groupId>

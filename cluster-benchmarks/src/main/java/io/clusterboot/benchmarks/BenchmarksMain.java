@@ -3,6 +3,7 @@ package io.clusterboot.benchmarks;
 import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.entities.EntityHeapCommand;
 import io.clusterboot.benchmarks.events.EventsCommand;
+import io.clusterboot.benchmarks.limits.RateLimitsCommand;
 import io.clusterboot.benchmarks.messaging.MessagingCommand;
 import io.clusterboot.benchmarks.ownership.LocksCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
@@ -13,8 +14,9 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, EntitiesCommand.class,
-				EntityHeapCommand.class, EventsCommand.class, LocksCommand.class, MessagingCommand.class })
+		mixinStandardHelpOptions = true,
+		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EntityHeapCommand.class,
+				EventsCommand.class, LocksCommand.class, MessagingCommand.class, RateLimitsCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
