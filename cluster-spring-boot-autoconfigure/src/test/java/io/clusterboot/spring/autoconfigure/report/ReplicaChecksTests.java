@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.report.ReplicaReport;
 import io.clusterboot.internal.spring.report.ReplicaReport.Group;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
@@ -29,7 +30,6 @@ import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
@@ -39,6 +39,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.data.example.SharedCaches;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -86,7 +87,9 @@ class ReplicaChecksTests {
 
 	@Test
 	void namesScheduledMethodsWithoutAGuard() {
-		ApplicationContextRunner jobs = this.runner.withBean(Jobs.class).withBean(GuardedJobs.class);
+		ApplicationContextRunner jobs = this.runner.withBean(Jobs.class)
+			.withBean(GuardedJobs.class)
+			.withBean(SharedCaches.class);
 		jobs.run((context) -> {
 			assertThat(openIds(context)).containsOnly(JOB + "plain", JOB + "inBackground", JOB + "locked");
 			assertThat(remedy(context, JOB + "plain")).startsWith("Add `@OnOneMember`");
@@ -194,9 +197,11 @@ class ReplicaChecksTests {
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
 			.withPropertyValues("clusterboot.replica-report.strict=true");
 		strict.run((context) -> {
-			FailureAnalysis analysis = new LocalItemsFailureAnalyzer().analyze(context.getStartupFailure());
-			assertThat(analysis.getDescription()).contains("cache:prices", "clusterboot.cache.names=prices");
-			assertThat(analysis.getAction()).contains("clusterboot.replica-report.accepted");
+			assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(InvalidSettingException.class)
+				.hasMessageContainingAll("clusterboot.replica-report.accepted", "cache:prices",
+						"clusterboot.cache.names=prices");
 			assertThat(consumer.starts).hasValue(0);
 		});
 		strict.withPropertyValues("clusterboot.cache.names=prices", "clusterboot.replica-report.accepted=job:*")

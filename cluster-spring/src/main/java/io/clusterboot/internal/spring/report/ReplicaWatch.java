@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.report;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.Set;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
+import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.internal.Limits;
@@ -31,22 +31,21 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private static final String LIGHTHOUSE = "lighthouse";
 
-	/** Keeps the first report out of the start, which ends soon after the join. */
-	private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+	/** Keeps the first report out of the start. The delay doubles with each one. */
+	private static final long FIRST_DELAY_MS = 1000;
 
-	/** The delay doubles until it has this length. */
-	private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
+	private static final long LONGEST_DELAY_MS = 10_000;
 
 	/** An application may create caches without end. */
 	private static final int MAX_LOGGED = 10_000;
 
 	private final ReplicaReporter reporter;
 
-	private final boolean strict;
-
 	private final Cluster cluster;
 
 	private final String application;
+
+	private boolean strict;
 
 	private Cluster.@Nullable Subscription subscription;
 
@@ -67,8 +66,12 @@ public final class ReplicaWatch implements SmartLifecycle {
 	public synchronized void start() {
 		ReplicaReport report = this.strict ? this.reporter.report() : null;
 		if (report != null && !report.open().isEmpty()) {
-			throw new LocalItemsException(report);
+			throw new InvalidSettingException("clusterboot.replica-report.strict",
+					"these items are local to each replica. Mend each, or add its id to " + ReplicaReport.ACCEPTED
+							+ ":\n" + report.describe());
 		}
+		// A context that is stopped and started again has passed already
+		this.strict = false;
 		Map<String, String> name = Map.of(APPLICATION_KEY, this.application);
 		// The name must not take room that the application or its entities need
 		if (this.cluster instanceof ClusterRuntime runtime && !nameIn(runtime.state()).equals(runtime.state().name())
@@ -102,19 +105,17 @@ public final class ReplicaWatch implements SmartLifecycle {
 	private void logRepeatedly() {
 		Set<String> logged = new HashSet<>();
 		try {
-			Thread.sleep(FIRST_DELAY.toMillis());
-			ReplicaReport first = this.reporter.report();
-			if (!first.unmatched().isEmpty()) {
-				Loggers.MEMBERSHIP.warn(
-						"Accepted ids match nothing in the replica report so far: {}. "
-								+ "Correct {}, unless their items appear later.",
-						first.unmatched(), ReplicaReport.ACCEPTED);
-			}
-			logNew(first, logged);
-			for (long delayMs = FIRST_DELAY.toMillis(); logged.size() < MAX_LOGGED;) {
+			for (long delayMs = FIRST_DELAY_MS; logged.size() < MAX_LOGGED; delayMs = Math.min(2 * delayMs,
+					LONGEST_DELAY_MS)) {
 				Thread.sleep(delayMs);
-				logNew(this.reporter.report(), logged);
-				delayMs = Math.min(2 * delayMs, LONGEST_DELAY.toMillis());
+				ReplicaReport report = this.reporter.report();
+				if (delayMs == FIRST_DELAY_MS && !report.unmatched().isEmpty()) {
+					Loggers.MEMBERSHIP.warn(
+							"Accepted ids match nothing in the replica report so far: {}. "
+									+ "Correct {}, unless their items appear later.",
+							report.unmatched(), ReplicaReport.ACCEPTED);
+				}
+				logNew(report, logged);
 			}
 		}
 		catch (InterruptedException ex) {
