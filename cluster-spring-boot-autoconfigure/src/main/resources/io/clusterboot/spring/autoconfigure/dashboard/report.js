@@ -10,8 +10,13 @@ const list = (ids) => ids.slice(0, MAX_IDS).join(", ") + ((ids.length > MAX_IDS)
 /** What is to be copied stands between backticks. */
 const withCode = (text) => text.split("`").map((part, index) => (index % 2 === 1) ? code(part) : part);
 
+let count = 0;
+
+/** Returns the number of items that are not accepted. */
+export const openItems = () => count;
+
 export function drawReport({ open, accepted, unmatched }) {
-	const count = open.reduce((sum, { ids }) => sum + ids.length, 0);
+	count = open.reduce((sum, { ids }) => sum + ids.length, 0);
 	byId("report-summary").textContent = (count === 0) ? "" : `${count} local ${(count === 1) ? "item" : "items"}`;
 	byId("report-card").hidden = count + accepted.length + unmatched.length === 0;
 	drawItems(byId("report"), open, ({ ids, consequence, remedy }) => element("li", "",

@@ -2,6 +2,7 @@
  * Shows in the first line whether anything is wrong, and lists the problems of the members.
  */
 import { absentVoters, code, drawItems, element } from "./panels.js";
+import { openItems } from "./report.js";
 
 const byId = (id) => document.getElementById(id);
 const count = (number, one, many) => (number > 0) && `${number} ${(number === 1) ? one : many}`;
@@ -26,6 +27,7 @@ function judge(cluster, jobs) {
 		count(cluster.foreignClusters.length, "other cluster of this name", "other clusters of this name"),
 		count(jobs.troubled, "job needs attention", "jobs need attention")].filter(Boolean);
 	const doubts = [count(absentVoters(cluster).length, "seed node is missing", "seed nodes are missing"),
+		cluster.members.length > 1 && count(openItems(), "item is local to each replica", "items are local to each replica"),
 		!jobs.known && "the state of the jobs is unknown"].filter(Boolean);
 	if (faults.length > 0) {
 		return ["failed", `Something is wrong: ${[...faults, ...doubts].join(", ")}`];
