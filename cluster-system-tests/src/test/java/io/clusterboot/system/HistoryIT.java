@@ -30,7 +30,7 @@ class HistoryIT {
 			faults.closePort(deployment.follower());
 			faults.stopDatabase();
 			faults.disturb(deployment.follower());
-			faults.restartAll();
+			promises.quotas().assertEmptyAfter(faults::restartAll, deployment.nodes());
 		});
 	}
 

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  * <li>Deadlines: {@link Offers}
  * <li>Topics and events: {@link Announcements}
  * <li>Caches: {@link CatalogJournal}
+ * <li>Rate limits: {@link QuotaJournal}
  * </ul>
  */
 final class Promises {
@@ -47,6 +48,8 @@ final class Promises {
 
 	private final CatalogJournal catalog;
 
+	private final QuotaJournal quotas;
+
 	/** Starts the replicas, and returns when all features work. */
 	Promises(Deployment deployment) throws IOException, InterruptedException {
 		this.deployment = deployment;
@@ -55,6 +58,7 @@ final class Promises {
 		this.bank = new Bank(name, nodes(), this.database.url(), DEPOSITS_PER_SECOND, ACCOUNTS);
 		this.announcements = new Announcements(name, TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
 		this.catalog = new CatalogJournal(name);
+		this.quotas = new QuotaJournal(name, nodes());
 		this.catalog.prepare(this.database, nodes());
 		Sales.prepare(this.database, nodes());
 		Offers.prepare(this.database, nodes());
@@ -74,6 +78,10 @@ final class Promises {
 
 	CatalogJournal catalog() {
 		return this.catalog;
+	}
+
+	QuotaJournal quotas() {
+		return this.quotas;
 	}
 
 	Announcements announcements() {
@@ -118,6 +126,8 @@ final class Promises {
 		int expired = Offers.check(this.database, Instant.now());
 		System.out.printf("measured: %s: %s sales, %d deadlines%n", this.deployment, Sales.check(this.database),
 				expired);
+		this.quotas.assertExact(nodes());
+		this.quotas.audit(this.deployment.freezes());
 		assertThat(expired).as("deadlines").isPositive();
 		assertThat(this.bank.journal().deposits()).map(Deposit::outcome).contains(Deposit.Outcome.ROLLED_BACK);
 		assertAll(() -> this.bank.audit(nodes()), this::assertCallsEndInTime);
