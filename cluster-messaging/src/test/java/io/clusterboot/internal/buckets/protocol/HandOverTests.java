@@ -1,0 +1,143 @@
+package io.clusterboot.internal.buckets.protocol;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Answer;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.HandOver;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Status;
+import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The rules of the hand-over whose orders of events are too rare in the simulator.
+ */
+class HandOverTests implements BucketProtocol.Output, BucketRules {
+
+	private static final int KEYS = 40;
+
+	private final NodeId self = new NodeId(new NodeAddress("host", 1), 1);
+
+	private final NodeId other = new NodeId(new NodeAddress("host", 2), 1);
+
+	private final BucketProtocol protocol = new BucketProtocol("shop", 1 << 20, this, this);
+
+	private final List<BucketFrame> sent = new ArrayList<>();
+
+	private final List<Boolean> left = new ArrayList<>();
+
+	@BeforeEach
+	void meetAnotherHostWithBucketsInMemory() {
+		IntStream.range(0, KEYS).forEach((key) -> this.protocol.run("key" + key, new byte[0], this.sent::add));
+		see(this.self, this.other);
+		this.sent.clear();
+		this.protocol.onTick();
+	}
+
+	@Test
+	void repeatsCopiesUntilTheyAreConfirmedAndThenNoLonger() {
+		List<String> share = answer(Status.DECLINED);
+		assertThat(share).hasSizeBetween(1, KEYS - 1);
+		this.protocol.onTick();
+		assertThat(answer(Status.DONE)).containsExactlyInAnyOrderElementsOf(share);
+		see(this.self);
+		see(this.self, this.other);
+		this.protocol.onTick();
+		assertThat(answer(Status.DONE)).isEmpty();
+		assertThat(this.protocol.buckets()).isEqualTo(KEYS);
+	}
+
+	@Test
+	void aHostThatLeavesSendsAlsoWhatWasConfirmed() {
+		answer(Status.DONE);
+		this.protocol.leave();
+		assertThat(this.left).isEmpty();
+		assertThat(answer(Status.DONE)).hasSize(KEYS);
+		assertThat(this.left).containsExactly(true);
+	}
+
+	@Test
+	void aHostThatLeavesDisregardsAConfirmationThatWasOnItsWay() {
+		this.protocol.leave();
+		answer(Status.DONE);
+		assertThat(answer(Status.DONE)).hasSize(KEYS);
+	}
+
+	@Test
+	void aHostThatLeavesConfirmsNothing() {
+		this.protocol.leave();
+		this.protocol.onFrame(this.other, new HandOver(7, Map.of("new", new Copy(new byte[0], 1))));
+		assertThat(((Answer) this.sent.get(this.sent.size() - 1)).status()).isEqualTo(Status.DECLINED);
+	}
+
+	/** Answers the copies that were sent, and returns their keys. */
+	private List<String> answer(Status status) {
+		List<HandOver> open = this.sent.stream().map(HandOver.class::cast).toList();
+		this.sent.clear();
+		open.forEach((frame) -> this.protocol.onFrame(this.other, new Answer(frame.id(), status, new byte[0])));
+		return open.stream().flatMap((frame) -> frame.copies().keySet().stream()).toList();
+	}
+
+	private void see(NodeId... hosts) {
+		this.protocol.onState(ClusterState.builder("shop", this.self)
+			.members(Stream.of(hosts)
+				.map((id) -> Member.builder(id).status(MemberStatus.UP).metadata(this.protocol.flag()).build())
+				.toList())
+			.build());
+	}
+
+	@Override
+	public long now() {
+		return 0;
+	}
+
+	@Override
+	public byte[] run(byte[] command, Copy bucket, Consumer<Copy> write) {
+		write.accept(new Copy(command, 1));
+		return command;
+	}
+
+	@Override
+	public boolean isEmptier(Copy copy, Copy other) {
+		return copy.fullAt() > other.fullAt();
+	}
+
+	@Override
+	public void send(NodeId to, BucketFrame frame) {
+		this.sent.add(frame);
+	}
+
+	@Override
+	public void onLeft(boolean handedOver) {
+		this.left.add(handedOver);
+	}
+
+	@Override
+	public void announce(Map<String, String> metadata) {
+	}
+
+	@Override
+	public void onServed(Served by) {
+	}
+
+	@Override
+	public void onSilent(NodeId host) {
+	}
+
+	@Override
+	public void onFull() {
+	}
+
+}
