@@ -12,6 +12,7 @@ import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicSubscription;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -34,7 +35,8 @@ import static org.awaitility.Awaitility.await;
 
 @Tag("slow")
 @DirtiesContext
-@SpringBootTest(properties = { PricesApplication.CACHES, PricesApplication.DESTINATIONS })
+@SpringBootTest(
+		properties = { PricesApplication.CACHES, PricesApplication.DESTINATIONS, "clusterboot.bucket4j.enabled=true" })
 @AutoConfigureTestCluster
 @TestMethodOrder(OrderAnnotation.class)
 class PriceEventTests {
@@ -111,6 +113,16 @@ class PriceEventTests {
 			.subscribe((message) -> destinations.add(SimpMessageHeaderAccessor.getDestination(message.getHeaders())));
 		this.cluster.self().getBean(SimpMessagingTemplate.class).convertAndSend("/topic/prices", "1");
 		await().until(() -> destinations.contains("/topic/prices"));
+	}
+
+	@RepeatedTest(2)
+	void eachTestBeginsWithFullBuckets() {
+		QuoteLimit own = this.cluster.self().getBean(QuoteLimit.class);
+		QuoteLimit other = this.cluster.others().get(0).getBean(QuoteLimit.class);
+		for (int i = 0; i < 100; i++) {
+			assertThat(own.admits("ann")).isTrue();
+		}
+		assertThat(other.admits("ann")).isFalse();
 	}
 
 	private static Cache prices(TestMember member) {

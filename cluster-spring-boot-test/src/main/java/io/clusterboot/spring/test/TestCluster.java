@@ -20,6 +20,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.buckets.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.ActiveEntities;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -307,6 +308,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 		for (TestMember member : this.members) {
 			await("The entities of an earlier test are still busy",
 					member.getBean(ActiveEntities.class).passivateAll()::isDone);
+			member.context().getBeanProvider(Buckets.class).ifAvailable(Buckets::clear);
 		}
 	}
 
