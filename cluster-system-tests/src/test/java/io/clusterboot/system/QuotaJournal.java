@@ -34,8 +34,8 @@ final class QuotaJournal {
 		Path directory = Files.createDirectories(Path.of("target", "quotas").toAbsolutePath());
 		this.name = name;
 		this.file = Files.writeString(directory.resolve(name), "");
-		replicas
-			.forEach((node) -> node.with("--clusterboot.bucket4j.enabled=true", "--" + Quota.JOURNAL + "=" + this.file));
+		replicas.forEach(
+				(node) -> node.with("--clusterboot.bucket4j.enabled=true", "--" + Quota.JOURNAL + "=" + this.file));
 	}
 
 	/** Sends five times the capacity to one bucket, from all replicas at once. */
