@@ -32,6 +32,7 @@ final class BucketFrameCodec {
 	private BucketFrameCodec() {
 	}
 
+	@SuppressWarnings("EnumOrdinal")
 	static byte[] encode(BucketFrame frame) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
 		try (DataOutputStream out = new DataOutputStream(bytes)) {

@@ -2,12 +2,12 @@ package io.clusterboot.internal.buckets;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
@@ -50,7 +50,7 @@ public final class Buckets implements AutoCloseable {
 
 	private final VitalTimer timer = new VitalTimer("cluster-buckets");
 
-	private final AtomicLongArray served = new AtomicLongArray(Served.values().length);
+	private final Map<Served, Long> served = new EnumMap<>(Served.class);
 
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
@@ -139,8 +139,8 @@ public final class Buckets implements AutoCloseable {
 		input(BucketProtocol::clear);
 	}
 
-	public long commands(Served by) {
-		return this.served.get(by.ordinal());
+	public synchronized long commands(Served by) {
+		return this.served.getOrDefault(by, 0L);
 	}
 
 	public synchronized int count() {
@@ -197,7 +197,7 @@ public final class Buckets implements AutoCloseable {
 
 		@Override
 		public void onServed(Served by) {
-			Buckets.this.served.incrementAndGet(by.ordinal());
+			Buckets.this.served.merge(by, 1L, Long::sum);
 		}
 
 		@Override

@@ -43,10 +43,10 @@ final class BucketProcess implements BucketProtocol.Output, BucketRules {
 
 	final List<Status> answers = new ArrayList<>();
 
-	/** The commands of this process that have not ended. */
+	/** The requests of this process that have not ended. */
 	int open;
 
-	/** The commands that took more than 100 ms. */
+	/** The requests that took more than 100 ms. */
 	int slow;
 
 	Boolean handedOver;
@@ -85,10 +85,15 @@ final class BucketProcess implements BucketProtocol.Output, BucketRules {
 	void request(String key) {
 		long began = now();
 		this.open++;
+		// as Bucket4j needs two commands for a new bucket
+		this.protocol.run(key, new byte[0], (read) -> after(0, () -> consume(key, began)));
+	}
+
+	private void consume(String key, long began) {
 		this.protocol.run(key, key.getBytes(StandardCharsets.UTF_8), (answer) -> {
 			this.open--;
 			long waited = now() - Math.max(began, this.resumedAt);
-			assertThat(waited).as("time of a command").isLessThanOrEqualTo(400);
+			assertThat(waited).as("time of a request").isLessThanOrEqualTo(this.simulation.maxWaitMs);
 			this.slow += (waited > 100) ? 1 : 0;
 			this.answers.add(answer.status());
 			if (answer.status() == Status.DONE) {
@@ -111,6 +116,9 @@ final class BucketProcess implements BucketProtocol.Output, BucketRules {
 	@Override
 	public byte[] run(byte[] command, Copy bucket, Consumer<Copy> write) {
 		String key = new String(command, StandardCharsets.UTF_8);
+		if (key.isEmpty()) {
+			return command;
+		}
 		if (key.equals(BAD)) {
 			throw new IllegalStateException("a bad command");
 		}

@@ -33,6 +33,14 @@ final class BucketSimulation implements SimulationListener {
 
 	boolean unreliable;
 
+	/** What a request may take, unless hosts answer slowly. */
+	long maxWaitMs = 1000;
+
+	/** The time that a connection needs for a frame. */
+	int serviceMs;
+
+	private final Map<List<NodeId>, Long> busyUntil = new HashMap<>();
+
 	/** How long copies are on their way, as when there are many. */
 	int handOverDelayMs;
 
@@ -83,7 +91,12 @@ final class BucketSimulation implements SimulationListener {
 		}
 		NodeId sender = from.id();
 		SimulatedNode target = this.cluster.node(SimulatedCluster.indexOf(to.address()));
-		this.cluster.at(this.cluster.now() + delay, () -> {
+		long arrival = this.cluster.now() + delay;
+		if (this.serviceMs > 0) {
+			arrival = Math.max(arrival, this.busyUntil.getOrDefault(List.of(sender, to), 0L) + this.serviceMs);
+			this.busyUntil.put(List.of(sender, to), arrival);
+		}
+		this.cluster.at(arrival, () -> {
 			if (fate != 0 && target.isRunning() && target.id().equals(to)
 					&& !this.cluster.network().isCut(from, target)) {
 				process(target).onFrame(sender, frame);

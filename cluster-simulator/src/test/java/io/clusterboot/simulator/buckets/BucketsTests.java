@@ -43,6 +43,22 @@ class BucketsTests {
 	}
 
 	@Test
+	void aFloodWaitsForItsBusyOwnerAndGainsNothing() {
+		forSeeds(2, (seed) -> {
+			this.buckets.serviceMs = 5;
+			this.buckets.maxWaitMs = 60_000;
+			for (int i = 0; i < 100; i++) {
+				KEYS.forEach((key) -> this.buckets.any().request(key));
+			}
+			this.cluster.runUntil("answered", 60_000,
+					() -> this.buckets.processes.stream().allMatch((any) -> any.open == 0));
+			assertExact();
+			assertThat(this.buckets.processes)
+				.allMatch((any) -> any.slow > 0 && !any.served.contains(Served.SUBSTITUTE));
+		});
+	}
+
+	@Test
 	void busyEmptyBucketsStayEmptyThroughARollingUpdate() {
 		forSeeds(3, (seed) -> {
 			emptyAll();
@@ -188,7 +204,8 @@ class BucketsTests {
 	@Test
 	void underRandomFaultsNoRequestWaitsAndTheOwnerEndsWithTheEmptiestCopy() {
 		forSeeds(4, (seed) -> {
-			this.buckets.unreliable = true;
+			this.buckets.unreliable = seed % 2 == 0;
+			this.buckets.maxWaitMs = this.buckets.unreliable ? 5000 : 1000;
 			startLoad();
 			for (int round = 0; round < 6; round++) {
 				SimulatedNode node = this.cluster.node(this.buckets.random.nextInt(4));

@@ -3,7 +3,6 @@ package io.clusterboot.internal.buckets.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * The rate limits of one process.
  * <ol>
  * <li>The owner of a bucket runs its commands.
- * <li>A host that is silent is skipped until it answers a probe. A command that has found
- * no host in time runs on the local copy. Silence never admits a request.
+ * <li>A host that is silent is skipped until it answers a probe. A command that has met
+ * 400 ms of silence runs on the local copy. Silence never admits a request.
  * <li>A host sends each copy to its owner until the owner has confirmed that state. The
  * owner keeps the emptier copy.
  * <li>While copies may be on their way, a command searches the first hosts for its bucket
@@ -47,8 +46,8 @@ public final class BucketProtocol {
 	/** The first tick can follow at once, so a host has 250 to 300 ms to answer. */
 	private static final int SILENCE_TICKS = 6;
 
-	/** The first request to a bucket needs two commands, and must end within 1 s. */
-	private static final int COMMAND_TICKS = 400 / TICK_MS;
+	/** The first request to a bucket needs two commands, and may wait for up to 1 s. */
+	private static final int PATIENCE_TICKS = 400 / TICK_MS;
 
 	private static final int PROBE_TICKS = 200 / TICK_MS;
 
@@ -73,7 +72,7 @@ public final class BucketProtocol {
 
 	private final Set<NodeId> silent = new LinkedHashSet<>();
 
-	private final Map<Long, Request> requests = new LinkedHashMap<>();
+	private final Requests requests = new Requests();
 
 	private @Nullable ClusterState state;
 
@@ -89,8 +88,6 @@ public final class BucketProtocol {
 	private long searchUntil;
 
 	private long leaveUntil;
-
-	private long lastId;
 
 	private int openHandOvers;
 
@@ -135,7 +132,7 @@ public final class BucketProtocol {
 				.stream()
 				.filter((host) -> host.available() && !before.isAvailable(host.id()) && !isSelf(host.id()))
 				.forEach((host) -> probe(host.id()));
-			abandonRequests();
+			this.requests.abandon(this.tick, this.hosts::isAvailable);
 		}
 	}
 
@@ -148,58 +145,66 @@ public final class BucketProtocol {
 		return (owner != null && !isSelf(owner)) ? owner : null;
 	}
 
-	/** Runs a command, and passes on its answer within 400 ms. */
+	/** Runs a command, and passes on its answer. */
 	public void run(String key, byte[] command, Consumer<Answer> onEnd) {
 		List<NodeId> search = (this.tick < this.searchUntil) ? this.hosts.rank(key, SEARCHED_HOSTS) : List.of();
-		advance(new Call(Action.RUN, key, command, search.iterator(), this.tick + COMMAND_TICKS, onEnd));
+		advance(new Call(Action.RUN, key, command, search.iterator(), onEnd), PATIENCE_TICKS);
 	}
 
 	/** Removes a bucket, also from the hosts in which a search would find it. */
 	public void remove(String key, Consumer<Answer> onEnd) {
 		this.copies.remove(key);
-		advance(new Call(Action.REMOVE, key, NOTHING, this.hosts.rank(key, SEARCHED_HOSTS).iterator(),
-				this.tick + COMMAND_TICKS, onEnd));
+		advance(new Call(Action.REMOVE, key, NOTHING, this.hosts.rank(key, SEARCHED_HOSTS).iterator(), onEnd),
+				PATIENCE_TICKS);
 	}
 
-	private void advance(Call call) {
-		boolean late = this.tick >= call.endsAt();
+	private void advance(Call call, long patience) {
+		boolean late = patience <= 0;
 		boolean searching = !late && call.search().hasNext();
 		NodeId host = searching ? call.search().next() : late ? null : this.hosts.ownerOf(call.key());
 		Action action = (searching && call.action() == Action.RUN) ? Action.RUN_IF_PRESENT : call.action();
-		boolean local = host == null || isSelf(host);
+		LongFunction<Command> command = (id) -> new Command(id, action, call.key(), call.command());
+		long askedAt = this.tick;
 		Consumer<@Nullable Answer> onAnswer = (answer) -> {
-			if (answer == null || (searching && answer.status() == Status.DECLINED)) {
-				advance(call);
-				return;
+			if (answer == null) {
+				advance(call, patience - (this.tick - askedAt));
 			}
-			this.output.onServed(
-					(answer.status() == Status.FULL) ? Served.REFUSED : (late || this.hosts.hasSubstitute(call.key()))
-							? Served.SUBSTITUTE : local ? Served.LOCAL : Served.REMOTE);
-			call.onEnd().accept(answer);
+			else if (searching && answer.status() == Status.DECLINED) {
+				advance(call, patience);
+			}
+			else {
+				this.output.onServed(classify(call, host, late, answer));
+				call.onEnd().accept(answer);
+			}
 		};
-		if (host == null || local) {
-			onAnswer.accept(serve(new Command(0, action, call.key(), call.command())));
+		if (host == null || isSelf(host)) {
+			onAnswer.accept(serve(command.apply(Requests.NO_ID)));
+		}
+		else if (this.hosts.isAvailable(host)) {
+			this.output.send(host, command.apply(this.requests.add(host, this.tick, patience, onAnswer)));
 		}
 		else {
-			ask(host, (id) -> new Command(id, action, call.key(), call.command()), call.endsAt(), onAnswer);
+			onAnswer.accept(null);
 		}
 	}
 
-	private void ask(NodeId host, LongFunction<BucketFrame> frame, long endsAt, Consumer<@Nullable Answer> onAnswer) {
-		if (!this.hosts.isAvailable(host)) {
-			onAnswer.accept(null);
-			return;
+	private Served classify(Call call, @Nullable NodeId host, boolean late, Answer answer) {
+		if (answer.status() == Status.FULL) {
+			return Served.REFUSED;
 		}
-		this.requests.put(++this.lastId, new Request(host, this.tick + SILENCE_TICKS, endsAt, onAnswer));
-		this.output.send(host, frame.apply(this.lastId));
+		if (late || this.hosts.hasSubstitute(call.key())) {
+			return Served.SUBSTITUTE;
+		}
+		return (host == null || isSelf(host)) ? Served.LOCAL : Served.REMOTE;
 	}
 
 	private void probe(NodeId host) {
-		this.output.send(host, new HandOver(0, Map.of()));
+		this.output.send(host, new HandOver(Requests.NO_ID, Map.of()));
 	}
 
 	public void onFrame(NodeId from, BucketFrame frame) {
 		if (frame instanceof Command command) {
+			this.requests.onCommand(from, this.tick);
 			this.output.send(from, serve(command));
 		}
 		else if (frame instanceof HandOver handOver) {
@@ -209,10 +214,7 @@ public final class BucketProtocol {
 			if (this.silent.remove(from)) {
 				updateHosts();
 			}
-			Request request = this.requests.remove(answer.id());
-			if (request != null) {
-				request.onAnswer().accept(answer);
-			}
+			this.requests.onAnswer(from, answer, this.tick);
 		}
 	}
 
@@ -262,13 +264,12 @@ public final class BucketProtocol {
 
 	public void onTick() {
 		this.tick++;
-		for (Request request : List.copyOf(this.requests.values())) {
-			if (this.tick >= request.silentAt() && this.silent.add(request.host())) {
-				this.output.onSilent(request.host());
-				updateHosts();
-			}
+		for (NodeId host : this.requests.silentFor(SILENCE_TICKS, this.tick)) {
+			this.silent.add(host);
+			this.output.onSilent(host);
+			updateHosts();
 		}
-		abandonRequests();
+		this.requests.abandon(this.tick, this.hosts::isAvailable);
 		if (this.tick % PROBE_TICKS == 0) {
 			this.silent.forEach(this::probe);
 		}
@@ -278,20 +279,15 @@ public final class BucketProtocol {
 		handOver();
 	}
 
-	private void abandonRequests() {
-		List<Request> abandoned = new ArrayList<>();
-		this.requests.values()
-			.removeIf((request) -> (this.tick >= request.endsAt() || !this.hosts.isAvailable(request.host()))
-					&& abandoned.add(request));
-		abandoned.forEach((request) -> request.onAnswer().accept(null));
-	}
-
 	private void handOver() {
 		if (this.openHandOvers == 0 && this.copies.hasUnsent()) {
 			Map<NodeId, Map<String, Copy>> batches = this.copies.takeUnsent(this::otherOwnerOf);
 			this.openHandOvers = batches.size();
-			batches.forEach((owner, batch) -> ask(owner, (id) -> new HandOver(id, batch), Long.MAX_VALUE,
-					(answer) -> onHandedOver(owner, batch, answer != null && answer.status() == Status.DONE)));
+			batches.forEach((owner, batch) -> {
+				long id = this.requests.add(owner, this.tick, SILENCE_TICKS,
+						(answer) -> onHandedOver(owner, batch, answer));
+				this.output.send(owner, new HandOver(id, batch));
+			});
 		}
 		if (this.phase == Phase.LEAVING) {
 			List<Hosts.Host> heirs = this.hosts.all().stream().filter(Hosts.Host::owns).toList();
@@ -304,9 +300,9 @@ public final class BucketProtocol {
 		}
 	}
 
-	private void onHandedOver(NodeId owner, Map<String, Copy> batch, boolean confirmed) {
+	private void onHandedOver(NodeId owner, Map<String, Copy> batch, @Nullable Answer answer) {
 		this.openHandOvers--;
-		if (!confirmed) {
+		if (answer == null || answer.status() != Status.DONE) {
 			batch.keySet().forEach(this.copies::markUnsent);
 			return;
 		}
@@ -351,12 +347,7 @@ public final class BucketProtocol {
 
 	/** A command of this process, with the hosts that it has yet to search. */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Call(Action action, String key, byte[] command, Iterator<NodeId> search, long endsAt,
-			Consumer<Answer> onEnd) {
-	}
-
-	/** A frame that awaits its answer, which is null if the request is abandoned. */
-	private record Request(NodeId host, long silentAt, long endsAt, Consumer<@Nullable Answer> onAnswer) {
+	private record Call(Action action, String key, byte[] command, Iterator<NodeId> search, Consumer<Answer> onEnd) {
 	}
 
 	/** Who has served a command of this process. */

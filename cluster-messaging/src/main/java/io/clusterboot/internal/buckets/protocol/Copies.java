@@ -55,7 +55,7 @@ final class Copies {
 	 * them over, have twice as much.
 	 */
 	boolean put(String key, Copy copy, boolean exists) {
-		long growth = sizeOf(key, copy) - sizeOf(key, get(key));
+		int growth = sizeOf(key, copy) - sizeOf(key, get(key));
 		if (growth > 0 && this.bytes + growth > (exists ? 2 : 1) * this.maxBytes) {
 			return false;
 		}

@@ -6,8 +6,9 @@
  * derives the owner from its own view, and turns to a substitute if the owner is silent.
  * A bucket can therefore have several copies, of which the owner keeps the emptiest.
  * <p>
- * Read {@code Hosts}, which ranks the members, {@code Copies}, which is the memory, and
- * then {@code BucketProtocol}. {@code BucketRules} are the arithmetic of a bucket.
+ * Read {@code Hosts}, which ranks the members, {@code Copies}, which is the memory,
+ * {@code Requests}, which measures silence, and then {@code BucketProtocol}.
+ * {@code BucketRules} are the arithmetic of a bucket.
  */
 @NullMarked
 package io.clusterboot.internal.buckets.protocol;
