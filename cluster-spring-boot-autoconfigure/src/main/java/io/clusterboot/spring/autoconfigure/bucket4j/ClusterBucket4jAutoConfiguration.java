@@ -14,7 +14,6 @@ import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.ClusterProxyManager;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.Messenger;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
@@ -46,8 +45,7 @@ import org.springframework.util.unit.DataSize;
  * whole cluster. Without a cluster, they hold for this process. It precedes Spring Cloud
  * Gateway, which has a limiter only if it finds an {@link AsyncProxyManager}.
  */
-@AutoConfiguration(after = ClusterEntitiesAutoConfiguration.class,
-		beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
+@AutoConfiguration(beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
 public final class ClusterBucket4jAutoConfiguration {
 
 	private static final String ENABLED = "clusterboot.bucket4j.enabled";
