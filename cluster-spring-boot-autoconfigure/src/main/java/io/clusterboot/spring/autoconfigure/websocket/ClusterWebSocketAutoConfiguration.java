@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure.websocket;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.websocket.BrokerBridge;
+import io.clusterboot.internal.spring.websocket.LoginSockets;
+import io.clusterboot.internal.spring.websocket.SessionRepositoryPostProcessor;
 import io.clusterboot.internal.spring.websocket.UserRegistryPostProcessor;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
@@ -11,14 +13,16 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that carries STOMP messages to the
- * browsers of all members.
+ * browsers of all members, and closes their sockets at a logout.
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
@@ -35,9 +39,16 @@ public final class ClusterWebSocketAutoConfiguration {
 			UserRegistryPostProcessor users, ApplicationContext context) {
 		return () -> {
 			if (!properties.destinations().isEmpty()) {
-				BrokerBridge.connect(properties.destinations(), topics(context), context);
+				BrokerBridge.connect(properties.destinations(), topics(BrokerBridge.PROPERTY, context), context);
 				long limit = context.getBean(ClusterMessagingProperties.class).maxPayloadSize().toBytes();
-				users.connect(topics(context), Math.toIntExact(limit), context);
+				users.connect(topics(BrokerBridge.PROPERTY, context), Math.toIntExact(limit), context);
+			}
+			if (properties.closeOnLogout()) {
+				if (!context.containsBean("clusterSessionRepositoryPostProcessor")) {
+					throw new InvalidSettingException(LoginSockets.PROPERTY,
+							"needs Spring Session, Spring MVC and spring-boot-starter-websocket");
+				}
+				LoginSockets.connect(properties.sessionCheckInterval(), topics(LoginSockets.PROPERTY, context), context);
 			}
 		};
 	}
@@ -48,11 +59,24 @@ public final class ClusterWebSocketAutoConfiguration {
 		return new UserRegistryPostProcessor(() -> !properties.getObject().destinations().isEmpty());
 	}
 
-	private static DefaultClusterTopics topics(ApplicationContext context) {
+	private static DefaultClusterTopics topics(String property, ApplicationContext context) {
 		return context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable(() -> {
-			throw new InvalidSettingException(BrokerBridge.PROPERTY, "needs the topics of the cluster. They are absent "
+			throw new InvalidSettingException(property, "needs the topics of the cluster. They are absent "
 					+ "with clusterboot.messaging.enabled=false, and if the application declares its own ClusterTopics");
 		});
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = { "org.springframework.session.SessionRepository",
+			"org.springframework.web.servlet.HandlerMapping", "org.springframework.web.socket.WebSocketHandler" })
+	static class Logouts {
+
+		@Bean
+		static SessionRepositoryPostProcessor clusterSessionRepositoryPostProcessor(
+				ObjectProvider<ClusterWebSocketProperties> properties) {
+			return new SessionRepositoryPostProcessor(() -> properties.getObject().closeOnLogout());
+		}
+
 	}
 
 }
