@@ -48,7 +48,8 @@ public final class ClusterWebSocketAutoConfiguration {
 					throw new InvalidSettingException(LoginSockets.PROPERTY,
 							"needs Spring Session, Spring MVC and spring-boot-starter-websocket");
 				}
-				LoginSockets.connect(properties.sessionCheckInterval(), topics(LoginSockets.PROPERTY, context), context);
+				LoginSockets.connect(properties.sessionCheckInterval(), topics(LoginSockets.PROPERTY, context),
+						context);
 			}
 		};
 	}

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.websocket;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -27,6 +29,8 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.session.MapSessionRepository;
+import org.springframework.session.SessionRepository;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
@@ -84,6 +88,33 @@ class ClusterWebSocketAutoConfigurationTests {
 	@Test
 	void failsWithoutBroker() {
 		assertFails(this.runner.withPropertyValues(TOPICS), "@EnableWebSocketMessageBroker");
+	}
+
+	@Test
+	void leavesTheSessionRepositoryAloneByDefault() {
+		withSessions(this.runner).run((context) -> assertThat(context.getBean(SessionRepository.class))
+			.isExactlyInstanceOf(MapSessionRepository.class));
+	}
+
+	@Test
+	void failsIfALogoutCannotCloseSockets() {
+		ApplicationContextRunner closing = this.runner.withPropertyValues("clusterboot.websocket.close-on-logout=true");
+		assertLogoutsFail(closing.withClassLoader(new FilteredClassLoader(SessionRepository.class)),
+				"needs Spring Session");
+		assertLogoutsFail(closing, "needs a SessionRepository");
+		assertLogoutsFail(withSessions(closing), "needs an endpoint");
+		assertLogoutsFail(closing.withPropertyValues("clusterboot.websocket.session-check-interval=0s"),
+				"must be between 1s and 10m");
+	}
+
+	private static ApplicationContextRunner withSessions(ApplicationContextRunner runner) {
+		return runner.withBean(MapSessionRepository.class, () -> new MapSessionRepository(new HashMap<>()));
+	}
+
+	private static void assertLogoutsFail(ApplicationContextRunner runner, String reason) {
+		runner.run((context) -> assertThat(context).getFailure()
+			.isInstanceOf(InvalidSettingException.class)
+			.hasMessageContaining(reason));
 	}
 
 	@Test
