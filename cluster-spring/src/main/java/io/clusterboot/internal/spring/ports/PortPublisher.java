@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import io.clusterboot.Cluster;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
+import io.clusterboot.NotMemberException;
 import io.clusterboot.internal.logging.Loggers;
 
 /**
@@ -84,7 +85,8 @@ public final class PortPublisher {
 		}
 		this.published.add(port);
 		this.cluster.putMetadata(this.metadata).whenComplete((result, failure) -> {
-			if (failure != null) {
+			// the next incarnation publishes the port
+			if (failure != null && !(failure instanceof NotMemberException)) {
 				Loggers.MEMBERSHIP.warn("Could not publish the metadata {}={}. Other members do not have the "
 						+ "current port of this server", this.key, port, failure);
 			}

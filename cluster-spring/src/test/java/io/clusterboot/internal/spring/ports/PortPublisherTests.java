@@ -7,6 +7,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.NotMemberException;
 import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.spring.FakeCluster;
@@ -108,6 +109,15 @@ class PortPublisherTests {
 		show(Map.of());
 		this.publisher.publish(8080, Map.of());
 		assertThat(output).contains("Could not publish the metadata http-port=8080").contains("too large");
+	}
+
+	@Test
+	void doesNotWarnBetweenTwoIncarnations(CapturedOutput output) {
+		this.cluster.putMetadataCompletesWith(CompletableFuture.failedFuture(new NotMemberException("merging")));
+		show(Map.of());
+		this.publisher.publish(8080, Map.of());
+		assertThat(this.cluster.commands()).containsExactly("put {http-port=8080}");
+		assertThat(output).doesNotContain("Could not publish");
 	}
 
 	private Member show(Map<String, String> metadata) {
