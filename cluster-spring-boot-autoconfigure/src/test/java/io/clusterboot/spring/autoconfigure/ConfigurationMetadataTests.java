@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.clusterboot.spring.autoconfigure.bucket4j.ClusterBucket4jProperties;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointProperties;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntityProperties;
@@ -71,7 +72,8 @@ class ConfigurationMetadataTests {
 		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
 				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
 				ClusterJdbcProperties.class, ClusterCacheProperties.class, ClusterWebSocketProperties.class,
-				ClusterEntityProperties.class, ClusterWatchdogProperties.class, ReplicaReportProperties.class)) {
+				ClusterEntityProperties.class, ClusterWatchdogProperties.class, ReplicaReportProperties.class,
+				ClusterBucket4jProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}
