@@ -11,7 +11,7 @@ import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
 import io.clusterboot.internal.messaging.CallbackExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
-import io.clusterboot.internal.spring.bucket4j.ClusterProxyManager;
+import io.clusterboot.internal.spring.bucket4j.BucketProxies;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
@@ -116,7 +116,7 @@ public final class ClusterBucket4jAutoConfiguration {
 		@Bean
 		@Lazy(false)
 		ProxyManager<String> clusterProxyManager(Buckets buckets, MessageThreads threads) {
-			return new ClusterProxyManager(buckets, new CallbackExecutor(threads.executor()));
+			return new BucketProxies(buckets, new CallbackExecutor(threads.executor()));
 		}
 
 		@Bean

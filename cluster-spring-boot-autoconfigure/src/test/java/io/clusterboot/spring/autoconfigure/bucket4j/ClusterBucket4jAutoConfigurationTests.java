@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.buckets.Buckets;
-import io.clusterboot.internal.spring.bucket4j.ClusterProxyManager;
+import io.clusterboot.internal.spring.bucket4j.BucketProxies;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.github.bucket4j.Bucket;
@@ -65,7 +65,7 @@ class ClusterBucket4jAutoConfigurationTests {
 	void failsIfThePropertyCannotTakeEffect() {
 		assertFails(this.enabled.withClassLoader(new FilteredClassLoader("io.github.bucket4j")), "bucket4j_jdk17-core");
 		assertFails(this.plain.withPropertyValues("clusterboot.bucket4j.enabled=yes"), "must be true or false");
-		assertFails(this.enabled.withBean("redis", ProxyManager.class, () -> new ClusterProxyManager(null, null)),
+		assertFails(this.enabled.withBean("redis", ProxyManager.class, () -> new BucketProxies(null, null)),
 				"competes with the ProxyManager 'redis'");
 		assertFails(this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=32"), "between 64KB and 16GB");
 		ApplicationContextRunner member = this.enabled.withPropertyValues("clusterboot.enabled=true");

@@ -73,7 +73,7 @@ class Bucket4jRulesTests {
 				new CreateInitialStateAndExecuteCommand<>(new BucketConfiguration(List.of(limits)), command),
 				Versions.getLatest(), null, null);
 		List<Copy> written = new ArrayList<>();
-		new Bucket4jRules(() -> time).run(ClusterProxyManager.encode(request), null, written::add);
+		new Bucket4jRules(() -> time).run(BucketProxies.encode(request), null, written::add);
 		return written.get(0);
 	}
 

@@ -16,16 +16,17 @@ import io.github.bucket4j.distributed.remote.commands.TryConsumeCommand;
 import io.github.bucket4j.distributed.serialization.Scope;
 
 /**
- * Sends the commands of Bucket4j to the owners of their {@link Buckets}.
+ * The {@code ProxyManager} of Bucket4j, which sends commands to the owners of their
+ * {@link Buckets}.
  */
-public final class ClusterProxyManager extends AbstractProxyManager<String> {
+public final class BucketProxies extends AbstractProxyManager<String> {
 
 	private final Buckets buckets;
 
 	private final Executor callbacks;
 
 	/** Creates a manager whose futures complete on an executor, if they have to wait. */
-	public ClusterProxyManager(Buckets buckets, Executor callbacks) {
+	public BucketProxies(Buckets buckets, Executor callbacks) {
 		super(ClientSideConfig.getDefault());
 		this.buckets = buckets;
 		this.callbacks = callbacks;
@@ -51,7 +52,7 @@ public final class ClusterProxyManager extends AbstractProxyManager<String> {
 
 	@Override
 	protected <T> CompletableFuture<CommandResult<T>> executeAsync(String key, Request<T> request) {
-		return onCallbackThread(this.buckets.run(key, encode(request))).thenApply(ClusterProxyManager::decode);
+		return onCallbackThread(this.buckets.run(key, encode(request))).thenApply(BucketProxies::decode);
 	}
 
 	@Override
