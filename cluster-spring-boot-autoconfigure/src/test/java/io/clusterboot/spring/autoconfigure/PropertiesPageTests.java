@@ -102,6 +102,7 @@ class PropertiesPageTests {
 			case "clusterboot.cache" -> "[Caches](caches.md)";
 			case "clusterboot.hibernate" -> "[Hibernate](hibernate.md)";
 			case "clusterboot.bucket4j" -> "[Rate limits](rate-limits.md)";
+			case "clusterboot.replica-report" -> "[Replica report](replica-report.md)";
 			case "clusterboot.websocket" -> "[WebSocket](websocket.md)";
 			case "clusterboot.locks" -> "[Locks](locks.md#transactions)";
 			case "clusterboot.readiness" -> "[Locks](locks.md#readiness)";
