@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import com.example.portal.Visitor.Socket;
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.spring.report.LogoutCheck;
+import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +106,14 @@ class LogoutTests {
 		listening.close();
 		checking.close();
 		database.shutdown();
+	}
+
+	@Test
+	void replicaReportNamesTheSocketsWithoutTheProperty() {
+		assertThat(checking.getBean(ReplicaReporter.class).report().open()).isEmpty();
+		ReplicaReporter without = new ReplicaReporter(checking.getBeanFactory(), List.of(),
+				() -> List.of(new LogoutCheck(false)));
+		assertThat(without.report().describe()).contains("websocket-logout", "close-on-logout=true");
 	}
 
 	@Test

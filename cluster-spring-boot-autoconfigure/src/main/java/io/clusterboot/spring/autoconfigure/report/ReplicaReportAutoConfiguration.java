@@ -8,6 +8,7 @@ import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.hibernate.HibernateCheck;
 import io.clusterboot.internal.spring.ownership.JobCheck;
 import io.clusterboot.internal.spring.report.BrokerCheck;
+import io.clusterboot.internal.spring.report.LogoutCheck;
 import io.clusterboot.internal.spring.report.RateLimitCheck;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
@@ -42,8 +43,8 @@ public final class ReplicaReportAutoConfiguration {
 			CacheManagerPostProcessor caches, ClusterWebSocketProperties websocket) {
 		return new ReplicaReporter(context.getBeanFactory(), properties.accepted(),
 				() -> List.of(new JobCheck(), new CacheCheck(caches), new HibernateCheck(),
-						new BrokerCheck(!websocket.destinations().isEmpty()), new SessionCheck(), new SecurityCheck(),
-						new RateLimitCheck()));
+						new BrokerCheck(!websocket.destinations().isEmpty()), new SessionCheck(),
+						new LogoutCheck(websocket.closeOnLogout()), new SecurityCheck(), new RateLimitCheck()));
 	}
 
 	@Bean
