@@ -36,6 +36,8 @@ final class StalenessBound {
 
 	private boolean behind;
 
+	private boolean renewed;
+
 	StalenessBound(Duration maxStaleness, Duration maxAge, Times times) {
 		this.maxStalenessNanos = maxStaleness.toNanos();
 		this.maxAgeNanos = maxAge.toNanos();
@@ -87,7 +89,9 @@ final class StalenessBound {
 		if (now - this.trustedUntilNanos >= 0) {
 			long asOf = this.times.renewTrust();
 			boolean current = now - asOf < this.maxStalenessNanos;
-			report(current, now - asOf);
+			// The first lag is the time that the application has taken to start
+			report(current || !this.renewed, now - asOf);
+			this.renewed = true;
 			if (!current) {
 				distrustAll();
 			}
