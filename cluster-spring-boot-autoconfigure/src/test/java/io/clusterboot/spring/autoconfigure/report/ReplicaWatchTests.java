@@ -80,7 +80,7 @@ class ReplicaWatchTests {
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
 		client.get().uri("/login").exchange().expectStatus().isOk();
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: http-sessions."));
-		assertThat(log.getAll()).containsOnlyOnce("cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
+		assertThat(log.getAll()).containsOnlyOnce("replica: cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
 		stop();
 		await().atMost(TIMEOUT).until(() -> watchingThreads() == others);
 	}

@@ -128,8 +128,11 @@ public final class ReplicaWatch implements SmartLifecycle {
 		for (Group group : report.open()) {
 			List<String> ids = group.ids().stream().filter(logged::add).toList();
 			if (!ids.isEmpty() && isRunning()) {
-				Loggers.MEMBERSHIP.warn("Local to each replica: {}. If it is intended, add the id to {}.",
-						new Group(ids, group.consequence(), group.remedy()).describe(), ReplicaReport.ACCEPTED);
+				Loggers.MEMBERSHIP.warn(
+						"Local to each replica: {}. If it is intended, add an id such as `{}` to {}. "
+								+ "The Actuator endpoint cluster/replica-report lists all items.",
+						new Group(ids, group.consequence(), group.remedy()).describe(), ids.get(0),
+						ReplicaReport.ACCEPTED);
 			}
 		}
 	}
