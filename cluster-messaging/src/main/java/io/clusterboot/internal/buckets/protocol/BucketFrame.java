@@ -44,7 +44,10 @@ public sealed interface BucketFrame {
 		FULL,
 
 		/** The rules have thrown an exception, whose text is the result. */
-		FAILED
+		FAILED,
+
+		/** Too many commands of the caller wait, so this one was not sent. */
+		BUSY
 
 	}
 

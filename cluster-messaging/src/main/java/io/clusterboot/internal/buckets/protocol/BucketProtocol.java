@@ -43,6 +43,9 @@ public final class BucketProtocol {
 	/** The time between two calls of {@link #onTick}. */
 	public static final int TICK_MS = 50;
 
+	/** The commands that may wait for other hosts, which each tick examines. */
+	public static final int MAX_WAITING = 10_000;
+
 	/** The first tick can follow at once, so a host has 250 to 300 ms to answer. */
 	private static final int SILENCE_TICKS = 6;
 
@@ -104,6 +107,9 @@ public final class BucketProtocol {
 	}
 
 	public void onState(ClusterState next) {
+		if (this.phase == Phase.LEAVING && next.selfMember().isEmpty()) {
+			endLeaving(false);
+		}
 		this.state = next;
 		this.silent.removeIf((id) -> next.member(id).isEmpty());
 		updateHosts();
@@ -147,6 +153,11 @@ public final class BucketProtocol {
 
 	/** Runs a command, and passes on its answer. */
 	public void run(String key, byte[] command, Consumer<Answer> onEnd) {
+		if (this.requests.count() >= MAX_WAITING) {
+			this.output.onServed(Served.REFUSED);
+			onEnd.accept(new Answer(Requests.NO_ID, Status.BUSY, NOTHING));
+			return;
+		}
 		List<NodeId> search = (this.tick < this.searchUntil) ? this.hosts.rank(key, SEARCHED_HOSTS) : List.of();
 		advance(new Call(Action.RUN, key, command, search.iterator(), onEnd), PATIENCE_TICKS);
 	}
@@ -192,7 +203,8 @@ public final class BucketProtocol {
 		if (answer.status() == Status.FULL) {
 			return Served.REFUSED;
 		}
-		if (late || this.hosts.hasSubstitute(call.key())) {
+		// a node outside its cluster knows no owner
+		if (late || (host == null && this.state != null) || this.hosts.hasSubstitute(call.key())) {
 			return Served.SUBSTITUTE;
 		}
 		return (host == null || isSelf(host)) ? Served.LOCAL : Served.REMOTE;
@@ -223,7 +235,9 @@ public final class BucketProtocol {
 		if (command.action() == Action.REMOVE) {
 			this.copies.remove(command.key());
 		}
-		if (command.action() == Action.REMOVE || (command.action() == Action.RUN_IF_PRESENT && bucket == null)) {
+		// a search asks this host before its heir, whose copy is newer
+		boolean absent = bucket == null || (this.phase == Phase.LEFT && !this.copies.isUnsent(command.key()));
+		if (command.action() == Action.REMOVE || (command.action() == Action.RUN_IF_PRESENT && absent)) {
 			return new Answer(command.id(), Status.DECLINED, NOTHING);
 		}
 		try {
@@ -242,13 +256,14 @@ public final class BucketProtocol {
 		if (this.phase != Phase.SERVING) {
 			return new Answer(handOver.id(), Status.DECLINED, NOTHING);
 		}
-		handOver.copies().forEach((key, copy) -> {
-			Copy own = this.copies.get(key);
-			if (own == null || this.rules.isEmptier(copy, own)) {
-				store(key, copy, true);
+		boolean stored = true;
+		for (Map.Entry<String, Copy> copy : handOver.copies().entrySet()) {
+			Copy own = this.copies.get(copy.getKey());
+			if (own == null || this.rules.isEmptier(copy.getValue(), own)) {
+				stored &= store(copy.getKey(), copy.getValue(), true);
 			}
-		});
-		return new Answer(handOver.id(), Status.DONE, NOTHING);
+		}
+		return new Answer(handOver.id(), stored ? Status.DONE : Status.FULL, NOTHING);
 	}
 
 	private boolean store(String key, Copy copy, boolean exists) {
@@ -272,6 +287,9 @@ public final class BucketProtocol {
 		this.requests.abandon(this.tick, this.hosts::isAvailable);
 		if (this.tick % PROBE_TICKS == 0) {
 			this.silent.forEach(this::probe);
+			// only an answer to a later frame shows that a busy host has missed one
+			this.requests.awaitedSince(this.tick - 1).forEach((host) -> send(host, Map.of(), (answer) -> {
+			}));
 		}
 		if (this.tick % EXPIRY_TICKS == 0) {
 			this.copies.removeFull(this.rules.now());
@@ -283,21 +301,25 @@ public final class BucketProtocol {
 		if (this.openHandOvers == 0 && this.copies.hasUnsent()) {
 			Map<NodeId, Map<String, Copy>> batches = this.copies.takeUnsent(this::otherOwnerOf);
 			this.openHandOvers = batches.size();
-			batches.forEach((owner, batch) -> {
-				long id = this.requests.add(owner, this.tick, SILENCE_TICKS,
-						(answer) -> onHandedOver(owner, batch, answer));
-				this.output.send(owner, new HandOver(id, batch));
-			});
+			batches.forEach((owner, batch) -> send(owner, batch, (answer) -> onHandedOver(owner, batch, answer)));
 		}
 		if (this.phase == Phase.LEAVING) {
 			List<Hosts.Host> heirs = this.hosts.all().stream().filter(Hosts.Host::owns).toList();
 			boolean done = heirs.isEmpty() || this.copies.count() == 0 || (this.openHandOvers == 0
 					&& !this.copies.hasUnsent() && heirs.stream().anyMatch(Hosts.Host::available));
 			if (done || this.tick >= this.leaveUntil) {
-				this.phase = Phase.LEFT;
-				this.output.onLeft(done);
+				endLeaving(done);
 			}
 		}
+	}
+
+	private void endLeaving(boolean handedOver) {
+		this.phase = Phase.LEFT;
+		this.output.onLeft(handedOver);
+	}
+
+	private void send(NodeId host, Map<String, Copy> batch, Consumer<@Nullable Answer> onEnd) {
+		this.output.send(host, new HandOver(this.requests.add(host, this.tick, SILENCE_TICKS, onEnd), batch));
 	}
 
 	private void onHandedOver(NodeId owner, Map<String, Copy> batch, @Nullable Answer answer) {

@@ -42,6 +42,8 @@ final class Copies {
 
 	private long bytes;
 
+	private long confirmedBytes;
+
 	Copies(long maxBytes) {
 		this.maxBytes = maxBytes;
 	}
@@ -51,18 +53,25 @@ final class Copies {
 	}
 
 	/**
-	 * Stores a copy if there is room. Buckets that exist, here or on the host that hands
-	 * them over, have twice as much.
+	 * Stores a copy if there is room. Copies of other owners, and buckets that exist here
+	 * or on the host that hands them over, have as much again.
 	 */
 	boolean put(String key, Copy copy, boolean exists) {
 		int growth = sizeOf(key, copy) - sizeOf(key, get(key));
-		if (growth > 0 && this.bytes + growth > (exists ? 2 : 1) * this.maxBytes) {
+		if ((growth > 0 && this.bytes + growth > 2 * this.maxBytes)
+				|| (!exists && this.bytes - this.confirmedBytes + growth > this.maxBytes)) {
 			return false;
 		}
+		forgetConfirmation(key);
 		this.bytes += growth;
 		this.copies.put(key, copy);
-		this.confirmedBy.remove(key);
 		return true;
+	}
+
+	private void forgetConfirmation(String key) {
+		if (this.confirmedBy.remove(key) != null) {
+			this.confirmedBytes -= sizeOf(key, get(key));
+		}
 	}
 
 	private static int sizeOf(String key, @Nullable Copy copy) {
@@ -70,8 +79,8 @@ final class Copies {
 	}
 
 	void remove(String key) {
+		forgetConfirmation(key);
 		this.bytes -= sizeOf(key, this.copies.remove(key));
-		this.confirmedBy.remove(key);
 		this.unsent.remove(key);
 	}
 
@@ -98,13 +107,14 @@ final class Copies {
 
 	void forgetConfirmations() {
 		this.confirmedBy.clear();
+		this.confirmedBytes = 0;
 	}
 
 	/** Records a confirmation, unless the copy has changed since it was sent. */
 	@SuppressWarnings("ReferenceEquality")
 	void confirm(String key, Copy sent, NodeId owner) {
-		if (get(key) == sent) {
-			this.confirmedBy.put(key, owner);
+		if (get(key) == sent && this.confirmedBy.put(key, owner) == null) {
+			this.confirmedBytes += sizeOf(key, sent);
 		}
 	}
 
@@ -126,6 +136,10 @@ final class Copies {
 			}
 		}
 		return batches;
+	}
+
+	boolean isUnsent(String key) {
+		return this.unsent.contains(key);
 	}
 
 	boolean hasUnsent() {

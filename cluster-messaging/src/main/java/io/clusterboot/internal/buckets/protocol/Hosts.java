@@ -84,7 +84,12 @@ record Hosts(List<Host> all) {
 	}
 
 	boolean isAvailable(NodeId id) {
-		return this.all.stream().anyMatch((host) -> host.available() && host.id().equals(id));
+		for (Host host : this.all) {
+			if (host.id().equals(id)) {
+				return host.available();
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -55,12 +55,20 @@ final class Requests {
 
 	/** Returns the hosts that have been silent for a number of ticks. */
 	List<NodeId> silentFor(int ticks, long tick) {
-		return this.open.values()
-			.stream()
-			.filter((request) -> silenceOf(request, tick) >= ticks)
-			.map(Request::host)
-			.distinct()
-			.toList();
+		return hostsOf((request) -> silenceOf(request, tick) >= ticks);
+	}
+
+	/** Returns the hosts that owe an answer to a frame from before a tick. */
+	List<NodeId> awaitedSince(long tick) {
+		return hostsOf((request) -> request.sentAt() < tick);
+	}
+
+	private List<NodeId> hostsOf(Predicate<Request> condition) {
+		return this.open.values().stream().filter(condition).map(Request::host).distinct().toList();
+	}
+
+	int count() {
+		return this.open.size();
 	}
 
 	/** Frames keep their order, so a request that a later one has overtaken is lost. */

@@ -12,7 +12,9 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Action;
 import io.clusterboot.internal.buckets.protocol.BucketFrame.Answer;
+import io.clusterboot.internal.buckets.protocol.BucketFrame.Command;
 import io.clusterboot.internal.buckets.protocol.BucketFrame.HandOver;
 import io.clusterboot.internal.buckets.protocol.BucketFrame.Status;
 import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
@@ -22,19 +24,23 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The rules of the hand-over whose orders of events are too rare in the simulator.
+ * The rules whose orders of events are too rare in the simulator.
  */
-class HandOverTests implements BucketProtocol.Output, BucketRules {
+class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 
 	private static final int KEYS = 40;
+
+	private static final int MAX_BYTES = 10_000;
 
 	private final NodeId self = new NodeId(new NodeAddress("host", 1), 1);
 
 	private final NodeId other = new NodeId(new NodeAddress("host", 2), 1);
 
-	private final BucketProtocol protocol = new BucketProtocol("shop", 1 << 20, this, this);
+	private final BucketProtocol protocol = new BucketProtocol("shop", MAX_BYTES, this, this);
 
 	private final List<BucketFrame> sent = new ArrayList<>();
+
+	private final List<Served> served = new ArrayList<>();
 
 	private final List<Boolean> left = new ArrayList<>();
 
@@ -79,7 +85,83 @@ class HandOverTests implements BucketProtocol.Output, BucketRules {
 	void aHostThatLeavesConfirmsNothing() {
 		this.protocol.leave();
 		this.protocol.onFrame(this.other, new HandOver(7, Map.of("new", new Copy(new byte[0], 1))));
-		assertThat(((Answer) this.sent.get(this.sent.size() - 1)).status()).isEqualTo(Status.DECLINED);
+		assertThat(lastStatus()).isEqualTo(Status.DECLINED);
+	}
+
+	@Test
+	void aHostThatHasHandedOverLeavesASearchToItsHeir() {
+		answer(Status.DONE);
+		this.protocol.leave();
+		answer(Status.DONE);
+		this.protocol.onFrame(this.other, new Command(7, Action.RUN_IF_PRESENT, "key0", new byte[0]));
+		assertThat(lastStatus()).isEqualTo(Status.DECLINED);
+	}
+
+	@Test
+	void aMembershipThatEndsBeforeTheHandOverIsAFailure() {
+		this.protocol.leave();
+		see();
+		this.protocol.onTick();
+		assertThat(this.left).containsExactly(false);
+	}
+
+	@Test
+	void aNodeOutsideItsClusterIsASubstitute() {
+		see();
+		this.protocol.run("key0", new byte[0], this.sent::add);
+		assertThat(this.served).endsWith(Served.LOCAL, Served.SUBSTITUTE);
+	}
+
+	@Test
+	void copiesWithoutRoomAreNotConfirmed() {
+		this.protocol.onFrame(this.other, new HandOver(7, Map.of("new", new Copy(new byte[2 * MAX_BYTES], 1))));
+		assertThat(lastStatus()).isEqualTo(Status.FULL);
+	}
+
+	@Test
+	void confirmedCopiesLeaveTheirRoomToNewKeys() {
+		Command large = new Command(7, Action.RUN, "new", new byte[2000]);
+		List<BucketFrame> handOvers = List.copyOf(this.sent);
+		this.protocol.onFrame(this.other, large);
+		assertThat(lastStatus()).isEqualTo(Status.FULL);
+		this.sent.retainAll(handOvers);
+		answer(Status.DONE);
+		this.protocol.onFrame(this.other, large);
+		assertThat(lastStatus()).isEqualTo(Status.DONE);
+	}
+
+	@Test
+	void aLostCommandEndsAlthoughItsHostKeepsSending() {
+		String key = answer(Status.DONE).get(0);
+		List<Answer> answers = new ArrayList<>();
+		this.protocol.remove(key, answers::add);
+		this.sent.clear();
+		for (int tick = 0; tick < 500 / BucketProtocol.TICK_MS; tick++) {
+			this.protocol.onFrame(this.other, new Command(tick + 1, Action.REMOVE, "unknown", new byte[0]));
+			this.protocol.onTick();
+			List<BucketFrame> arrived = List.copyOf(this.sent);
+			this.sent.clear();
+			arrived.stream()
+				.filter((frame) -> !(frame instanceof Answer))
+				.forEach(
+						(frame) -> this.protocol.onFrame(this.other, new Answer(frame.id(), Status.DONE, new byte[0])));
+		}
+		assertThat(answers).hasSize(1);
+	}
+
+	@Test
+	void tooManyWaitingCommandsAreRefused() {
+		String key = answer(Status.DONE).get(0);
+		this.protocol.clear();
+		List<Answer> answers = new ArrayList<>();
+		for (int i = 0; i <= BucketProtocol.MAX_WAITING; i++) {
+			this.protocol.run(key, new byte[0], answers::add);
+		}
+		assertThat(answers).map(Answer::status).containsExactly(Status.BUSY);
+	}
+
+	private Status lastStatus() {
+		return ((Answer) this.sent.get(this.sent.size() - 1)).status();
 	}
 
 	/** Answers the copies that were sent, and returns their keys. */
@@ -130,6 +212,7 @@ class HandOverTests implements BucketProtocol.Output, BucketRules {
 
 	@Override
 	public void onServed(Served by) {
+		this.served.add(by);
 	}
 
 	@Override
