@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.buckets.protocol.BucketFrame;
 import io.clusterboot.internal.buckets.protocol.BucketFrame.Answer;
@@ -52,6 +53,8 @@ public final class Buckets implements AutoCloseable {
 
 	private final Map<Served, Long> served = new EnumMap<>(Served.class);
 
+	private final CompletableFuture<@Nullable Void> admitted = new CompletableFuture<>();
+
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
 	private final BucketProtocol protocol;
@@ -73,11 +76,24 @@ public final class Buckets implements AutoCloseable {
 		this.timer.reportTo(Watchdog.of(cluster));
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.BUCKETS, this::onFrame, byte[].class).runningOnEventLoop());
-		cluster.subscribe((event) -> input((protocol) -> {
-			if (!this.timer.isShutdown()) {
-				protocol.onState(event.state());
-			}
-		}));
+		onState(cluster.state());
+		cluster.subscribe((event) -> onState(event.state()));
+	}
+
+	private synchronized void onState(ClusterState state) {
+		if (!this.timer.isShutdown()) {
+			this.protocol.onState(state);
+		}
+		if (state.selfMember().filter((self) -> self.status() != MemberStatus.JOINING).isPresent()) {
+			this.admitted.complete(null);
+		}
+	}
+
+	/** Waits up to 5 s for the join, before which this node grants each limit itself. */
+	public void awaitAdmission() {
+		if (this.membership != null) {
+			this.admitted.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+		}
 	}
 
 	private synchronized void input(Consumer<BucketProtocol> input) {
@@ -123,6 +139,8 @@ public final class Buckets implements AutoCloseable {
 			case DONE, DECLINED -> result.complete(answer.result());
 			case FULL -> result.completeExceptionally(new UndeliveredException(Reason.QUEUE_FULL,
 					"the owner of a rate limit has no room for a new key (clusterboot.bucket4j.max-size)", false));
+			case BUSY -> result.completeExceptionally(new UndeliveredException(Reason.QUEUE_FULL,
+					BucketProtocol.MAX_WAITING + " commands of rate limits already wait for other members", false));
 			case FAILED -> result.completeExceptionally(new IllegalStateException(
 					"A command of a rate limit failed: " + new String(answer.result(), StandardCharsets.UTF_8)));
 		};
@@ -217,8 +235,8 @@ public final class Buckets implements AutoCloseable {
 		@Override
 		public void onLeft(boolean handedOver) {
 			if (!handedOver) {
-				log(Level.WARN, "left", "Could not hand over all rate limits within 5 s. "
-						+ "The others are full again. Check the connections to the other members");
+				log(Level.WARN, "left", "Could not hand over all rate limits: their buckets are full again. "
+						+ "The hand-over ends after 5 s, or with the membership. Check the other members, and prefer the command drain to leave");
 			}
 			// the next stage of the shutdown must not run under the lock
 			Buckets.this.timer.execute(() -> Buckets.this.left.complete(null));

@@ -31,8 +31,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -95,8 +97,8 @@ public final class ClusterBucket4jAutoConfiguration {
 				ObjectProvider<ClusterMessagingProperties> messaging, ObjectProvider<ShutdownSequence> shutdown,
 				MessageThreads closedLater) {
 			long maxBytes = properties.maxSize().toBytes();
-			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofGigabytes(16).toBytes()) {
-				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 16GB");
+			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofMegabytes(512).toBytes()) {
+				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 512MB");
 			}
 			ClusterRuntime node = cluster.getIfAvailable();
 			ClusterMessagingProperties limits = messaging.getIfAvailable();
@@ -111,6 +113,12 @@ public final class ClusterBucket4jAutoConfiguration {
 				shutdown.getObject().add(ShutdownStage.ENTITIES, buckets::leave);
 			}
 			return buckets;
+		}
+
+		/** Spring Boot reports readiness after the listeners of this event. */
+		@Bean
+		ApplicationListener<ApplicationReadyEvent> clusterBucketReadiness(Buckets buckets) {
+			return (event) -> buckets.awaitAdmission();
 		}
 
 		@Bean

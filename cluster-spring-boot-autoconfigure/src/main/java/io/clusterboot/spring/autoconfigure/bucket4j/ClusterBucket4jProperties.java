@@ -9,8 +9,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether to provide a ProxyManager and an AsyncProxyManager whose buckets
  * are shared by all members with the same application name.
- * @param maxSize Memory for the buckets of this member, between 64KB and 16GB. When it is
- * full, requests with new keys fail. Buckets that other members hand over can use as much
+ * @param maxSize Memory for the buckets of this member, between 64KB and 512MB. When it
+ * is full, requests with new keys fail. Buckets that move between members can use as much
  * again.
  */
 @ConfigurationProperties("clusterboot.bucket4j")

@@ -67,7 +67,7 @@ class ClusterBucket4jAutoConfigurationTests {
 		assertFails(this.plain.withPropertyValues("clusterboot.bucket4j.enabled=yes"), "must be true or false");
 		assertFails(this.enabled.withBean("redis", ProxyManager.class, () -> new BucketProxies(null, null)),
 				"competes with the ProxyManager 'redis'");
-		assertFails(this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=32"), "between 64KB and 16GB");
+		assertFails(this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=32"), "between 64KB and 512MB");
 		ApplicationContextRunner member = this.enabled.withPropertyValues("clusterboot.enabled=true");
 		assertFails(member.withPropertyValues("clusterboot.messaging.enabled=false"), "clusterboot.messaging.enabled");
 		assertFails(member.withPropertyValues("clusterboot.messaging.max-payload-size=8KB"), "at least 256KB");

@@ -14,13 +14,16 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.annotation.Configurations;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -66,6 +69,8 @@ final class LimitedMembers implements AutoCloseable {
 		member.refresh();
 		Cluster joined = member.getBean(Cluster.class);
 		this.running.add(member);
+		member.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0], member, Duration.ZERO));
+		assertThat(joined.state().selfMember()).as("a member when it is ready").isPresent();
 		await().atMost(Duration.ofSeconds(60))
 			.until(() -> this.running.stream()
 				.allMatch((other) -> other.getBean(Cluster.class)
