@@ -39,6 +39,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.example.SharedCaches;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -168,13 +169,20 @@ class ReplicaChecksTests {
 	void createsNoBeanAndReportsACheckThatFails() {
 		BeanDefinitionCustomizer lazy = (bean) -> bean.setLazyInit(true);
 		this.caching.withBean("lazy", CacheManager.class, ConcurrentMapCacheManager::new, lazy)
-			.withBean("factory", Factory.class, Factory::new, lazy)
 			.withBean(RateLimiterRegistry.class, ReplicaChecksTests::brokenRegistry)
 			.run((context) -> {
+				// Added late, because the start itself would ask it for its type
+				AtomicInteger factories = new AtomicInteger();
+				((GenericApplicationContext) context.getSourceApplicationContext()).registerBean("factory",
+						Factory.class, () -> {
+							factories.incrementAndGet();
+							return new Factory();
+						});
 				String[] before = context.getBeanFactory().getSingletonNames();
 				assertThat(openIds(context)).containsExactly("cache:prices", "check:RateLimitCheck");
 				assertThat(report(context).describe()).contains("IllegalStateException: broken");
 				assertThat(context.getBeanFactory().getSingletonNames()).isEqualTo(before).doesNotContain("lazy");
+				assertThat(factories).hasValue(0);
 			});
 	}
 
@@ -269,10 +277,10 @@ class ReplicaChecksTests {
 
 	}
 
-	static class Factory implements FactoryBean<Runnable> {
+	static class Factory implements FactoryBean<Object> {
 
 		@Override
-		public Runnable getObject() {
+		public Object getObject() {
 			throw new AssertionError("created");
 		}
 
