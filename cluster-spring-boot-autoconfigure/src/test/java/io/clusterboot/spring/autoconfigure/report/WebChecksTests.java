@@ -35,12 +35,14 @@ import org.springframework.security.oauth2.client.registration.InMemoryReactiveC
 import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.authentication.UsernamePasswordAuthenticationFilter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.session.security.SpringSessionBackedSessionRegistry;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.util.AntPathMatcher;
 import org.springframework.web.reactive.DispatcherHandler;
 import org.springframework.web.server.WebSession;
 import org.springframework.web.server.session.DefaultWebSessionManager;
@@ -104,6 +106,23 @@ class WebChecksTests {
 	@Test
 	void statelessApplicationHasNoItem() {
 		this.secured.withUserConfiguration(Stateless.class).run((context) -> assertThat(openIds(context)).isEmpty());
+	}
+
+	@Test
+	void namesTheSessionsOfALoginWithAnExplicitPolicy() {
+		this.secured.withUserConfiguration(ExplicitPolicy.class)
+			.run((context) -> assertThat(openIds(context)).containsExactly("http-sessions"));
+	}
+
+	@Test
+	void theTokensOfAWorkerWithoutAFilterChainAreNoItem() {
+		this.secured.run((context) -> assertThat(openIds(context)).isEmpty());
+	}
+
+	@Test
+	void theLineForABrokerCoversPrefixesWithoutASlash() {
+		this.servlet.withUserConfiguration(DottedBroker.class)
+			.run((context) -> assertThat(remedy(context, "websocket-broker")).contains("destinations=/**,topic.**`"));
 	}
 
 	@Test
@@ -171,8 +190,23 @@ class WebChecksTests {
 
 		@Bean
 		SecurityFilterChain chain(HttpSecurity http) {
-			return http.formLogin(Customizer.withDefaults())
+			UsernamePasswordAuthenticationFilter issuesTokens = new UsernamePasswordAuthenticationFilter() {
+			};
+			return http.httpBasic(Customizer.withDefaults())
+				.addFilter(issuesTokens)
 				.sessionManagement((sessions) -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
+				.build();
+		}
+
+	}
+
+	@EnableWebSecurity
+	static class ExplicitPolicy {
+
+		@Bean
+		SecurityFilterChain chain(HttpSecurity http) {
+			return http.formLogin(Customizer.withDefaults())
+				.sessionManagement((sessions) -> sessions.sessionCreationPolicy(SessionCreationPolicy.IF_REQUIRED))
 				.build();
 		}
 
@@ -197,6 +231,15 @@ class WebChecksTests {
 		String create(RedirectAttributes attributes) {
 			attributes.addFlashAttribute("message", "Created");
 			return "redirect:/";
+		}
+
+	}
+
+	static class DottedBroker extends Broker {
+
+		@Override
+		public void configureMessageBroker(MessageBrokerRegistry registry) {
+			registry.setPathMatcher(new AntPathMatcher(".")).enableSimpleBroker("topic");
 		}
 
 	}

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.report;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
@@ -18,8 +19,16 @@ public record BrokerCheck(boolean shared) implements ReplicaCheck {
 			return List.of();
 		}
 		boolean alone = application.existing(AbstractBrokerMessageHandler.class).size() == 1;
+		String patterns = application.existing(SimpleBrokerMessageHandler.class)
+			.values()
+			.stream()
+			.flatMap((broker) -> broker.getDestinationPrefixes().stream())
+			.filter((prefix) -> !prefix.startsWith("/"))
+			.map((prefix) -> "," + prefix + ((prefix.endsWith(".") || prefix.endsWith("/")) ? "**" : ".**"))
+			.collect(Collectors.joining("", "/**", ""));
 		return List.of(new LocalItem("websocket-broker", "A STOMP message reaches only the browsers of one replica.",
-				alone ? "Set `clusterboot.websocket.destinations=/**`"
+				alone ? "Set `clusterboot.websocket.destinations=" + patterns
+						+ "`, unless code on each replica already sends to its own browsers"
 						: "Move the prefixes of enableSimpleBroker to the broker relay"));
 	}
 

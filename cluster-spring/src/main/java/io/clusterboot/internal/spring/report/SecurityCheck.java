@@ -40,13 +40,16 @@ public final class SecurityCheck implements ReplicaCheck {
 					"`new JdbcOAuth2AuthorizationService(jdbcOperations, registeredClients)`, with the table of "
 							+ "oauth2-authorization-schema.sql"));
 
-	/** A stateless chain has a SessionManagementFilter, and limits no sessions. */
+	/**
+	 * A chain does not tell whether it is stateless. Such chains rarely use the logins of
+	 * Spring Security, but often a subclass that issues tokens.
+	 */
 	static boolean hasLoginWithSession(Inspection application) {
-		return chainsOf(application).stream()
-			.filter((chain) -> !chain.contains("SessionManagementFilter") || chain.contains("ConcurrentSessionFilter"))
-			.anyMatch((chain) -> Stream
-				.of("AbstractAuthenticationProcessingFilter", "LoginPageGeneratingFilter", CLIENT_FILTER)
-				.anyMatch(chain::contains));
+		return filtersOf(application).flatMap(List::stream)
+			.filter((filter) -> Inspection.isOfSpring(filter.getClass()))
+			.flatMap((filter) -> namesOf(filter.getClass()).stream())
+			.anyMatch(Set.of("AbstractAuthenticationProcessingFilter", "LoginPageGeneratingFilter",
+					"ConcurrentSessionFilter", CLIENT_FILTER)::contains);
 	}
 
 	@Override
@@ -59,7 +62,8 @@ public final class SecurityCheck implements ReplicaCheck {
 	private static boolean isLocal(Store store, List<Set<String>> beans, List<Set<String>> chains) {
 		boolean filtered = chains.stream().anyMatch((chain) -> chain.contains(store.filter()));
 		// Spring Boot declares this store also if no user's token gets into it
-		if (store.equals(CLIENTS) && ((!filtered && !chains.isEmpty()) || beans.stream()
+		boolean lazyChain = chains.isEmpty() && beans.stream().anyMatch((bean) -> bean.contains("SecurityFilterChain"));
+		if (store.equals(CLIENTS) && ((!filtered && !lazyChain) || beans.stream()
 			.anyMatch((bean) -> bean.contains("HttpSessionOAuth2AuthorizedClientRepository")
 					|| bean.contains("WebSessionServerOAuth2AuthorizedClientRepository")))) {
 			return false;
@@ -69,13 +73,18 @@ public final class SecurityCheck implements ReplicaCheck {
 			.anyMatch((bean) -> bean.contains("InMemory" + store.type()) || bean.contains(store.type() + "Impl"));
 	}
 
-	/** Returns the types of the filters of each chain. */
-	private static List<Set<String>> chainsOf(Inspection application) {
+	/** Returns the filters of each chain. */
+	private static Stream<List<?>> filtersOf(Inspection application) {
 		Stream<List<?>> servlet = application.has("org.springframework.security.web.SecurityFilterChain")
 				? Servlets.chains(application) : Stream.empty();
 		Stream<List<?>> reactive = application.has("org.springframework.security.web.server.SecurityWebFilterChain")
 				? WebFlux.chains(application) : Stream.empty();
-		return Stream.concat(servlet, reactive)
+		return Stream.concat(servlet, reactive);
+	}
+
+	/** Returns the types of the filters of each chain. */
+	private static List<Set<String>> chainsOf(Inspection application) {
+		return filtersOf(application)
 			.map((filters) -> filters.stream()
 				.flatMap((filter) -> namesOf(filter.getClass()).stream())
 				.collect(Collectors.toSet()))
