@@ -39,6 +39,7 @@
 		<!-- Users of the starter get the versions of Spring Boot's bill of materials; none of them is raised here. The profile boot-4.2 has the next line, and .ci/boot-versions tests all supported ones. -->
 		<spring-boot.version>4.1.3</spring-boot.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
+		<bucket4j-caffeine.version>8.15.0</bucket4j-caffeine.version>
 		<hash4j.version>0.31.0</hash4j.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
@@ -131,6 +132,11 @@
 				<groupId>org.springframework.cloud</groupId>
 				<artifactId>spring-cloud-loadbalancer</artifactId>
 				<version>${spring-cloud-commons.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>com.bucket4j</groupId>
+				<artifactId>bucket4j_jdk17-caffeine</artifactId>
+				<version>${bucket4j-caffeine.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.bucket4j</groupId>

@@ -13,12 +13,15 @@ import io.clusterboot.internal.spring.report.ReplicaReport.Group;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.bucket4j.ClusterBucket4jAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.github.bucket4j.Bucket;
+import io.github.bucket4j.caffeine.Bucket4jCaffeine;
+import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterRegistry;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -163,6 +166,17 @@ class ReplicaChecksTests {
 				registry.rateLimiter("search");
 				assertThat(openIds(context)).contains("rate-limit:search").hasSize(3);
 			});
+	}
+
+	@Test
+	void namesTheLocalStoreOfAGateway() {
+		this.runner
+			.withBean("store", AsyncProxyManager.class,
+					() -> Bucket4jCaffeine.<String>builderFor(Caffeine.newBuilder().maximumSize(10)).build().asAsync())
+			.run((context) -> assertThat(openIds(context)).containsExactly("rate-limit:store"));
+		this.runner.withConfiguration(AutoConfigurations.of(ClusterBucket4jAutoConfiguration.class))
+			.withPropertyValues("clusterboot.bucket4j.enabled=true")
+			.run((context) -> assertThat(openIds(context)).isEmpty());
 	}
 
 	@Test

@@ -7,20 +7,30 @@ import java.util.stream.Stream;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterRegistry;
 
+import org.springframework.util.ClassUtils;
+
 /** Finds the limiters of Bucket4j and Resilience4j that count in memory. */
 public final class RateLimitCheck implements ReplicaCheck {
 
-	private static final List<String> LOCAL_TYPES = List.of("io.github.bucket4j.local.LocalBucket",
-			"io.github.bucket4j.caffeine.CaffeineProxyManager", "io.github.resilience4j.ratelimiter.RateLimiter");
+	private static final String PROXIES = "io.github.bucket4j.distributed.proxy.";
+
+	private static final String CAFFEINE = "io.github.bucket4j.caffeine.CaffeineProxyManager";
+
+	private static final List<String> LOCAL_TYPES = List.of("io.github.bucket4j.local.LocalBucket", CAFFEINE,
+			"io.github.resilience4j.ratelimiter.RateLimiter");
 
 	@Override
 	public List<LocalItem> find(Inspection application) {
 		Stream<String> beans = LOCAL_TYPES.stream().flatMap((type) -> application.namesOf(type).stream());
 		Stream<String> registered = application.has("io.github.resilience4j.ratelimiter.RateLimiterRegistry")
 				? Resilience4j.limiters(application) : Stream.empty();
-		return Stream.concat(beans, registered)
+		// The view that Spring Cloud Gateway takes hides the type of its ProxyManager
+		boolean localView = !application.has(PROXIES + "ProxyManager")
+				&& ClassUtils.isPresent(CAFFEINE, application.beans().getBeanClassLoader());
+		Stream<String> views = localView ? application.namesOf(PROXIES + "AsyncProxyManager").stream() : Stream.empty();
+		return Stream.concat(Stream.concat(beans, views), registered)
 			.map((name) -> new LocalItem("rate-limit:" + name, "Each replica grants the whole limit.",
-					"With the dependency `com.bucket4j:bucket4j_jdk17-core`, set `clusterboot.bucket4j.enabled=true`. "
+					"With the dependency `com.bucket4j:bucket4j_jdk17-core` (8.12 or newer), set `clusterboot.bucket4j.enabled=true`, and remove your own ProxyManager. "
 							+ "Inject `ProxyManager<String>`, and replace the limiter with "
 							+ "`proxyManager.getProxy(key, () -> bucketConfiguration)`"))
 			.toList();
