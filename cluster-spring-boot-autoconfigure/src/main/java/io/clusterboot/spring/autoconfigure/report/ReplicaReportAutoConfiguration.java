@@ -16,6 +16,7 @@ import io.clusterboot.internal.spring.report.SecurityCheck;
 import io.clusterboot.internal.spring.report.SessionCheck;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheProperties;
 import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketProperties;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,7 +36,8 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterCacheAutoConfiguration.class })
 @ConditionalOnBean(value = { Cluster.class, CacheManagerPostProcessor.class }, search = SearchStrategy.CURRENT)
-@EnableConfigurationProperties({ ReplicaReportProperties.class, ClusterWebSocketProperties.class })
+@EnableConfigurationProperties({ ReplicaReportProperties.class, ClusterWebSocketProperties.class,
+		ClusterCacheProperties.class })
 public final class ReplicaReportAutoConfiguration {
 
 	@Bean
@@ -49,9 +51,9 @@ public final class ReplicaReportAutoConfiguration {
 
 	@Bean
 	ReplicaWatch clusterReplicaWatch(ReplicaReporter reporter, ReplicaReportProperties properties, Cluster cluster,
-			Environment environment) {
+			Environment environment, ClusterCacheProperties caches) {
 		return new ReplicaWatch(reporter, properties.strict(), cluster,
-				environment.getProperty("spring.application.name", ""));
+				environment.getProperty("spring.application.name", ""), !caches.names().isEmpty());
 	}
 
 	@Configuration(proxyBeanMethods = false)

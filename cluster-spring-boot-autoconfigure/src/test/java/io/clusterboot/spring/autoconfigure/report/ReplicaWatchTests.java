@@ -10,6 +10,8 @@ import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import jakarta.servlet.http.HttpServletRequest;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,9 +31,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -67,7 +72,7 @@ class ReplicaWatchTests {
 		client.get().uri("/actuator/cluster/replica-report").exchange().expectBody().json("""
 				{ "open": [ { "ids": [ "cache:prices" ],
 				    "consequence": "After a change on one replica, the others serve the old value.",
-				    "remedy": "Set `clusterboot.cache.names=prices`" } ],
+				    "remedy": "Set `clusterboot.cache.names=prices`, and add `@EnableCaching`" } ],
 				  "accepted": [], "unmatched": [ "cache:tpyo" ] }""");
 
 		start(Plain.class, "spring.application.name=billing");
@@ -83,6 +88,14 @@ class ReplicaWatchTests {
 		assertThat(log.getAll()).containsOnlyOnce("replica: cache:prices").containsOnlyOnce("so far: [cache:tpyo]");
 		stop();
 		await().atMost(TIMEOUT).until(() -> watchingThreads() == others);
+	}
+
+	@Test
+	void logsOnlyCachesIfTheOtherMemberIsAnotherApplication(CapturedOutput log) {
+		start(Admin.class, "spring.application.name=admin", "clusterboot.cache.names=stock");
+		start(Plain.class, "spring.application.name=shop");
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+		assertThat(log).doesNotContain("replica: job:");
 	}
 
 	private static long watchingThreads() {
@@ -108,6 +121,22 @@ class ReplicaWatchTests {
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 			ClusterCacheAutoConfiguration.class, ReplicaReportAutoConfiguration.class })
 	static class Plain {
+
+	}
+
+	@EnableCaching
+	@EnableScheduling
+	@ImportAutoConfiguration({ ClusterMessagingAutoConfiguration.class, ClusterTopicsAutoConfiguration.class })
+	static class Admin extends Plain {
+
+		@Bean
+		ConcurrentMapCacheManager caches() {
+			return new ConcurrentMapCacheManager("prices", "stock");
+		}
+
+		@Scheduled(cron = "0 0 2 29 2 *")
+		void cleanUp() {
+		}
 
 	}
 

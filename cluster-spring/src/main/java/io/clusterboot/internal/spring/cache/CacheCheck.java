@@ -69,7 +69,8 @@ public final class CacheCheck implements ReplicaCheck {
 		});
 		unlisted.addAll(declaredNames(application, managers));
 		unlisted.removeIf((name) -> this.caches.isListed(name) || obstacles.containsKey(name));
-		String remedy = "Set `" + ClusterCaches.PROPERTY + "=" + entriesFor(unlisted, application) + "`";
+		String remedy = "Set `" + ClusterCaches.PROPERTY + "=" + entriesFor(unlisted, application) + "`"
+				+ (application.existing(CacheAspectSupport.class).isEmpty() ? ", and add `@EnableCaching`" : "");
 		List<LocalItem> items = new ArrayList<>();
 		unlisted.forEach((name) -> items.add(new LocalItem("cache:" + name, CONSEQUENCE, remedy)));
 		obstacles.forEach((name, obstacle) -> items

@@ -45,6 +45,10 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private final String application;
 
+	private final boolean sharesCaches;
+
+	private boolean hasReplica;
+
 	private boolean strict;
 
 	private Cluster.@Nullable Subscription subscription;
@@ -54,8 +58,11 @@ public final class ReplicaWatch implements SmartLifecycle {
 	/**
 	 * Creates the watch.
 	 * @param application the name of the application; empty if it has none
+	 * @param sharesCaches whether it lists caches
 	 */
-	public ReplicaWatch(ReplicaReporter reporter, boolean strict, Cluster cluster, String application) {
+	public ReplicaWatch(ReplicaReporter reporter, boolean strict, Cluster cluster, String application,
+			boolean sharesCaches) {
+		this.sharesCaches = sharesCaches;
 		this.reporter = reporter;
 		this.strict = strict;
 		this.cluster = cluster;
@@ -83,7 +90,12 @@ public final class ReplicaWatch implements SmartLifecycle {
 	}
 
 	private synchronized void onEvent(ClusterEvent event) {
-		if (this.thread == null && isRunning() && event instanceof MemberEvent change && isReplica(change)) {
+		if (!(event instanceof MemberEvent change) || !isOtherNode(change)) {
+			return;
+		}
+		ClusterState state = event.state();
+		this.hasReplica |= change.member().metadata().getOrDefault(APPLICATION_KEY, state.name()).equals(nameIn(state));
+		if (this.thread == null && isRunning() && (this.hasReplica || this.sharesCaches)) {
 			this.thread = new Thread(this::logRepeatedly, "cluster-replica-report");
 			this.thread.setDaemon(true);
 			this.thread.start();
@@ -91,11 +103,15 @@ public final class ReplicaWatch implements SmartLifecycle {
 	}
 
 	/** A member at the address of this node is an earlier incarnation of it. */
-	private boolean isReplica(MemberEvent event) {
+	private static boolean isOtherNode(MemberEvent event) {
 		Member member = event.member();
 		Member self = event.state().selfMember().orElse(member);
-		return !member.address().equals(self.address()) && !member.hasRole(LIGHTHOUSE) && !self.hasRole(LIGHTHOUSE)
-				&& member.metadata().getOrDefault(APPLICATION_KEY, event.state().name()).equals(nameIn(event.state()));
+		return !member.address().equals(self.address()) && !member.hasRole(LIGHTHOUSE) && !self.hasRole(LIGHTHOUSE);
+	}
+
+	/** Evictions also concern the members of other applications. */
+	private synchronized boolean isRelevant(String id) {
+		return this.hasReplica || id.startsWith("cache:") || id.startsWith("region:");
 	}
 
 	private String nameIn(ClusterState state) {
@@ -126,7 +142,7 @@ public final class ReplicaWatch implements SmartLifecycle {
 	/** A context that stops may have made a check fail. */
 	private void logNew(ReplicaReport report, Set<String> logged) {
 		for (Group group : report.open()) {
-			List<String> ids = group.ids().stream().filter(logged::add).toList();
+			List<String> ids = group.ids().stream().filter(this::isRelevant).filter(logged::add).toList();
 			if (!ids.isEmpty() && isRunning()) {
 				Loggers.MEMBERSHIP.warn(
 						"Local to each replica: {}. If it is intended, add an id such as `{}` to {}. "
