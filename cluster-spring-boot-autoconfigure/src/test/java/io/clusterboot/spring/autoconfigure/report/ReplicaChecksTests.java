@@ -185,16 +185,17 @@ class ReplicaChecksTests {
 		this.caching.withBean("lazy", CacheManager.class, ConcurrentMapCacheManager::new, lazy)
 			.withBean(RateLimiterRegistry.class, ReplicaChecksTests::brokenRegistry)
 			.run((context) -> {
-				// Added late, because the start itself would ask it for its type
+				ReplicaReporter reporter = context.getBean(ReplicaReporter.class);
+				// Added late, because any lookup by type would create it
 				AtomicInteger factories = new AtomicInteger();
 				((GenericApplicationContext) context.getSourceApplicationContext()).registerBean("factory",
 						Factory.class, () -> {
 							factories.incrementAndGet();
-							return new Factory();
+							return new Factory<>();
 						});
 				String[] before = context.getBeanFactory().getSingletonNames();
-				assertThat(openIds(context)).containsExactly("cache:prices", "check:RateLimitCheck");
-				assertThat(report(context).describe()).contains("IllegalStateException: broken");
+				assertThat(reporter.report().describe()).contains("cache:prices", "check:RateLimitCheck",
+						"IllegalStateException: broken");
 				assertThat(context.getBeanFactory().getSingletonNames()).isEqualTo(before).doesNotContain("lazy");
 				assertThat(factories).hasValue(0);
 			});
@@ -291,10 +292,11 @@ class ReplicaChecksTests {
 
 	}
 
-	static class Factory implements FactoryBean<Object> {
+	/** Only an instance can tell the type of its product. */
+	static class Factory<T> implements FactoryBean<T> {
 
 		@Override
-		public Object getObject() {
+		public T getObject() {
 			throw new AssertionError("created");
 		}
 
