@@ -38,7 +38,10 @@ public final class SessionCheck implements ReplicaCheck {
 				? "Add the dependency `org.springframework.boot:spring-boot-starter-session-data-redis`, "
 						+ "as Spring Session JDBC does not support WebFlux"
 				: "Add the dependency `org.springframework.boot:spring-boot-starter-session-jdbc`, and set "
-						+ "`spring.session.jdbc.initialize-schema=always`. Attributes must be Serializable";
+						+ "`spring.session.jdbc.initialize-schema=always`. Attributes must be Serializable. "
+						+ "So that simultaneous requests of a session do not fail, declare the bean "
+						+ "`new PostgreSqlJdbcIndexedSessionRepositoryCustomizer()` (org.springframework.session.jdbc), "
+						+ "or that for MySql, Oracle, SqlServer or Db2, in the profile that uses this database";
 		return findEvidence(application).stream()
 			.map((evidence) -> new LocalItem("http-sessions",
 					"HTTP sessions are in memory (" + evidence
