@@ -5,9 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
@@ -57,6 +60,12 @@ public final class Buckets implements AutoCloseable {
 
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
+	private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
+
+	private final Queue<Runnable> frames = new ConcurrentLinkedQueue<>();
+
+	private final AtomicBoolean sending = new AtomicBoolean();
+
 	private final BucketProtocol protocol;
 
 	private volatile @Nullable Membership membership;
@@ -80,10 +89,12 @@ public final class Buckets implements AutoCloseable {
 		cluster.subscribe((event) -> onState(event.state()));
 	}
 
-	private synchronized void onState(ClusterState state) {
-		if (!this.timer.isShutdown()) {
-			this.protocol.onState(state);
-		}
+	private void onState(ClusterState state) {
+		input((protocol) -> {
+			if (!this.timer.isShutdown()) {
+				protocol.onState(state);
+			}
+		});
 		if (state.selfMember().filter((self) -> self.status() != MemberStatus.JOINING).isPresent()) {
 			this.admitted.complete(null);
 		}
@@ -96,8 +107,27 @@ public final class Buckets implements AutoCloseable {
 		}
 	}
 
-	private synchronized void input(Consumer<BucketProtocol> input) {
-		input.accept(this.protocol);
+	/** A thread that wakes another one under the lock would make all wait for it. */
+	private void input(Consumer<BucketProtocol> input) {
+		synchronized (this) {
+			input.accept(this.protocol);
+		}
+		runAll(this.completions);
+		// one thread sends at a time, so that frames keep their order
+		while (!this.frames.isEmpty() && this.sending.compareAndSet(false, true)) {
+			try {
+				runAll(this.frames);
+			}
+			finally {
+				this.sending.set(false);
+			}
+		}
+	}
+
+	private static void runAll(Queue<Runnable> tasks) {
+		for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+			task.run();
+		}
 	}
 
 	private @Nullable Object onFrame(IncomingMessage message) throws IOException {
@@ -116,13 +146,14 @@ public final class Buckets implements AutoCloseable {
 					+ " bytes, but has " + command.length + ". Use fewer limits for one bucket");
 		}
 		CompletableFuture<byte[]> result = resultFor(key);
-		input((protocol) -> protocol.run(key, command, (answer) -> complete(result, answer)));
+		input((protocol) -> protocol.run(key, command,
+				(answer) -> this.completions.add(() -> complete(result, answer))));
 		return result;
 	}
 
 	public CompletableFuture<byte[]> remove(String key) {
 		CompletableFuture<byte[]> result = resultFor(key);
-		input((protocol) -> protocol.remove(key, (answer) -> complete(result, answer)));
+		input((protocol) -> protocol.remove(key, (answer) -> this.completions.add(() -> complete(result, answer))));
 		return result;
 	}
 
@@ -171,12 +202,13 @@ public final class Buckets implements AutoCloseable {
 
 	/** Without ticks, no command may wait for another host. */
 	@Override
-	public synchronized void close() {
+	public void close() {
 		this.timer.shutdownNow();
 		Membership membership = this.membership;
 		if (membership != null) {
 			ClusterState last = membership.cluster().state();
-			this.protocol.onState(ClusterState.outside(last.name(), last.self(), last.view(), last.blockedBy()));
+			input((protocol) -> protocol
+				.onState(ClusterState.outside(last.name(), last.self(), last.view(), last.blockedBy())));
 		}
 		this.left.complete(null);
 	}
@@ -190,9 +222,13 @@ public final class Buckets implements AutoCloseable {
 			return Objects.requireNonNull(Buckets.this.membership);
 		}
 
-		/** A frame that is lost counts as silence, and is no dead letter. */
 		@Override
 		public void send(NodeId to, BucketFrame frame) {
+			Buckets.this.frames.add(() -> tell(to, frame));
+		}
+
+		/** A frame that is lost counts as silence, and is no dead letter. */
+		private void tell(NodeId to, BucketFrame frame) {
 			try {
 				membership().messenger()
 					.tell(to, InternalHandlers.BUCKETS, BucketFrameCodec.encode(frame), Map.of(), false,
