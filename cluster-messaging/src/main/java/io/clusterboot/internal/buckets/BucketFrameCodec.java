@@ -67,8 +67,16 @@ final class BucketFrameCodec {
 		out.write(bytes);
 	}
 
-	static BucketFrame decode(byte[] bytes) throws IOException {
-		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+	static BucketFrame decode(byte[] bytes) {
+		try {
+			return read(new DataInputStream(new ByteArrayInputStream(bytes)));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static BucketFrame read(DataInputStream in) throws IOException {
 		int type = in.readByte();
 		long id = in.readLong();
 		return switch (type) {

@@ -1,7 +1,7 @@
 package io.clusterboot.internal.buckets;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +50,9 @@ public final class Buckets implements AutoCloseable {
 
 	private static final int MAX_COMMAND_BYTES = 32 * 1024;
 
+	/** Ends what the protocol has abandoned, and outlasts the queue of a busy host. */
+	private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
+
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
 	private final VitalTimer timer = new VitalTimer("cluster-buckets");
@@ -83,8 +86,8 @@ public final class Buckets implements AutoCloseable {
 		}
 		this.membership = new Membership(cluster, messenger);
 		this.timer.reportTo(Watchdog.of(cluster));
-		messenger
-			.handle(HandlerRegistration.of(InternalHandlers.BUCKETS, this::onFrame, byte[].class).runningOnEventLoop());
+		messenger.handle(
+				HandlerRegistration.of(InternalHandlers.BUCKETS, this::onRequest, byte[].class).runningOnEventLoop());
 		onState(cluster.state());
 		cluster.subscribe((event) -> onState(event.state()));
 	}
@@ -130,10 +133,13 @@ public final class Buckets implements AutoCloseable {
 		}
 	}
 
-	private @Nullable Object onFrame(IncomingMessage message) throws IOException {
-		BucketFrame frame = BucketFrameCodec.decode((byte[]) message.payload());
-		input((protocol) -> protocol.onFrame(message.sender(), frame));
-		return null;
+	private byte[] onRequest(IncomingMessage message) {
+		BucketFrame request = BucketFrameCodec.decode((byte[]) message.payload());
+		Answer answer;
+		synchronized (this) {
+			answer = this.protocol.onRequest(request);
+		}
+		return BucketFrameCodec.encode(answer);
 	}
 
 	/**
@@ -224,19 +230,22 @@ public final class Buckets implements AutoCloseable {
 
 		@Override
 		public void send(NodeId to, BucketFrame frame) {
-			Buckets.this.frames.add(() -> tell(to, frame));
+			Buckets.this.frames.add(() -> ask(to, frame));
 		}
 
-		/** A frame that is lost counts as silence, and is no dead letter. */
-		private void tell(NodeId to, BucketFrame frame) {
-			try {
-				membership().messenger()
-					.tell(to, InternalHandlers.BUCKETS, BucketFrameCodec.encode(frame), Map.of(), false,
-							(failure) -> true);
-			}
-			catch (UndeliveredException ex) {
-				Loggers.MESSAGING.trace("A frame of the rate limits was not sent to {}", to, ex);
-			}
+		/** A request that fails counts as silence. */
+		private void ask(NodeId to, BucketFrame frame) {
+			Future<?> unused = membership().messenger()
+				.<byte[]>ask(to, InternalHandlers.BUCKETS, BucketFrameCodec.encode(frame), Map.of(), byte[].class,
+						ASK_TIMEOUT)
+				.thenAccept((bytes) -> {
+					Answer answer = (Answer) BucketFrameCodec.decode(Objects.requireNonNull(bytes));
+					input((protocol) -> protocol.onAnswer(to, answer));
+				})
+				.exceptionally((failure) -> {
+					Loggers.MESSAGING.debug("A request of the rate limits to {} has failed", to, failure);
+					return null;
+				});
 		}
 
 		@Override

@@ -153,7 +153,10 @@ public final class DefaultMessenger implements Messenger {
 			Map<String, String> headers, Type type, Duration timeout, Failover failover) {
 		CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
 		try {
-			ask(to, handler, payload, headers, timeout, failover, this.callbacks,
+			// rate limits run no code of users with an answer, and save the switch of
+			// threads
+			Executor callbacks = handler.equals(InternalHandlers.BUCKETS) ? Runnable::run : this.callbacks;
+			ask(to, handler, payload, headers, timeout, failover, callbacks,
 					(reply, failure) -> complete(answer, reply, failure, type));
 		}
 		catch (UndeliveredException ex) {

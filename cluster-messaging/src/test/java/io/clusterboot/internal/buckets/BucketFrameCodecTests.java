@@ -1,6 +1,6 @@
 package io.clusterboot.internal.buckets;
 
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
@@ -15,7 +15,7 @@ import io.clusterboot.internal.buckets.protocol.BucketRules.Copy;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class BucketFrameCodecTests {
 
@@ -27,7 +27,7 @@ class BucketFrameCodecTests {
 			new Answer(5, Status.FAILED, DATA));
 
 	@Test
-	void keepsItsFormatAndIgnoresAppendedFields() throws IOException {
+	void keepsItsFormatAndIgnoresAppendedFields() {
 		for (Map.Entry<String, BucketFrame> frame : FRAMES.entrySet()) {
 			assertThat(BucketFrameCodec.encode(frame.getValue())).asHexString().isEqualToIgnoringCase(frame.getKey());
 			assertThat(BucketFrameCodec.decode(HexFormat.of().parseHex(frame.getKey() + "ff")))
@@ -50,7 +50,7 @@ class BucketFrameCodecTests {
 	}
 
 	private static void assertRefused(byte[] bytes) {
-		assertThatIOException().isThrownBy(() -> BucketFrameCodec.decode(bytes));
+		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> BucketFrameCodec.decode(bytes));
 	}
 
 }

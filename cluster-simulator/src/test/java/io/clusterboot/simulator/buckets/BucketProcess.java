@@ -178,7 +178,14 @@ final class BucketProcess implements BucketProtocol.Output, BucketRules {
 	}
 
 	void onFrame(NodeId from, BucketFrame frame) {
-		input(() -> this.protocol.onFrame(from, frame));
+		input(() -> {
+			if (frame instanceof BucketFrame.Answer answer) {
+				this.protocol.onAnswer(from, answer);
+			}
+			else {
+				send(from, this.protocol.onRequest(frame));
+			}
+		});
 	}
 
 	@Override

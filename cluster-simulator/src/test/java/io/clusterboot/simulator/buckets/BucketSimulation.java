@@ -36,7 +36,7 @@ final class BucketSimulation implements SimulationListener {
 	/** What a request may take, unless hosts answer slowly. */
 	long maxWaitMs = 1000;
 
-	/** The time that a connection needs for a frame. */
+	/** The time that a connection needs for a request. */
 	int serviceMs;
 
 	private final Map<List<NodeId>, Long> busyUntil = new HashMap<>();
@@ -92,7 +92,7 @@ final class BucketSimulation implements SimulationListener {
 		NodeId sender = from.id();
 		SimulatedNode target = this.cluster.node(SimulatedCluster.indexOf(to.address()));
 		long arrival = this.cluster.now() + delay;
-		if (this.serviceMs > 0) {
+		if (this.serviceMs > 0 && !(frame instanceof BucketFrame.Answer)) {
 			arrival = Math.max(arrival, this.busyUntil.getOrDefault(List.of(sender, to), 0L) + this.serviceMs);
 			this.busyUntil.put(List.of(sender, to), arrival);
 		}

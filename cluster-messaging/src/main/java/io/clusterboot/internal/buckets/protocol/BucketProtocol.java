@@ -214,20 +214,16 @@ public final class BucketProtocol {
 		this.output.send(host, new HandOver(Requests.NO_ID, Map.of()));
 	}
 
-	public void onFrame(NodeId from, BucketFrame frame) {
-		if (frame instanceof Command command) {
-			this.requests.onCommand(from, this.tick);
-			this.output.send(from, serve(command));
+	/** Answers the frame of another host. */
+	public Answer onRequest(BucketFrame frame) {
+		return (frame instanceof Command command) ? serve(command) : receive((HandOver) frame);
+	}
+
+	public void onAnswer(NodeId from, Answer answer) {
+		if (this.silent.remove(from)) {
+			updateHosts();
 		}
-		else if (frame instanceof HandOver handOver) {
-			this.output.send(from, receive(handOver));
-		}
-		else if (frame instanceof Answer answer) {
-			if (this.silent.remove(from)) {
-				updateHosts();
-			}
-			this.requests.onAnswer(from, answer, this.tick);
-		}
+		this.requests.onAnswer(from, answer, this.tick);
 	}
 
 	private Answer serve(Command command) {
@@ -287,9 +283,6 @@ public final class BucketProtocol {
 		this.requests.abandon(this.tick, this.hosts::isAvailable);
 		if (this.tick % PROBE_TICKS == 0) {
 			this.silent.forEach(this::probe);
-			// only an answer to a later frame shows that a busy host has missed one
-			this.requests.awaitedSince(this.tick - 1).forEach((host) -> send(host, Map.of(), (answer) -> {
-			}));
 		}
 		if (this.tick % EXPIRY_TICKS == 0) {
 			this.copies.removeFull(this.rules.now());
@@ -301,7 +294,11 @@ public final class BucketProtocol {
 		if (this.openHandOvers == 0 && this.copies.hasUnsent()) {
 			Map<NodeId, Map<String, Copy>> batches = this.copies.takeUnsent(this::otherOwnerOf);
 			this.openHandOvers = batches.size();
-			batches.forEach((owner, batch) -> send(owner, batch, (answer) -> onHandedOver(owner, batch, answer)));
+			batches.forEach((owner, batch) -> {
+				long id = this.requests.add(owner, this.tick, SILENCE_TICKS,
+						(answer) -> onHandedOver(owner, batch, answer));
+				this.output.send(owner, new HandOver(id, batch));
+			});
 		}
 		if (this.phase == Phase.LEAVING) {
 			List<Hosts.Host> heirs = this.hosts.all().stream().filter(Hosts.Host::owns).toList();
@@ -316,10 +313,6 @@ public final class BucketProtocol {
 	private void endLeaving(boolean handedOver) {
 		this.phase = Phase.LEFT;
 		this.output.onLeft(handedOver);
-	}
-
-	private void send(NodeId host, Map<String, Copy> batch, Consumer<@Nullable Answer> onEnd) {
-		this.output.send(host, new HandOver(this.requests.add(host, this.tick, SILENCE_TICKS, onEnd), batch));
 	}
 
 	private void onHandedOver(NodeId owner, Map<String, Copy> batch, @Nullable Answer answer) {
@@ -382,6 +375,7 @@ public final class BucketProtocol {
 	/** What the protocol asks of its node. No method may call the protocol. */
 	public interface Output {
 
+		/** Sends a request, whose answer belongs to {@code onAnswer}. */
 		void send(NodeId to, BucketFrame frame);
 
 		/** Adds entries to the metadata of this member. */

@@ -47,24 +47,14 @@ final class Requests {
 		}
 	}
 
-	/** The answers of a host travel behind its own commands. */
-	void onCommand(NodeId from, long tick) {
-		Progress last = this.progress.get(from);
-		this.progress.put(from, new Progress((last != null) ? last.answeredId() : NO_ID, tick));
-	}
-
 	/** Returns the hosts that have been silent for a number of ticks. */
 	List<NodeId> silentFor(int ticks, long tick) {
-		return hostsOf((request) -> silenceOf(request, tick) >= ticks);
-	}
-
-	/** Returns the hosts that owe an answer to a frame from before a tick. */
-	List<NodeId> awaitedSince(long tick) {
-		return hostsOf((request) -> request.sentAt() < tick);
-	}
-
-	private List<NodeId> hostsOf(Predicate<Request> condition) {
-		return this.open.values().stream().filter(condition).map(Request::host).distinct().toList();
+		return this.open.values()
+			.stream()
+			.filter((request) -> silenceOf(request, tick) >= ticks)
+			.map(Request::host)
+			.distinct()
+			.toList();
 	}
 
 	int count() {

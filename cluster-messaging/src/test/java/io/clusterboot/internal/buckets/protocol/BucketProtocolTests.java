@@ -84,8 +84,8 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 	@Test
 	void aHostThatLeavesConfirmsNothing() {
 		this.protocol.leave();
-		this.protocol.onFrame(this.other, new HandOver(7, Map.of("new", new Copy(new byte[0], 1))));
-		assertThat(lastStatus()).isEqualTo(Status.DECLINED);
+		assertThat(this.protocol.onRequest(new HandOver(7, Map.of("new", new Copy(new byte[0], 1)))).status())
+			.isEqualTo(Status.DECLINED);
 	}
 
 	@Test
@@ -93,8 +93,8 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 		answer(Status.DONE);
 		this.protocol.leave();
 		answer(Status.DONE);
-		this.protocol.onFrame(this.other, new Command(7, Action.RUN_IF_PRESENT, "key0", new byte[0]));
-		assertThat(lastStatus()).isEqualTo(Status.DECLINED);
+		assertThat(this.protocol.onRequest(new Command(7, Action.RUN_IF_PRESENT, "key0", new byte[0])).status())
+			.isEqualTo(Status.DECLINED);
 	}
 
 	@Test
@@ -114,38 +114,35 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 
 	@Test
 	void copiesWithoutRoomAreNotConfirmed() {
-		this.protocol.onFrame(this.other, new HandOver(7, Map.of("new", new Copy(new byte[2 * MAX_BYTES], 1))));
-		assertThat(lastStatus()).isEqualTo(Status.FULL);
+		assertThat(
+				this.protocol.onRequest(new HandOver(7, Map.of("new", new Copy(new byte[2 * MAX_BYTES], 1)))).status())
+			.isEqualTo(Status.FULL);
 	}
 
 	@Test
 	void confirmedCopiesLeaveTheirRoomToNewKeys() {
 		Command large = new Command(7, Action.RUN, "new", new byte[2000]);
-		List<BucketFrame> handOvers = List.copyOf(this.sent);
-		this.protocol.onFrame(this.other, large);
-		assertThat(lastStatus()).isEqualTo(Status.FULL);
-		this.sent.retainAll(handOvers);
+		assertThat(this.protocol.onRequest(large).status()).isEqualTo(Status.FULL);
 		answer(Status.DONE);
-		this.protocol.onFrame(this.other, large);
-		assertThat(lastStatus()).isEqualTo(Status.DONE);
+		assertThat(this.protocol.onRequest(large).status()).isEqualTo(Status.DONE);
 	}
 
 	@Test
-	void aLostCommandEndsAlthoughItsHostKeepsSending() {
+	void aLostCommandEndsAlthoughItsHostAnswersLaterOnes() {
 		String key = answer(Status.DONE).get(0);
+		this.protocol.clear();
 		List<Answer> answers = new ArrayList<>();
-		this.protocol.remove(key, answers::add);
-		this.sent.clear();
+		List<Answer> removals = new ArrayList<>();
+		this.protocol.run(key, new byte[0], answers::add);
 		for (int tick = 0; tick < 500 / BucketProtocol.TICK_MS; tick++) {
-			this.protocol.onFrame(this.other, new Command(tick + 1, Action.REMOVE, "unknown", new byte[0]));
-			this.protocol.onTick();
-			List<BucketFrame> arrived = List.copyOf(this.sent);
 			this.sent.clear();
-			arrived.stream()
-				.filter((frame) -> !(frame instanceof Answer))
-				.forEach(
-						(frame) -> this.protocol.onFrame(this.other, new Answer(frame.id(), Status.DONE, new byte[0])));
+			this.protocol.remove(key, removals::add);
+			List.copyOf(this.sent)
+				.forEach((frame) -> this.protocol.onAnswer(this.other,
+						new Answer(frame.id(), Status.DONE, new byte[0])));
+			this.protocol.onTick();
 		}
+		assertThat(removals).isNotEmpty();
 		assertThat(answers).hasSize(1);
 	}
 
@@ -160,15 +157,11 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 		assertThat(answers).map(Answer::status).containsExactly(Status.BUSY);
 	}
 
-	private Status lastStatus() {
-		return ((Answer) this.sent.get(this.sent.size() - 1)).status();
-	}
-
 	/** Answers the copies that were sent, and returns their keys. */
 	private List<String> answer(Status status) {
 		List<HandOver> open = this.sent.stream().map(HandOver.class::cast).toList();
 		this.sent.clear();
-		open.forEach((frame) -> this.protocol.onFrame(this.other, new Answer(frame.id(), status, new byte[0])));
+		open.forEach((frame) -> this.protocol.onAnswer(this.other, new Answer(frame.id(), status, new byte[0])));
 		return open.stream().flatMap((frame) -> frame.copies().keySet().stream()).toList();
 	}
 

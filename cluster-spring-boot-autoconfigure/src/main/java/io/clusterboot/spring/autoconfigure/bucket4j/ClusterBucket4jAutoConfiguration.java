@@ -7,6 +7,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.buckets.protocol.BucketProtocol;
 import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
 import io.clusterboot.internal.messaging.CallbackExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -102,9 +103,10 @@ public final class ClusterBucket4jAutoConfiguration {
 			}
 			ClusterRuntime node = cluster.getIfAvailable();
 			ClusterMessagingProperties limits = messaging.getIfAvailable();
-			if (node != null && (limits == null || limits.maxPayloadSize().toBytes() < Buckets.MIN_PAYLOAD_BYTES)) {
-				throw new InvalidSettingException(ENABLED, "needs clusterboot.messaging.enabled, and a "
-						+ "clusterboot.messaging.max-payload-size of at least 256KB");
+			if (node != null && (limits == null || limits.maxPayloadSize().toBytes() < Buckets.MIN_PAYLOAD_BYTES
+					|| limits.maxOutstandingAsks() < BucketProtocol.MAX_WAITING)) {
+				throw new InvalidSettingException(ENABLED, "needs clusterboot.messaging.enabled, a "
+						+ "clusterboot.messaging.max-payload-size of at least 256KB, and max-outstanding-asks of at least 10000");
 			}
 			Buckets buckets = new Buckets(environment.getProperty("spring.application.name", ""), maxBytes,
 					new Bucket4jRules(System::currentTimeMillis));

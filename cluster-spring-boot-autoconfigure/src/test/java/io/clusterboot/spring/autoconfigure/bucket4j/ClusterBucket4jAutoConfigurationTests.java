@@ -71,6 +71,7 @@ class ClusterBucket4jAutoConfigurationTests {
 		ApplicationContextRunner member = this.enabled.withPropertyValues("clusterboot.enabled=true");
 		assertFails(member.withPropertyValues("clusterboot.messaging.enabled=false"), "clusterboot.messaging.enabled");
 		assertFails(member.withPropertyValues("clusterboot.messaging.max-payload-size=8KB"), "at least 256KB");
+		assertFails(member.withPropertyValues("clusterboot.messaging.max-outstanding-asks=50"), "at least 10000");
 	}
 
 	private static void assertFails(ApplicationContextRunner runner, String reason) {
