@@ -38,8 +38,6 @@ class ArchitectureTests {
 			.definedBy(ROOT + "random..")
 			.layer("scenario")
 			.definedBy(ROOT + "scenario..")
-			.layer("report")
-			.definedBy(ROOT + "report..")
 			.layer("cli")
 			.definedBy(ROOT + "cli..")
 			.layer("ownership")
@@ -58,8 +56,6 @@ class ArchitectureTests {
 			.mayOnlyAccessLayers("schedule", "cluster")
 			.whereLayer("scenario")
 			.mayOnlyAccessLayers("schedule", "random")
-			.whereLayer("report")
-			.mayOnlyAccessLayers("schedule", "run")
 			.check(CLASSES);
 	}
 

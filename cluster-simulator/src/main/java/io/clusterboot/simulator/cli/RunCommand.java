@@ -10,9 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-import io.clusterboot.simulator.report.HtmlReport;
 import io.clusterboot.simulator.run.Result;
-import io.clusterboot.simulator.run.RunReport;
 import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.scenario.FixedScenario;
 import io.clusterboot.simulator.scenario.Scenario;
@@ -64,9 +62,6 @@ final class RunCommand implements Callable<Integer> {
 	@Option(names = "--json", description = "Prints one line of JSON for each run.")
 	private boolean json;
 
-	@Option(names = "--report", paramLabel = "FILE", description = "Writes an HTML report of the run.")
-	private @Nullable Path report;
-
 	@Option(names = "--trace", paramLabel = "FILE",
 			description = "Writes a trace of all messages, changes and events, starting with the first fault.")
 	private @Nullable Path trace;
@@ -99,9 +94,6 @@ final class RunCommand implements Callable<Integer> {
 		SeedRange range = (this.seeds != null) ? this.seeds : SeedRange.only((this.seed != null) ? this.seed : 1);
 		// reject an invalid schedule before the run
 		request.schedule(range.from());
-		if (this.report != null) {
-			return report(request, range.from(), this.report);
-		}
 		if (this.trace != null) {
 			return trace(request, range.from(), this.trace);
 		}
@@ -114,11 +106,8 @@ final class RunCommand implements Callable<Integer> {
 		if (this.seed != null && this.seeds != null) {
 			throw usageError("Use either --seed or --seeds");
 		}
-		if ((this.report != null || this.trace != null) && this.seeds != null && !this.seeds.isOne()) {
-			throw usageError("--report and --trace support only a single run: use --seed instead of --seeds");
-		}
-		if (this.report != null && this.trace != null) {
-			throw usageError("Use either --report or --trace");
+		if (this.trace != null && this.seeds != null && !this.seeds.isOne()) {
+			throw usageError("--trace supports only a single run: use --seed instead of --seeds");
 		}
 		if (this.nodes < 0 || this.minutes < 0 || this.threads < 1) {
 			throw usageError("--nodes, --minutes and --threads must be greater than 0");
@@ -149,12 +138,6 @@ final class RunCommand implements Callable<Integer> {
 		catch (IOException ex) {
 			throw usageError("The file " + file + " cannot be read: " + ex.getMessage());
 		}
-	}
-
-	private int report(RunRequest request, long ofSeed, Path page) {
-		RunReport report = Simulation.runWithReport(request.schedule(ofSeed), ofSeed);
-		write(page, HtmlReport.render(report, request.reproduce(ofSeed)));
-		return end(request, report.result());
 	}
 
 	private int trace(RunRequest request, long ofSeed, Path file) {

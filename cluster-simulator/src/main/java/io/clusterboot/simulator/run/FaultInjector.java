@@ -1,6 +1,5 @@
 package io.clusterboot.simulator.run;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -32,8 +31,6 @@ final class FaultInjector {
 	private final NetworkFaultInjector network;
 
 	private final FaultOutcomes outcomes;
-
-	private final List<InjectedFault> injectedFaults = new ArrayList<>();
 
 	FaultInjector(SimulatedCluster cluster, Schedule schedule, NodeSelection selection, FaultHistory faultHistory,
 			Measurements measurements, DowningHistory downings) {
@@ -85,8 +82,6 @@ final class FaultInjector {
 			nodes = List.of();
 		}
 		this.cluster.reportDisturbance(timed.fault().kind() + " " + nodes);
-		this.injectedFaults
-			.add(new InjectedFault(timed.fault().kind(), now, Math.max(now, until), nodes, timed.toString()));
 	}
 
 	private static boolean isMeasured(NodeFault fault) {
@@ -170,10 +165,6 @@ final class FaultInjector {
 			long delay = spread.random() ? random.nextLong(spread.millis()) : i * spread.millis() / nodes.size();
 			this.cluster.at(this.cluster.now() + delay, () -> action.accept(node));
 		}
-	}
-
-	List<InjectedFault> injectedFaults() {
-		return this.injectedFaults;
 	}
 
 }

@@ -2,7 +2,6 @@ package io.clusterboot.simulator.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
@@ -62,11 +61,9 @@ public final class Simulation {
 
 	private final List<ExpectationMonitor> monitors = new ArrayList<>();
 
-	private final @Nullable RunRecorder recorder;
-
 	private int pendingExpectations;
 
-	private Simulation(Schedule schedule, long seed, boolean records) {
+	private Simulation(Schedule schedule, long seed) {
 		this.schedule = schedule;
 		this.seed = seed;
 		NodeGroups named = new NodeGroups(schedule, seed);
@@ -82,7 +79,6 @@ public final class Simulation {
 		this.selection = new NodeSelection(this.cluster, named, this.downings);
 		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements,
 				this.downings);
-		this.recorder = records ? new RunRecorder(this.cluster, this.stateMonitor, schedule.millis()) : null;
 	}
 
 	/**
@@ -92,22 +88,7 @@ public final class Simulation {
 	 * @return the result
 	 */
 	public static Result run(Schedule schedule, long seed) {
-		return new Simulation(schedule, seed, false).result();
-	}
-
-	/**
-	 * Runs a schedule and records all events, which takes time and memory in a large
-	 * cluster.
-	 * @param schedule the schedule
-	 * @param seed the source of all randomness
-	 * @return the result and the recorded events
-	 */
-	public static RunReport runWithReport(Schedule schedule, long seed) {
-		Simulation simulation = new Simulation(schedule, seed, true);
-		Result result = simulation.result();
-		RunRecorder recorder = Objects.requireNonNull(simulation.recorder);
-		return new RunReport(schedule, result, simulation.faults.injectedFaults(), recorder.phases(), recorder.events(),
-				recorder.sizes());
+		return new Simulation(schedule, seed).result();
 	}
 
 	/**
@@ -119,7 +100,7 @@ public final class Simulation {
 	 * @return the result
 	 */
 	public static Result runWithTrace(Schedule schedule, long seed, Consumer<String> lines) {
-		Simulation simulation = new Simulation(schedule, seed, false);
+		Simulation simulation = new Simulation(schedule, seed);
 		new Trace(simulation.cluster, schedule.firstFault(), lines);
 		return simulation.result();
 	}

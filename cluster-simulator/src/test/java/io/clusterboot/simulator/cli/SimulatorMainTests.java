@@ -111,13 +111,6 @@ class SimulatorMainTests {
 	}
 
 	@Test
-	void writesTheReport() throws IOException {
-		Path page = this.folder.resolve("out.html");
-		assertThat(run("run", "formation", "--nodes", "3", "--report", page.toString())).isZero();
-		assertThat(page).content().contains("<html", "run formation --nodes 3 --seed 1");
-	}
-
-	@Test
 	void writesTheTraceFromTheFirstFault() throws IOException {
 		Path file = this.folder.resolve("leave.txt");
 		assertThat(run("run", "leave", "--nodes", "5", "--trace", file.toString())).isZero();
@@ -143,9 +136,7 @@ class SimulatorMainTests {
 					run formation --seeds 5                                 | is not a range of seeds such as 1-1000
 					run formation --seeds 9-1                               | is not a range of seeds such as 1-1000
 					run formation --seed 1 --seeds 1-2                      | Use either --seed or --seeds
-					run formation --seeds 1-2 --report x.html               | --report and --trace support only a single run
-					run formation --seeds 1-2 --trace x.txt                 | --report and --trace support only a single run
-					run formation --report x.html --trace x.txt             | Use either --report or --trace
+					run formation --seeds 1-2 --trace x.txt                 | --trace supports only a single run
 					run formation --set clusterboot.colour=red                  | clusterboot.colour: the simulator has no such setting
 					run formation --set clusterboot.quorum.mode=best            | clusterboot.quorum.mode: 'best' is not one of
 					run split-60-40 --minutes 1                             | but the run ends after 1m

@@ -1,7 +1,5 @@
 package io.clusterboot.simulator.run;
 
-import java.util.List;
-
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleReader;
 import org.junit.jupiter.api.Tag;
@@ -178,7 +176,7 @@ class SimulationTests {
 		assertThat(again.hash()).isEqualTo(first.hash());
 		assertThat(again.events()).isEqualTo(first.events());
 		assertThat(Simulation.run(schedule, 8).hash()).isNotEqualTo(first.hash());
-		assertThat(Simulation.runWithReport(schedule, 7).result().hash()).isEqualTo(first.hash());
+		assertThat(Simulation.runWithTrace(schedule, 7, new StringBuilder()::append).hash()).isEqualTo(first.hash());
 	}
 
 	@Test
@@ -293,23 +291,6 @@ class SimulationTests {
 		assertThat(failed.passed()).isFalse();
 		assertThat(failed.violations()).extracting(Violation::toString)
 			.containsExactly("0.005 s: not deterministic: planted");
-	}
-
-	@Test
-	void recordsTheRun() {
-		RunReport report = Simulation.runWithReport(ScheduleReader.read(FAULTS), 1);
-		assertThat(report.incidents()).singleElement().satisfies((incident) -> {
-			assertThat(incident.kind()).isEqualTo("crash");
-			assertThat(incident.from()).isEqualTo(20_000);
-			assertThat(incident.nodes()).containsExactly(4);
-		});
-		assertThat(report.phases()).extracting(RunReport.Phase::node, RunReport.Phase::status)
-			.contains(tuple(4, "UP"), tuple(4, "STOPPED"));
-		assertThat(report.events()).filteredOn((event) -> event.node() == 4)
-			.extracting(RunReport.Event::kind)
-			.containsSubsequence(List.of("up", "unreachable", "down", "removed"));
-		assertThat(report.events()).extracting(RunReport.Event::kind).contains("leader", "decision");
-		assertThat(report.sizes()).extracting(RunReport.Size::most).contains(5, 4);
 	}
 
 }
