@@ -57,6 +57,12 @@
 			</activation>
 			<dependencies>
 				<dependency>
+					<!-- The oldest version that the manual names. -->
+					<groupId>com.bucket4j</groupId>
+					<artifactId>bucket4j_jdk17-core</artifactId>
+					<version>8.12.0</version>
+				</dependency>
+				<dependency>
 					<groupId>javax.cache</groupId>
 					<artifactId>cache-api</artifactId>
 				</dependency>
