@@ -243,7 +243,14 @@ public final class Buckets implements AutoCloseable {
 					input((protocol) -> protocol.onAnswer(to, answer));
 				})
 				.exceptionally((failure) -> {
-					Loggers.MESSAGING.debug("A request of the rate limits to {} has failed", to, failure);
+					Throwable cause = failure.getCause();
+					if (cause instanceof UndeliveredException) {
+						Loggers.MESSAGING.debug("A request of the rate limits has not reached {}", to, cause);
+					}
+					else {
+						log(Level.WARN, "failed", "A request of the rate limits has failed: " + to.address() + ": "
+								+ cause + ". Compare the versions of Bucket4j and Cluster Boot on both members");
+					}
 					return null;
 				});
 		}
