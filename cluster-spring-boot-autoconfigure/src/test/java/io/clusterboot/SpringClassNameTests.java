@@ -32,8 +32,7 @@ class SpringClassNameTests {
 	private static final Set<String> UNCHECKED = Set.of(
 			"org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration",
 			"org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration",
-			"org.springframework.security.web.csrf.CsrfToken",
-			"org.springframework.security.web.server.csrf.CsrfToken");
+			"org.springframework.cloud.gateway.config.GatewayAutoConfiguration");
 
 	@Test
 	void eachNameIsThatOfAPublicClass() throws IOException {
