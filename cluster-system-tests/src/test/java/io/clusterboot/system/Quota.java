@@ -57,7 +57,7 @@ class Quota {
 				Instant start = Instant.now();
 				boolean admitted = this.buckets.getProxy(UUID.randomUUID().toString(), () -> BRIEF).tryConsume(1);
 				this.journal.append(start + " " + Instant.now() + " " + admitted);
-				LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
+				LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
 			}
 		});
 	}

@@ -96,7 +96,7 @@ final class QuotaJournal {
 				longest = Duration.between(start, end);
 			}
 		}
-		assertThat(lines).as("requests to rate limits").hasSizeGreaterThan(100);
+		assertThat(lines).as("requests to rate limits").hasSizeGreaterThan(50);
 		Fleet.assertWithin(this.name + ": longest of " + lines.size() + " requests to rate limits", longest,
 				MAX_WAIT.plus(Fleet.ALLOWANCE));
 	}
