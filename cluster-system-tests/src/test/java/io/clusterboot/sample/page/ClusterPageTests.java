@@ -22,6 +22,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.spring.report.LocalItem;
+import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.ownership.OwnedKey;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -142,6 +145,18 @@ class ClusterPageTests {
 		assertThat(page.locator("#topics .bad")).hasText(new String[] { "2", "42 s" });
 		assertThat(new AxeBuilder(page).include("#topic-card").analyze().getViolations()).isEmpty();
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-topics.png")).setFullPage(true));
+	}
+
+	@Test
+	void showsTheReplicaReportAsText(@Autowired Fake application) {
+		String markup = "cache:<img src=x onerror=alert(1)>";
+		application.items = List.of(new LocalItem(markup, "It is stale.", "Set `a=b`"));
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#report strong")).hasText(markup);
+		assertThat(page.locator("#report p")).hasText(new String[] { "It is stale.", "Set a=b" });
+		assertThat(page.locator("#verdict")).containsText("1 item is local to each replica");
+		assertThat(new AxeBuilder(page).include("#report-card").analyze().getViolations()).isEmpty();
 	}
 
 	private static TopicStatistics topic(String name, int laggingMembers, long behindMillis) {
@@ -346,9 +361,16 @@ class ClusterPageTests {
 
 	static class Fake {
 
+		volatile List<LocalItem> items = List.of();
+
 		@Bean
 		FakeCluster cluster() {
 			return new FakeCluster();
+		}
+
+		@Bean
+		ReplicaReporter reporter(ConfigurableListableBeanFactory beans) {
+			return new ReplicaReporter(beans, List.of(), () -> List.of((application) -> this.items));
 		}
 
 	}
