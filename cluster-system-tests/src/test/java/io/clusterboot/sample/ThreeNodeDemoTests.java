@@ -51,7 +51,8 @@ class ThreeNodeDemoTests {
 	private static final LocatorAssertions.HasTextOptions TEXT_WITHIN_TIMEOUT = new LocatorAssertions.HasTextOptions()
 		.setTimeout(TIMEOUT.toMillis());
 
-	private static final Pattern LESS_THAN_2 = Pattern.compile("^(0|[01]\\.\\d)$");
+	/** The polls of the cache of the tour add two messages a second. */
+	private static final Pattern IDLE = Pattern.compile("^(0|[0-3]\\.\\d)$");
 
 	@RegisterExtension
 	static final Chromium chromium = new Chromium();
@@ -127,15 +128,15 @@ class ThreeNodeDemoTests {
 
 		quotes.getByLabel("20 quotes per second").check();
 		for (Node pricing : this.nodes.subList(1, 3)) {
-			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
-			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(IDLE, TEXT_WITHIN_TIMEOUT);
+			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(IDLE, TEXT_WITHIN_TIMEOUT);
 		}
 		assertThat(quotes.locator("#served li")).hasCount(2);
 		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
 		screenshot(page);
 		quotes.getByLabel("20 quotes per second").uncheck();
 
-		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(IDLE, TEXT_WITHIN_TIMEOUT);
 	}
 
 	@Test
