@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -51,8 +52,11 @@ class ThreeNodeDemoTests {
 	private static final LocatorAssertions.HasTextOptions TEXT_WITHIN_TIMEOUT = new LocatorAssertions.HasTextOptions()
 		.setTimeout(TIMEOUT.toMillis());
 
-	/** The polls of the cache of the tour add two messages a second. */
-	private static final Pattern IDLE = Pattern.compile("^(0|[0-3]\\.\\d)$");
+	private static final Pattern LESS_THAN_2 = Pattern.compile("^(0|[01]\\.\\d)$");
+
+	private static final String WITHOUT_CACHE = "without-cache";
+
+	private static final String CACHE_NAMES = "clusterboot.cache.names";
 
 	@RegisterExtension
 	static final Chromium chromium = new Chromium();
@@ -71,13 +75,18 @@ class ThreeNodeDemoTests {
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
 	@BeforeEach
-	void start() {
+	void start(TestInfo test) {
+		// The polls of a shared cache would count as traffic.
+		if (test.getTags().contains(WITHOUT_CACHE)) {
+			System.setProperty(CACHE_NAMES, "");
+		}
 		this.nodes.forEach((node) -> this.contexts.add(this.demo.start(node)));
 		await().atMost(TIMEOUT).until(() -> this.contexts.stream().allMatch((context) -> isComplete(context, 3)));
 	}
 
 	@AfterEach
 	void close() {
+		System.clearProperty(CACHE_NAMES);
 		chromium.closePage();
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
@@ -108,6 +117,7 @@ class ThreeNodeDemoTests {
 	}
 
 	@Test
+	@Tag(WITHOUT_CACHE)
 	void showsTheTrafficOfQuotes() {
 		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1390)
 			.setDeviceScaleFactor(1)
@@ -128,15 +138,15 @@ class ThreeNodeDemoTests {
 
 		quotes.getByLabel("20 quotes per second").check();
 		for (Node pricing : this.nodes.subList(1, 3)) {
-			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(IDLE, TEXT_WITHIN_TIMEOUT);
-			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(IDLE, TEXT_WITHIN_TIMEOUT);
+			assertThat(rate(page, this.nodes.get(0), pricing)).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
+			assertThat(rate(page, pricing, this.nodes.get(0))).not().hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 		}
 		assertThat(quotes.locator("#served li")).hasCount(2);
 		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
 		screenshot(page);
 		quotes.getByLabel("20 quotes per second").uncheck();
 
-		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(IDLE, TEXT_WITHIN_TIMEOUT);
+		assertThat(rate(page, this.nodes.get(0), this.nodes.get(1))).hasText(LESS_THAN_2, TEXT_WITHIN_TIMEOUT);
 	}
 
 	@Test
