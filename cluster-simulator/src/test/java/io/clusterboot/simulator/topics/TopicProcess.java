@@ -115,7 +115,7 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	private void publish(String topic) {
-		int burst = (this.random.nextInt(20) == 0) ? 40 : 1;
+		int burst = (this.random.nextInt(20) == 0) ? this.random.nextInt(100) : 1;
 		for (int i = 0; i < burst && this.simulation.publishing; i++) {
 			publishOne(topic);
 		}

@@ -1,17 +1,18 @@
 package io.clusterboot.internal.topics.protocol;
 
 /**
- * Decides when the messages of a log may be sent. Each one is sent at once, unless
- * several are published within a millisecond. They then wait for a full segment or the
- * next flush, because a frame costs far more than a message.
+ * Decides when the messages of a log may be sent. Each one is sent at once, unless many
+ * are published within a millisecond. They then wait for a full segment or the next
+ * flush, because a frame costs far more than a message.
  */
 final class Batching {
 
 	/**
 	 * The number of messages within a millisecond, or between two flushes, that is no
-	 * burst.
+	 * burst. It exceeds the events of a usual transaction, which must not wait for a
+	 * timer. Below it, the window of a {@link Reader} limits the frames.
 	 */
-	private static final int SINGLE_MESSAGES = 4;
+	private static final int SINGLE_MESSAGES = 64;
 
 	private final TopicLog log;
 

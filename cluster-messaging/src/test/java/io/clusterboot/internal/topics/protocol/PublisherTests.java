@@ -39,20 +39,44 @@ class PublisherTests {
 	}
 
 	@Test
-	void singleMessagesAreSentAtOnceAndThoseOfABurstTogether() {
+	void aShortBurstIsSentAtOnceAndNeedsNoFlush() {
 		subscribe("a");
-		for (int now = 0; now < 6; now++) {
-			assertThat(this.publisher.publish("a", new byte[1], now)).isFalse();
+		for (int i = 0; i < 10; i++) {
+			assertThat(this.publisher.publish("a", new byte[1], 0)).isFalse();
 		}
-		for (int i = 0; i < 100; i++) {
-			this.publisher.publish("a", new byte[1], 10);
+		assertThat(sizesOfBatches()).hasSize(10).containsOnly(1);
+	}
+
+	@Test
+	void messagesBeyondTheWindowShareTheNextBatch() {
+		subscribe("a");
+		for (int i = 0; i < 64; i++) {
+			assertThat(this.publisher.publish("a", new byte[1], 0)).isFalse();
+		}
+		assertThat(sizesOfBatches()).hasSize(16).containsOnly(1);
+		this.sent.clear();
+		this.publisher.onFrame(this.peer, new TopicFrame.Ack("a", 1, 8));
+		assertThat(sizesOfBatches()).containsExactly(48);
+	}
+
+	@Test
+	void aLongBurstWaitsForFullSegmentsAndFlushesUntilItEnds() {
+		subscribe("a");
+		for (int i = 1; i <= 64; i++) {
+			this.publisher.publish("a", new byte[1], 0);
+			this.publisher.onFrame(this.peer, new TopicFrame.Ack("a", 1, i));
+		}
+		this.sent.clear();
+		for (int i = 0; i < 42; i++) {
+			assertThat(this.publisher.publish("a", new byte[1], 0)).isTrue();
 		}
 		assertThat(this.publisher.flush()).isTrue();
+		for (int i = 0; i < 10; i++) {
+			this.publisher.publish("a", new byte[1], 3);
+		}
 		assertThat(this.publisher.flush()).isFalse();
-		this.publisher.publish("a", new byte[1], 20);
-		assertThat(this.sent).filteredOn(TopicFrame.Batch.class::isInstance)
-			.map((frame) -> ((TopicFrame.Batch) frame).messages().remaining())
-			.containsExactly(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 90, 6, 1);
+		this.publisher.publish("a", new byte[1], 5);
+		assertThat(sizesOfBatches()).containsExactly(36, 6, 10, 1);
 	}
 
 	@Test
@@ -92,6 +116,13 @@ class PublisherTests {
 	void aMemberCannotRegisterWithoutBound() {
 		IntStream.range(0, 2560).forEach((number) -> subscribe("topic " + number));
 		assertThat(this.sent).hasSize(512);
+	}
+
+	private List<Integer> sizesOfBatches() {
+		return this.sent.stream()
+			.filter(TopicFrame.Batch.class::isInstance)
+			.map((frame) -> ((TopicFrame.Batch) frame).messages().remaining())
+			.toList();
 	}
 
 	private void subscribe(String topic) {
