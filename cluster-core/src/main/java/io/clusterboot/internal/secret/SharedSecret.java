@@ -12,9 +12,6 @@ import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.util.regex.Pattern;
 
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
-
 import io.clusterboot.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +46,6 @@ public final class SharedSecret {
 
 	/** The cluster name follows, so that a guess applies to one name only. */
 	private static final String SALT_PREFIX = "clusterboot-secret-v1:";
-
-	private static final int KEY_BITS = 256;
 
 	private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -105,13 +100,11 @@ public final class SharedSecret {
 		return (secret.length() < MIN_LENGTH) ? "the secret has fewer than " + MIN_LENGTH + " characters" : null;
 	}
 
-	/** Derives the key pair, which takes a processor about a second. */
+	/** Derives the key pair, which takes a processor up to a second. */
 	KeyPair deriveKeys(String clusterName) {
 		try {
 			byte[] salt = (SALT_PREFIX + clusterName).getBytes(StandardCharsets.UTF_8);
-			return keysOf(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-				.generateSecret(new PBEKeySpec(this.text.toCharArray(), salt, ITERATIONS, KEY_BITS))
-				.getEncoded());
+			return keysOf(Pbkdf2.derive(this.text, salt, ITERATIONS));
 		}
 		catch (GeneralSecurityException ex) {
 			throw unsupported(ex);
@@ -148,7 +141,8 @@ public final class SharedSecret {
 	static IllegalStateException unsupported(GeneralSecurityException cause) {
 		return new IllegalStateException(
 				"This Java runtime cannot derive a key from the shared secret, which needs "
-						+ "PBKDF2 and the Ed25519 of the provider SunEC (module jdk.crypto.ec): " + cause.getMessage()
+						+ "the SHA-256 of the provider SUN and the Ed25519 of SunEC (module jdk.crypto.ec): "
+						+ cause.getMessage()
 						+ ". A runtime in FIPS mode may lack them. Use certificates there (clusterboot.ssl.bundle)",
 				cause);
 	}
