@@ -24,8 +24,11 @@ import io.clusterboot.internal.secret.SecretTrust;
 import io.clusterboot.internal.secret.SharedSecret;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -39,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 final class ReloadableTls {
 
 	private static final String[] PROTOCOLS = { "TLSv1.3", "TLSv1.2" };
+
+	private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
+			ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+			ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2");
 
 	private final SslContext server = new PresentServerContext();
 
@@ -140,19 +147,18 @@ final class ReloadableTls {
 	private static Contexts contexts(KeyManager key, TrustManager trust, @Nullable String peerName,
 			@Nullable Instant expiry, String... protocols) {
 		try {
-			return new Contexts(
-					build(SslContextBuilder.forServer(key).trustManager(trust).clientAuth(ClientAuth.REQUIRE),
-							protocols),
-					build(SslContextBuilder.forClient().keyManager(key).trustManager(trust), protocols), trust,
-					peerName, expiry);
+			SslContextBuilder builder = SslContextBuilder.forClient().keyManager(key).trustManager(trust);
+			JdkSslContext client = (JdkSslContext) GrpcSslContexts.configure(builder, SslProvider.JDK)
+				.protocols(protocols)
+				.build();
+			// Netty's builder of a server first tests the JDK with a key store, which is slow
+			SslContext server = new JdkSslContext(client.context(), false, client.cipherSuites(),
+					IdentityCipherSuiteFilter.INSTANCE, HTTP_2, ClientAuth.REQUIRE, protocols, false);
+			return new Contexts(server, client, trust, peerName, expiry);
 		}
 		catch (SSLException ex) {
 			throw new IllegalArgumentException("The TLS material cannot be used: " + ex.getMessage(), ex);
 		}
-	}
-
-	private static SslContext build(SslContextBuilder builder, String[] protocols) throws SSLException {
-		return GrpcSslContexts.configure(builder, SslProvider.JDK).protocols(protocols).build();
 	}
 
 	private static <T> T first(List<T> from, Class<? extends T> type, String what) {
