@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -21,6 +22,7 @@ import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.MemberLookup;
@@ -116,7 +118,23 @@ public final class GrpcTransport implements Transport {
 
 	GrpcTransport(@Nullable TlsMaterial tls, Consumer<? super NettyServerBuilder> serverCustomizer,
 			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes, MemberLookup names) {
-		this.tls = (tls != null) ? new ReloadableTls(tls) : null;
+		this((tls != null) ? new ReloadableTls(tls) : null, serverCustomizer, channelCustomizer, payloadBytes, names);
+	}
+
+	/**
+	 * Creates a transport with a shared secret, and sets up its TLS on an executor.
+	 * {@link #bind} waits for that, and fails if it has failed.
+	 */
+	public GrpcTransport(CompletableFuture<Secrets.Keys> keys, Executor executor,
+			Consumer<? super NettyServerBuilder> serverCustomizer,
+			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes) {
+		this(new ReloadableTls(keys, executor), serverCustomizer, channelCustomizer, payloadBytes,
+				MemberLookup.BY_NAME);
+	}
+
+	private GrpcTransport(@Nullable ReloadableTls tls, Consumer<? super NettyServerBuilder> serverCustomizer,
+			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes, MemberLookup names) {
+		this.tls = tls;
 		this.serverCustomizer = serverCustomizer;
 		this.unverified = new UnverifiedConnections(this.tls, this.log, this.monitors);
 		this.loops = EventLoops.acquire();

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ import javax.net.ssl.X509TrustManager;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.secret.SecretTrust;
+import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.secret.SharedSecret;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
@@ -49,7 +52,7 @@ final class ReloadableTls {
 
 	private final SslContext server = new PresentServerContext();
 
-	private volatile Contexts present;
+	private volatile CompletableFuture<Contexts> present;
 
 	/**
 	 * Prepares the material.
@@ -57,7 +60,12 @@ final class ReloadableTls {
 	 * trust, are missing
 	 */
 	ReloadableTls(TlsMaterial material) {
-		this.present = contexts(material);
+		this.present = CompletableFuture.completedFuture(contexts(material));
+	}
+
+	/** Prepares the keys of a secret in the background. Each use waits for that. */
+	ReloadableTls(CompletableFuture<Secrets.Keys> keys, Executor executor) {
+		this.present = keys.thenApplyAsync((derived) -> contexts(TlsMaterial.of(derived)), executor);
 	}
 
 	/**
@@ -65,27 +73,38 @@ final class ReloadableTls {
 	 * @throws IllegalArgumentException as the constructor
 	 */
 	void reload(TlsMaterial material) {
-		this.present = contexts(material);
+		this.present = CompletableFuture.completedFuture(contexts(material));
+	}
+
+	private Contexts present() {
+		try {
+			return this.present.join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+		}
 	}
 
 	/** Returns the context of a server, which always uses the current material. */
 	SslContext server() {
+		// no port opens before the material has proved usable
+		present();
 		return this.server;
 	}
 
 	/** Returns the context for the next connection that this node opens. */
 	SslContext client() {
-		return this.present.client;
+		return present().client;
 	}
 
 	/** Returns the name in the certificates of all nodes; null if there is none. */
 	@Nullable String peerName() {
-		return this.present.peerName;
+		return present().peerName;
 	}
 
 	/** Returns whether the material is that of a shared secret. */
 	boolean usesSecret() {
-		return this.present.trust instanceof SecretTrust;
+		return present().trust instanceof SecretTrust;
 	}
 
 	/**
@@ -94,7 +113,7 @@ final class ReloadableTls {
 	 * manager, and the servers in one Java 17 process accept each other's tickets.
 	 */
 	@Nullable String findPeerProblem(@Nullable SSLSession session, String host) {
-		Contexts contexts = this.present;
+		Contexts contexts = present();
 		try {
 			if (session == null || !(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
 				return "the node has no X.509 certificate";
@@ -109,10 +128,10 @@ final class ReloadableTls {
 
 	/**
 	 * Returns when the first certificate in the chain of this node expires; null with a
-	 * secret.
+	 * secret, for which it does not wait.
 	 */
 	@Nullable Instant expiry() {
-		return this.present.expiry;
+		return this.present.isDone() ? present().expiry : null;
 	}
 
 	static X509Certificate[] ownChain(X509KeyManager keys) {
@@ -151,7 +170,8 @@ final class ReloadableTls {
 			JdkSslContext client = (JdkSslContext) GrpcSslContexts.configure(builder, SslProvider.JDK)
 				.protocols(protocols)
 				.build();
-			// Netty's builder of a server first tests the JDK with a key store, which is slow
+			// Netty's builder of a server first tests the JDK with a key store, which is
+			// slow
 			SslContext server = new JdkSslContext(client.context(), false, client.cipherSuites(),
 					IdentityCipherSuiteFilter.INSTANCE, HTTP_2, ClientAuth.REQUIRE, protocols, false);
 			return new Contexts(server, client, trust, peerName, expiry);
@@ -183,37 +203,37 @@ final class ReloadableTls {
 
 		@Override
 		public List<String> cipherSuites() {
-			return ReloadableTls.this.present.server.cipherSuites();
+			return present().server.cipherSuites();
 		}
 
 		@Override
 		public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-			return ReloadableTls.this.present.server.applicationProtocolNegotiator();
+			return present().server.applicationProtocolNegotiator();
 		}
 
 		@Override
 		public SSLEngine newEngine(ByteBufAllocator allocator) {
-			return ReloadableTls.this.present.server.newEngine(allocator);
+			return present().server.newEngine(allocator);
 		}
 
 		@Override
 		public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
-			return ReloadableTls.this.present.server.newEngine(allocator, host, port);
+			return present().server.newEngine(allocator, host, port);
 		}
 
 		@Override
 		public SSLSessionContext sessionContext() {
-			return ReloadableTls.this.present.server.sessionContext();
+			return present().server.sessionContext();
 		}
 
 		@Override
 		protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls) {
-			return ReloadableTls.this.present.server.newHandler(allocator);
+			return present().server.newHandler(allocator);
 		}
 
 		@Override
 		protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls, Executor tasks) {
-			return ReloadableTls.this.present.server.newHandler(allocator, tasks);
+			return present().server.newHandler(allocator, tasks);
 		}
 
 	}

@@ -8,6 +8,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -15,6 +17,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
@@ -138,6 +141,46 @@ class SecretTlsTests {
 	void keysThatFailAHandshakeFailTheStart() {
 		Secrets.Keys unfit = new Secrets.Keys(this.old.accepting().keyManager(), this.next.accepting().trustManager());
 		assertThatIllegalStateException().isThrownBy(() -> peer(unfit)).withMessageContaining("TLS 1.3 with Ed25519");
+	}
+
+	@Test
+	void thePortOpensOnlyWhenTlsIsSetUpInTheBackground() throws Exception {
+		CompletableFuture<Secrets.Keys> keys = new CompletableFuture<>();
+		AtomicBoolean built = new AtomicBoolean();
+		try (GrpcTransport transport = inBackground(keys, built)) {
+			assertThat(transport.certificateExpiry()).isNull();
+			FutureTask<NodeAddress> bound = new FutureTask<>(() -> bind(transport));
+			Thread binding = new Thread(bound);
+			binding.start();
+			NamedNode.await("the binding thread waits",
+					() -> binding.getState() == Thread.State.WAITING || bound.isDone());
+			assertThat(built).isFalse();
+			keys.complete(this.next.accepting());
+			this.node.call(bound.get(), this.node.join(), 20_000);
+			assertThat(this.node.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.OTHER_SECRET);
+		}
+	}
+
+	@Test
+	void keysThatFailAHandshakeInTheBackgroundOpenNoPort() {
+		Secrets.Keys unfit = new Secrets.Keys(this.old.accepting().keyManager(), this.next.accepting().trustManager());
+		AtomicBoolean built = new AtomicBoolean();
+		try (GrpcTransport transport = inBackground(CompletableFuture.completedFuture(unfit), built)) {
+			assertThatIllegalStateException().isThrownBy(() -> bind(transport))
+				.withMessageContaining("TLS 1.3 with Ed25519");
+			assertThat(built).isFalse();
+		}
+	}
+
+	private static GrpcTransport inBackground(CompletableFuture<Secrets.Keys> keys, AtomicBoolean serverBuilt) {
+		return new GrpcTransport(keys, (task) -> new Thread(task).start(), (server) -> serverBuilt.set(true),
+				(channel) -> {
+				}, GrpcTransport.PAYLOAD_BYTES);
+	}
+
+	private static NodeAddress bind(GrpcTransport transport) {
+		return transport.bind(new NodeAddress("127.0.0.1", 0), "127.0.0.1", 0, (input) -> {
+		});
 	}
 
 	@Test
