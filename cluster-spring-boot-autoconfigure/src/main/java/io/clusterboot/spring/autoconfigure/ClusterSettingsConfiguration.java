@@ -91,7 +91,7 @@ class ClusterSettingsConfiguration {
 	private ClusterSettings settings(ClusterProperties properties, NodeAddress address, Environment environment,
 			ObjectProvider<ClusterSettingsCustomizer> customizers, ObjectProvider<DefaultQuorumMode> defaultMode) {
 		ClusterSettings.Builder builder = ClusterSettings.builder();
-		builder.name(name(properties, environment));
+		builder.name(name(properties.name(), environment));
 		builder.address(address);
 		builder.roles(properties.roles());
 		builder.metadata(properties.metadata());
@@ -118,9 +118,9 @@ class ClusterSettingsConfiguration {
 		return builder.build();
 	}
 
-	private String name(ClusterProperties properties, Environment environment) {
-		if (properties.name() != null) {
-			return properties.name();
+	static String name(@Nullable String configured, Environment environment) {
+		if (configured != null) {
+			return configured;
 		}
 		String applicationName = environment.getProperty("spring.application.name");
 		return StringUtils.hasText(applicationName) ? applicationName : "cluster";

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.spring.membership.ClusterTls;
@@ -10,6 +11,8 @@ import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.settings.ClusterSettings;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;
@@ -42,8 +45,13 @@ class ClusterTransportConfiguration {
 	private static final String MAX_PAYLOAD_SIZE = "clusterboot.messaging.max-payload-size";
 
 	@Bean
+	static SecretSetup clusterSecretSetup(Environment environment) {
+		return new SecretSetup(environment);
+	}
+
+	@Bean
 	GrpcTransport clusterTransport(ClusterProperties properties, ClusterSettings settings, SslBundles bundles,
-			Environment environment, ObjectProvider<ResolvedSettings> resolvedSettings,
+			Environment environment, SecretSetup setup, ObjectProvider<ResolvedSettings> resolvedSettings,
 			ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
 		Secrets secrets = ConfiguredSecrets.of(properties);
@@ -51,16 +59,20 @@ class ClusterTransportConfiguration {
 				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
 		ResolvedSettings resolved = resolvedSettings.getIfAvailable(() -> ResolvedSettings.unchanged(settings));
 		TlsMaterial certificates = (tls != null) ? tls.material() : null;
-		TlsMaterial material = (secrets != null) ? TlsMaterial.of(secrets.deriveKeys(settings.name())) : certificates;
-		if (material == null && !properties.security().insecure()) {
+		if (secrets == null && certificates == null && !properties.security().insecure()) {
 			LoopbackAddressCheck.requireLoopback(settings, resolved.seedEntry());
 		}
-		GrpcTransport transport = new GrpcTransport(material, (server) -> {
+		Consumer<NettyServerBuilder> servers = (server) -> {
 			resolved.furtherAddresses()
 				.forEach((address) -> server.addListenAddress(new InetSocketAddress(address, settings.bindPort())));
 			serverCustomizers.orderedStream().forEach((customizer) -> customizer.customize(server));
-		}, (channel) -> channelCustomizers.orderedStream().forEach((customizer) -> customizer.customize(channel)),
-				maxPayloadBytes(environment));
+		};
+		Consumer<NettyChannelBuilder> channels = (channel) -> channelCustomizers.orderedStream()
+			.forEach((customizer) -> customizer.customize(channel));
+		int payloadBytes = maxPayloadBytes(environment);
+		GrpcTransport transport = (secrets != null) ? new GrpcTransport(setup.keys(secrets, settings.name()),
+				setup.executor(), servers, channels, payloadBytes)
+				: new GrpcTransport(certificates, servers, channels, payloadBytes);
 		if (tls != null) {
 			tls.onUpdate(transport::reload);
 		}

@@ -26,17 +26,21 @@ final class ConfiguredSecrets {
 	 * @throws InvalidSettingException if one is unfit, or would have no effect
 	 */
 	static @Nullable Secrets of(ClusterProperties properties) {
-		String secret = properties.security().secret();
-		List<String> accepted = properties.security().acceptedSecrets();
+		if (properties.security().secret() != null && properties.ssl().isActive()) {
+			throw new InvalidSettingException(SECRET,
+					"a node uses either a secret or certificates. Remove it, or the properties clusterboot.ssl.*");
+		}
+		return of(properties.security());
+	}
+
+	static @Nullable Secrets of(ClusterProperties.Security security) {
+		String secret = security.secret();
+		List<String> accepted = security.acceptedSecrets();
 		if (secret == null) {
 			if (!accepted.isEmpty()) {
 				throw new InvalidSettingException(ACCEPTED, "has no effect without " + SECRET);
 			}
 			return null;
-		}
-		if (properties.ssl().isActive()) {
-			throw new InvalidSettingException(SECRET,
-					"a node uses either a secret or certificates. Remove it, or the properties clusterboot.ssl.*");
 		}
 		return new Secrets(SharedSecret.of(SECRET, secret),
 				IntStream.range(0, accepted.size())
