@@ -18,6 +18,7 @@ import io.clusterboot.benchmarks.local.FreePorts;
 import io.clusterboot.benchmarks.statistics.MedianRange;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.util.ListStatistics;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 /**
  * Measures the costs that the starter adds to the start of a web application. Prints one
  * line of JSON for each start, and for each measure the difference to the plain
- * application in the same round, and the ratio to a baseline.
+ * application in the same round, what a secret adds, and the ratio to a baseline.
  */
 @Command(name = "application-start",
 		description = "Measures the costs that the starter adds to the start of a web application.",
@@ -53,6 +54,10 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 			description = "The folder of application-start-starter.jar of another build to compare with.")
 	private @Nullable Path baseline;
 
+	@Option(names = "--variants", split = ",",
+			description = "The variants to start, of ${COMPLETION-CANDIDATES}. Defaults to all that have a jar.")
+	private List<Variant> variants = List.of();
+
 	@Option(names = "--java-option", description = "An option for the JVM of the applications. Can be repeated.")
 	private List<String> javaOptions = List.of();
 
@@ -66,6 +71,9 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 					"--baseline needs at least " + PairedRatio.MIN_ROUNDS + " rounds, but --rounds is " + this.rounds);
 		}
 		Jars packed = Jars.packed((this.jars != null) ? this.jars : Jars.nextToThisJar(), this.baseline);
+		if (!packed.variants().containsAll(this.variants)) {
+			throw new ParameterException(commandLine(), "The variants of a baseline need --baseline");
+		}
 		if (this.layout == Layout.jar) {
 			measure(packed);
 			return 0;
@@ -86,6 +94,7 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 				List.of("--server.port=0", "--clusterboot.port=" + seedPort))) {
 			seed.memoryUsage();
 			List<Variant> order = new ArrayList<>(jars.variants());
+			order.removeIf((variant) -> !this.variants.isEmpty() && !this.variants.contains(variant));
 			for (Variant variant : order) {
 				// The first starts read the jars from disk and are not counted.
 				start(jars, variant, seedPort, 0);
@@ -129,15 +138,37 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 		line.put("layout", this.layout);
 		line.put("variant", variant);
 		line.put("total", MedianRange.of(own));
-		if (variant != Variant.plain) {
-			line.put("added", MedianRange.of(differences(Objects.requireNonNull(values.get(Variant.plain)), own)));
+		List<Long> plain = values.get(Variant.plain);
+		if (variant != Variant.plain && plain != null) {
+			line.put("added", MedianRange.of(differences(plain, own)));
 		}
+		variant.withoutSecret()
+			.map(values::get)
+			.filter((other) -> other.size() >= PairedRatio.MIN_ROUNDS)
+			.ifPresent((other) -> line.put("addedBySecret", Mean.of(differences(other, own))));
 		variant.baseline().map(values::get).ifPresent((other) -> line.put("toBaseline", PairedRatio.of(own, other)));
 		return line;
 	}
 
 	private static List<Long> differences(List<Long> plain, List<Long> others) {
 		return IntStream.range(0, plain.size()).mapToObj((round) -> others.get(round) - plain.get(round)).toList();
+	}
+
+	/**
+	 * The mean of the rounds.
+	 *
+	 * @param low the lower limit of the 95 % confidence interval
+	 * @param mean the arithmetic mean
+	 * @param high the upper limit of the 95 % confidence interval
+	 */
+	record Mean(long low, long mean, long high) {
+
+		static Mean of(List<Long> values) {
+			ListStatistics statistics = new ListStatistics(values.stream().mapToLong(Long::longValue).toArray());
+			double[] interval = statistics.getConfidenceIntervalAt(0.95);
+			return new Mean(Math.round(interval[0]), Math.round(statistics.getMean()), Math.round(interval[1]));
+		}
+
 	}
 
 	/** The layouts of the application. */

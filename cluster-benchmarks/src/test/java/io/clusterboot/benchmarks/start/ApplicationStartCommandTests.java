@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -38,11 +39,29 @@ class ApplicationStartCommandTests {
 	}
 
 	@Test
+	void aVariantWithASecretIsComparedWithTheSameBuildWithoutOne() {
+		for (Variant variant : List.of(Variant.secret, Variant.baselineSecret)) {
+			Variant without = variant.withoutSecret().orElseThrow();
+			List<String> added = new ArrayList<>(variant.arguments(7946));
+			added.removeAll(without.arguments(7946));
+			assertThat(added).singleElement().asString().startsWith("--clusterboot.security.secret=");
+			assertThat(without.build()).isEqualTo(variant.build());
+		}
+	}
+
+	@Test
+	void theMeanHasTheIntervalOfStudentsDistribution() {
+		assertThat(ApplicationStartCommand.Mean.of(List.of(100L, 200L, 300L)))
+			.isEqualTo(new ApplicationStartCommand.Mean(-48, 200, 448));
+	}
+
+	@Test
 	void startsTheVariantsOfABaselineFromItsOwnJar(@TempDir Path build, @TempDir Path other) throws IOException {
 		Files.createFile(build.resolve("application-start-plain.jar"));
 		Path own = Files.createFile(build.resolve("application-start-starter.jar"));
 		Path baseline = Files.createFile(other.resolve("application-start-starter.jar"));
-		assertThat(Jars.packed(build, null).variants()).containsExactly(Variant.plain, Variant.starter, Variant.seed);
+		assertThat(Jars.packed(build, null).variants()).containsExactly(Variant.plain, Variant.starter, Variant.secret,
+				Variant.seed);
 		Jars jars = Jars.packed(build, other);
 		assertThat(jars.variants()).containsExactly(Variant.values());
 		for (Variant variant : List.of(Variant.starter, Variant.seed)) {
