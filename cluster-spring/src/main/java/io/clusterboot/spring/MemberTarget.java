@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.messaging.Answers;
+import io.clusterboot.internal.messaging.BlockedCaller;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.routing.Router.AskRequest;
@@ -112,7 +113,7 @@ public final class MemberTarget {
 	 * @throws HandlerFailedException if the handler failed
 	 */
 	public <T> @Nullable T askAndWait(String handler, Object payload, Class<T> answer) {
-		return Answers.await(ask(handler, payload, answer));
+		return Answers.await(BlockedCaller.ask(() -> ask(handler, payload, answer)));
 	}
 
 	/**
@@ -127,7 +128,7 @@ public final class MemberTarget {
 	 * @throws HandlerFailedException if the handler failed
 	 */
 	public <T> @Nullable T askAndWait(String handler, Object payload, ParameterizedTypeReference<T> answer) {
-		return Answers.await(ask(handler, payload, answer));
+		return Answers.await(BlockedCaller.ask(() -> ask(handler, payload, answer)));
 	}
 
 	/** Chooses the member for each message and sends it. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.messaging.Answers;
+import io.clusterboot.internal.messaging.BlockedCaller;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.routing.Router;
@@ -114,7 +115,7 @@ public class RouterTarget {
 	 * @throws IllegalArgumentException if the strategy requires a key and none is set
 	 */
 	public <T> @Nullable T askAndWait(Object payload, Class<T> answer) {
-		return Answers.await(ask(payload, answer));
+		return Answers.await(BlockedCaller.ask(() -> ask(payload, answer)));
 	}
 
 	/**
@@ -129,7 +130,7 @@ public class RouterTarget {
 	 * @throws IllegalArgumentException if the strategy requires a key and none is set
 	 */
 	public <T> @Nullable T askAndWait(Object payload, ParameterizedTypeReference<T> answer) {
-		return Answers.await(ask(payload, answer));
+		return Answers.await(BlockedCaller.ask(() -> ask(payload, answer)));
 	}
 
 }

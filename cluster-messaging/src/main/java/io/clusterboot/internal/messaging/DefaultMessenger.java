@@ -155,7 +155,8 @@ public final class DefaultMessenger implements Messenger {
 		try {
 			// rate limits run no code of users with an answer, and save the switch of
 			// threads
-			Executor callbacks = handler.equals(InternalHandlers.BUCKETS) ? Runnable::run : this.callbacks;
+			Executor callbacks = handler.equals(InternalHandlers.BUCKETS) ? Runnable::run
+					: BlockedCaller.claim(this.callbacks);
 			ask(to, handler, payload, headers, timeout, failover, callbacks,
 					(reply, failure) -> complete(answer, reply, failure, type));
 		}
@@ -182,18 +183,8 @@ public final class DefaultMessenger implements Messenger {
 	@Override
 	public <T> @Nullable T call(NodeId to, String handler, Object payload, Map<String, String> headers, Type reply,
 			Duration timeout) throws InterruptedException {
-		CompletableFuture<Envelope> answer = new CompletableFuture<>();
-		Executor callbacks = (this.observer != null) ? this.callbacks : Runnable::run;
-		ask(to, handler, payload, headers, timeout, Failover.NONE, callbacks, (came, failure) -> {
-			if (came != null) {
-				answer.complete(came);
-			}
-			else {
-				answer.completeExceptionally(failure);
-			}
-		});
 		try {
-			return decode(answer.get(), reply);
+			return BlockedCaller.ask(() -> this.<T>ask(to, handler, payload, headers, reply, timeout)).get();
 		}
 		catch (ExecutionException ex) {
 			throw (RuntimeException) ex.getCause();

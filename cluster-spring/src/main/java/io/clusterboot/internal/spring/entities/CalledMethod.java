@@ -8,6 +8,7 @@ import io.clusterboot.internal.entities.CallChain.Frame;
 import io.clusterboot.internal.entities.EntityCall;
 import io.clusterboot.internal.entities.EntityKey;
 import io.clusterboot.internal.messaging.Answers;
+import io.clusterboot.internal.messaging.BlockedCaller;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
 import io.clusterboot.internal.spring.messaging.Coroutines;
 import io.clusterboot.internal.spring.messaging.ServiceMethod;
@@ -80,9 +81,9 @@ final class CalledMethod {
 
 	private CompletableFuture<byte @Nullable []> send(EntityKey entity, @Nullable Object[] arguments,
 			Map<String, String> context, boolean blocking) {
-		return this.node.runtime()
-			.call(new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
-					CallChain.current(blocking), context));
+		EntityCall call = new EntityCall(entity, this.operation.name(), this.service.encodeArguments(arguments),
+				CallChain.current(blocking), context);
+		return blocking ? BlockedCaller.ask(() -> this.node.runtime().call(call)) : this.node.runtime().call(call);
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.messaging.BlockedCaller;
 import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageSender;
@@ -99,13 +100,15 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 			Duration timeout, boolean idempotent) {
 
 		private CompletableFuture<@Nullable Object> ask(@Nullable Object[] arguments) {
-			CompletableFuture<byte @Nullable []> answer = ask(arguments, Map.of(), byte[].class);
+			AskRequest<byte[]> request = request(arguments, Map.of(), byte[].class);
+			CompletableFuture<byte @Nullable []> answer = this.method.returnType().isBlocking()
+					? BlockedCaller.ask(() -> this.router.ask(request)) : this.router.ask(request);
 			return answer.thenApply(this.method::decodeAnswer);
 		}
 
 		private Object suspend(CancellableCalls calls, @Nullable Object[] arguments) {
 			return Coroutines.withUnit(
-					calls.call((headers) -> ask(arguments, headers, byte[].class))
+					calls.call((headers) -> this.router.ask(request(arguments, headers, byte[].class)))
 						.map(this.method::decodeValue)
 						.onErrorMap(HandlerFailedException.class, this.method::declaredException),
 					this.method.returnType().valueType());
@@ -113,14 +116,13 @@ final class ClusterClientInterceptor implements MethodInterceptor {
 
 		private Object stream(FluxAdapter stream, @Nullable Object[] arguments) {
 			Flux<Object> elements = FluxClient.create(this.messenger, this.background, this.timeout,
-					() -> ask(arguments, Map.of(), Arguments.class), this.method::decodeValue);
+					() -> this.router.ask(request(arguments, Map.of(), Arguments.class)), this.method::decodeValue);
 			return this.method.isSuspending() ? elements : stream.fromFlux(elements);
 		}
 
-		private <T> CompletableFuture<@Nullable T> ask(@Nullable Object[] arguments, Map<String, String> headers,
-				Class<T> answer) {
-			return this.router.ask(new AskRequest<>(this.method.encodeArguments(arguments), headers,
-					this.method.routingKey(arguments), answer, this.timeout, this.idempotent));
+		private <T> AskRequest<T> request(@Nullable Object[] arguments, Map<String, String> headers, Class<T> answer) {
+			return new AskRequest<>(this.method.encodeArguments(arguments), headers, this.method.routingKey(arguments),
+					answer, this.timeout, this.idempotent);
 		}
 
 	}

@@ -52,6 +52,11 @@ public class ReturnTypeAdapter {
 		return false;
 	}
 
+	/** Whether the caller waits for the answer. */
+	boolean isBlocking() {
+		return this instanceof BlockingAdapter || this instanceof OptionalAdapter;
+	}
+
 	/** Returns the type of what {@link #toAnswer} yields. */
 	Type answerType() {
 		return this.valueType.resolved();
