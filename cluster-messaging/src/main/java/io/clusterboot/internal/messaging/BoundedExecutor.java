@@ -6,15 +6,24 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.clusterboot.internal.logging.Loggers;
+
 /**
  * Runs tasks on another executor, a limited number at the same time, and starts them in
- * order. Callers must limit the number of waiting tasks. Once the other executor has
- * stopped, tasks are dropped.
+ * order. A thread runs many tasks in a row. As each may block, a further thread is always
+ * about to start while tasks wait and the limit allows it. Callers must limit the number
+ * of waiting tasks. Once the other executor has stopped, tasks are dropped.
  */
 public final class BoundedExecutor implements Executor {
 
 	/** The number of tasks in a row before the thread is released for other work. */
 	private static final int MAX_RUN_LENGTH = 64;
+
+	/** In the state: a thread is about to start, and will find all tasks added before. */
+	private static final int STARTING = 1;
+
+	/** In the state: one thread that runs or is about to start. */
+	private static final int THREAD = 2;
 
 	private final Executor executor;
 
@@ -22,11 +31,16 @@ public final class BoundedExecutor implements Executor {
 
 	private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
-	private final AtomicInteger running = new AtomicInteger();
+	private final AtomicInteger state = new AtomicInteger();
 
 	public BoundedExecutor(Executor executor, int concurrency) {
 		this.executor = executor;
 		this.concurrency = concurrency;
+	}
+
+	/** Returns one without a limit, for the callbacks of users. */
+	public static Executor forCallbacks(Executor executor) {
+		return new BoundedExecutor(executor, Integer.MAX_VALUE);
 	}
 
 	@Override
@@ -36,13 +50,13 @@ public final class BoundedExecutor implements Executor {
 	}
 
 	private void start() {
-		int now = this.running.get();
-		while (now < this.concurrency && !this.waiting.isEmpty()) {
-			if (this.running.compareAndSet(now, now + 1)) {
+		int now = this.state.get();
+		while ((now & STARTING) == 0 && now / THREAD < this.concurrency && !this.waiting.isEmpty()) {
+			if (this.state.compareAndSet(now, now + THREAD + STARTING)) {
 				begin();
 				return;
 			}
-			now = this.running.get();
+			now = this.state.get();
 		}
 	}
 
@@ -51,17 +65,18 @@ public final class BoundedExecutor implements Executor {
 			this.executor.execute(this::run);
 		}
 		catch (RejectedExecutionException ex) {
-			this.running.decrementAndGet();
+			this.state.addAndGet(-THREAD - STARTING);
 			this.waiting.clear();
 		}
 		catch (Error ex) {
 			// as when no thread can be created: the next task tries again
-			this.running.decrementAndGet();
+			this.state.addAndGet(-THREAD - STARTING);
 			throw ex;
 		}
 	}
 
 	private void run() {
+		this.state.addAndGet(-STARTING);
 		int left = MAX_RUN_LENGTH;
 		try {
 			Runnable next = this.waiting.poll();
@@ -70,14 +85,24 @@ public final class BoundedExecutor implements Executor {
 				delivery.sampleQueueDelay();
 			}
 			while (next != null) {
+				startAnother();
 				next.run();
 				left--;
 				next = (left > 0) ? this.waiting.poll() : null;
 			}
 		}
 		finally {
-			this.running.decrementAndGet();
+			this.state.addAndGet(-THREAD);
 			start();
+		}
+	}
+
+	private void startAnother() {
+		try {
+			start();
+		}
+		catch (OutOfMemoryError ex) {
+			Loggers.MESSAGING.debug("No further thread can be created, so the running ones continue alone", ex);
 		}
 	}
 

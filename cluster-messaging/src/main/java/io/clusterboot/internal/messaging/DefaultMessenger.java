@@ -90,7 +90,7 @@ public final class DefaultMessenger implements Messenger {
 		this.codecs = codecs;
 		this.observer = observer;
 		this.limits = new MessageLimits(settings);
-		this.callbacks = new CallbackExecutor(executor);
+		this.callbacks = BoundedExecutor.forCallbacks(executor);
 		this.deadLetters = new DeadLetters(cluster::self, this.callbacks);
 		this.handlers = new Handlers(cluster, codecs, this.limits, this.deadLetters, executor, observer);
 		this.loopback = new LoopbackDelivery(this.handlers, settings.queueBytes());

@@ -16,7 +16,7 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.messaging.CallbackExecutor;
+import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.Watchdog;
@@ -58,7 +58,7 @@ public final class EntityRuntime implements AutoCloseable {
 		this.settings = settings;
 		this.executor = executor;
 		this.observer = observer;
-		this.caller = new EntityCaller(network, settings, new CallbackExecutor(executor), observer);
+		this.caller = new EntityCaller(network, settings, BoundedExecutor.forCallbacks(executor), observer);
 	}
 
 	/**
@@ -74,7 +74,7 @@ public final class EntityRuntime implements AutoCloseable {
 	/** Creates the entities of an application without a cluster, which hosts them all. */
 	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer,
 			Watchdog watchdog, BooleanSupplier started) {
-		return new EntityRuntime(new LocalNetwork(new CallbackExecutor(executor), started), settings, executor,
+		return new EntityRuntime(new LocalNetwork(BoundedExecutor.forCallbacks(executor), started), settings, executor,
 				observer, watchdog);
 	}
 

@@ -9,7 +9,7 @@ import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.buckets.Buckets;
 import io.clusterboot.internal.buckets.protocol.BucketProtocol;
 import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
-import io.clusterboot.internal.messaging.CallbackExecutor;
+import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
@@ -126,7 +126,7 @@ public final class ClusterBucket4jAutoConfiguration {
 		@Bean
 		@Lazy(false)
 		ProxyManager<String> clusterProxyManager(Buckets buckets, MessageThreads threads) {
-			return new BucketProxies(buckets, new CallbackExecutor(threads.executor()));
+			return new BucketProxies(buckets, BoundedExecutor.forCallbacks(threads.executor()));
 		}
 
 		@Bean
