@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * A stream of application messages between two members, in order in each direction. The
@@ -43,6 +44,18 @@ public interface Conversation {
 	 * @param envelopes the messages, at least one
 	 */
 	void send(List<Envelope> envelopes);
+
+	/**
+	 * Sends a small message on the current thread, if the connection is idle. Never
+	 * waits, and may be called by any thread.
+	 * @param envelope the message
+	 * @param wanted has the last word. If it agrees, the message follows all frames that
+	 * were {@link #send sent} before, and precedes {@link Listener#onClosed}
+	 * @return whether the message was sent
+	 */
+	default boolean trySend(Envelope envelope, BooleanSupplier wanted) {
+		return false;
+	}
 
 	/** Requests the next frame. Frames arrive only after a request. */
 	void next();

@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import javax.net.ssl.SSLSession;
 
 import io.clusterboot.internal.protocol.Disconnect;
+import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -67,6 +68,11 @@ final class AcceptingSide implements PeerStream.Side {
 	@Override
 	public EventLoop loop() {
 		return this.loop;
+	}
+
+	@Override
+	public Attributes attributes() {
+		return this.call.getAttributes();
 	}
 
 	@Override

@@ -44,15 +44,19 @@ final class ChannelFactory {
 
 	private final @Nullable ReloadableTls tls;
 
+	private final Sockets sockets;
+
 	private final Consumer<? super NettyChannelBuilder> customizer;
 
 	/**
 	 * Creates a factory.
 	 * @param tls the TLS material; null for plain text
+	 * @param sockets receives the sockets of the channels
 	 * @param customizer is applied last to each channel
 	 */
-	ChannelFactory(@Nullable ReloadableTls tls, Consumer<? super NettyChannelBuilder> customizer) {
+	ChannelFactory(@Nullable ReloadableTls tls, Sockets sockets, Consumer<? super NettyChannelBuilder> customizer) {
 		this.tls = tls;
+		this.sockets = sockets;
 		this.customizer = customizer;
 	}
 
@@ -63,7 +67,7 @@ final class ChannelFactory {
 	/** Creates a channel that connects at its first use, and runs on one event loop. */
 	ManagedChannel create(Route route, EventLoop loop) {
 		NettyChannelBuilder builder = builder(route).eventLoopGroup(loop)
-			.channelType(NioSocketChannel.class, InetSocketAddress.class)
+			.channelFactory(() -> this.sockets.add(new NioSocketChannel()), InetSocketAddress.class)
 			.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
 			.directExecutor()
 			.offloadExecutor(EventLoops.LOOKUPS)

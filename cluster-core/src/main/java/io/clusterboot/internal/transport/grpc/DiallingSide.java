@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.protocol.Disconnect;
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -86,6 +87,11 @@ final class DiallingSide implements PeerStream.Side {
 	@Override
 	public EventLoop loop() {
 		return this.loop;
+	}
+
+	@Override
+	public Attributes attributes() {
+		return this.call.getAttributes();
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -17,6 +18,7 @@ import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.v1.Wire;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -38,6 +40,11 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private static final List<Envelope> PROBE = signal(Envelope.Kind.ASK);
 
 	private static final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+
+	/** The weight of the largest message that {@link #trySend} encodes. */
+	private static final int DIRECT_WEIGHT = 8 * 1024;
+
+	private final Sockets sockets;
 
 	private final int ownPayloadBytes;
 
@@ -68,19 +75,26 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private boolean introduced;
 
+	private boolean writerSought;
+
+	/** Null as long as gRPC writes. */
+	private volatile @Nullable DirectWriter writer;
+
 	private @Nullable Listener listener;
 
 	/**
 	 * Creates a conversation.
 	 * @param side this node's side
+	 * @param sockets the sockets of this node
 	 * @param ownPayloadBytes the largest payload that this node accepts
 	 * @param acceptor accepts or rejects the other node; null if this node dialled
 	 * @param listener handles the events; null until the acceptor accepts the other node
 	 * @param atEnd is called once the conversation has ended
 	 */
-	GrpcConversation(Side side, int ownPayloadBytes, Conversations.@Nullable Acceptor acceptor,
+	GrpcConversation(Side side, Sockets sockets, int ownPayloadBytes, Conversations.@Nullable Acceptor acceptor,
 			@Nullable Listener listener, Consumer<PeerStream> atEnd) {
 		super(side, atEnd);
+		this.sockets = sockets;
 		this.ownPayloadBytes = ownPayloadBytes;
 		this.acceptor = acceptor;
 		this.listener = listener;
@@ -159,7 +173,8 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public boolean isReady() {
-		return isAccepted() && super.isReady();
+		DirectWriter writer = this.writer;
+		return isAccepted() && super.isReady() && (writer == null || writer.isReady());
 	}
 
 	@Override
@@ -168,7 +183,43 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			if (this.watch != null) {
 				take(this.watch.beforeMessages(), this.watch);
 			}
+			write(envelopes);
+		}
+	}
+
+	private void write(List<Envelope> envelopes) {
+		DirectWriter writer = this.writer;
+		if (writer != null) {
+			writer.send(this.encoder.write(envelopes));
+		}
+		else {
 			transmit(this.encoder.write(envelopes));
+		}
+	}
+
+	@Override
+	public boolean trySend(Envelope envelope, BooleanSupplier wanted) {
+		DirectWriter writer = this.writer;
+		return writer != null && envelope.weight() <= DIRECT_WEIGHT
+				&& writer.trySend(new MessageBatchEncoder().write(List.of(envelope)), wanted);
+	}
+
+	/**
+	 * Takes the writing over from gRPC, once the other side has answered what gRPC wrote.
+	 * Without a window, that side is of the first release, whose {@link SilenceWatch}
+	 * must see each frame.
+	 */
+	private void seekWriter() {
+		this.writerSought = true;
+		NioSocketChannel socket = (this.windowBytes > 0) ? this.sockets.find(attributes()) : null;
+		this.writer = (socket != null) ? DirectWriter.of(socket, this::onReady) : null;
+	}
+
+	@Override
+	void beforeEnd() {
+		DirectWriter writer = this.writer;
+		if (writer != null) {
+			writer.stop();
 		}
 	}
 
@@ -178,6 +229,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			if (this.watch != null) {
 				this.watch.onSendingStopped();
 			}
+			beforeEnd();
 			super.stopSending();
 		});
 	}
@@ -206,7 +258,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void take(SilenceWatch.Step step, SilenceWatch watch) {
 		switch (step) {
-			case PROBE -> transmit(this.encoder.write(PROBE));
+			case PROBE -> write(PROBE);
 			case END -> endSilent(watch.limitSeconds());
 			case NONE -> {
 			}
@@ -233,6 +285,9 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	void onMessage(byte[] message) throws MalformedFrameException {
 		if (isAccepted() && this.listener != null) {
+			if (!this.writerSought) {
+				seekWriter();
+			}
 			onBatch(this.decoder.read(message), this.listener);
 			return;
 		}
@@ -254,6 +309,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
 		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0, this.toleratedPause);
 		this.watch = watch;
+		seekWriter();
 		accept();
 		this.receivedAtLastTick = receivedBytes();
 		repeat(() -> onTick(watch), 1);
@@ -310,7 +366,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	void onReady() {
-		if (isAccepted() && this.listener != null) {
+		if (isAccepted() && !hasEnded() && this.listener != null) {
 			this.listener.onReady();
 		}
 	}

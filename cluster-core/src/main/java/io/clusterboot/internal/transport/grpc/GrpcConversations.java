@@ -29,6 +29,8 @@ final class GrpcConversations implements Conversations {
 
 	private final Routes routes;
 
+	private final Sockets sockets;
+
 	private final NodeMonitor monitor;
 
 	private final int payloadBytes;
@@ -39,9 +41,10 @@ final class GrpcConversations implements Conversations {
 
 	private volatile Duration toleratedPause = Duration.ZERO;
 
-	GrpcConversations(ChannelPool channels, Routes routes, NodeMonitor monitor, int payloadBytes) {
+	GrpcConversations(ChannelPool channels, Routes routes, Sockets sockets, NodeMonitor monitor, int payloadBytes) {
 		this.channels = channels;
 		this.routes = routes;
+		this.sockets = sockets;
 		this.monitor = monitor;
 		this.payloadBytes = payloadBytes;
 	}
@@ -64,7 +67,7 @@ final class GrpcConversations implements Conversations {
 	public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
 		DiallingSide side = new DiallingSide(this.channels.open(this.routes.to(address)), Methods.CONVERSE,
 				frameBytes());
-		GrpcConversation conversation = new GrpcConversation(side, this.payloadBytes, null, listener,
+		GrpcConversation conversation = new GrpcConversation(side, this.sockets, this.payloadBytes, null, listener,
 				this.open::remove);
 		this.open.add(conversation);
 		side.afterHandshake((failure) -> {
@@ -89,7 +92,7 @@ final class GrpcConversations implements Conversations {
 
 	/** Creates the conversation of the accepting side. */
 	PeerStream accept(PeerStream.Side side) {
-		GrpcConversation conversation = new GrpcConversation(side, this.payloadBytes, this.acceptor, null,
+		GrpcConversation conversation = new GrpcConversation(side, this.sockets, this.payloadBytes, this.acceptor, null,
 				this.open::remove);
 		this.open.add(conversation);
 		return conversation;

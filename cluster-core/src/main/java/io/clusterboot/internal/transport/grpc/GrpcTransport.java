@@ -66,6 +66,8 @@ public final class GrpcTransport implements Transport {
 
 	private final EventLoopLagMonitor lagMonitor;
 
+	final Sockets sockets = new Sockets();
+
 	private final ChannelFactory factory;
 
 	private final ChannelPool channels;
@@ -140,10 +142,11 @@ public final class GrpcTransport implements Transport {
 		this.loops = EventLoops.acquire();
 		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
 				this.monitors);
-		this.factory = new ChannelFactory(this.tls, channelCustomizer);
+		this.factory = new ChannelFactory(this.tls, this.sockets, channelCustomizer);
 		this.channels = new ChannelPool(this.factory, this.loops);
 		this.routes = new Routes(this.channels, names);
-		this.conversations = new GrpcConversations(this.channels, this.routes, this.monitors, payloadBytes);
+		this.conversations = new GrpcConversations(this.channels, this.routes, this.sockets, this.monitors,
+				payloadBytes);
 		GrpcLogs.quieten();
 	}
 
@@ -158,6 +161,14 @@ public final class GrpcTransport implements Transport {
 			throw new IllegalStateException("TLS cannot be enabled on a running transport");
 		}
 		this.tls.reload(tls);
+	}
+
+	/**
+	 * Lets gRPC write all messages, so that interceptors see them. Otherwise
+	 * conversations write their messages past it. Call this before {@link #bind}.
+	 */
+	public void disableDirectWrites() {
+		this.sockets.hide();
 	}
 
 	/** Returns when the certificate of this node expires; null if it has none. */
@@ -181,7 +192,7 @@ public final class GrpcTransport implements Transport {
 					(call, headers) -> accept(call, Refusal.CONVERSATION, this.conversations::accept))
 			.build();
 		Server listening = new PortListener(this.loops, (this.tls != null) ? this.tls.server() : null, this.unverified,
-				this.conversations.frameBytes(), this.serverCustomizer)
+				this.sockets, this.conversations.frameBytes(), this.serverCustomizer)
 			.listen(bindHost, bindPort, service);
 		this.server = listening;
 		this.lagMonitor.start();

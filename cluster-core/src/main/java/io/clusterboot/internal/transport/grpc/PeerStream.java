@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.protocol.Disconnect;
+import io.grpc.Attributes;
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,10 @@ abstract class PeerStream {
 
 	/** The other side reads again. */
 	void onReady() {
+	}
+
+	/** This side is about to end the stream, or has learned of its end. */
+	void beforeEnd() {
 	}
 
 	/** The dialling side has stopped sending. */
@@ -124,6 +129,10 @@ abstract class PeerStream {
 
 	final void transmit(byte[] message) {
 		this.side.send(message);
+	}
+
+	final Attributes attributes() {
+		return this.side.attributes();
 	}
 
 	/** See {@link Side#receivedBytes}. */
@@ -215,6 +224,7 @@ abstract class PeerStream {
 		}
 		this.ended = true;
 		cancelHandshakeTimeout();
+		beforeEnd();
 		this.atEnd.accept(this);
 		return true;
 	}
@@ -223,6 +233,9 @@ abstract class PeerStream {
 	interface Side {
 
 		EventLoop loop();
+
+		/** Returns what gRPC knows about the connection, such as its addresses. */
+		Attributes attributes();
 
 		boolean isReady();
 

@@ -25,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param loops the event loops of the connections
  * @param tls the TLS context; null for plain text
  * @param unverified limits connections until a handshake is accepted
+ * @param sockets receives the accepted sockets
  * @param maxMessageBytes the largest message of any stream
  * @param customizer is applied last
  */
-record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedConnections unverified,
+record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedConnections unverified, Sockets sockets,
 		int maxMessageBytes, Consumer<? super NettyServerBuilder> customizer) {
 
 	private static final Set<String> WILDCARDS = Set.of("*", "0.0.0.0", "::");
@@ -98,7 +99,7 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 
 	private ServerChannel newServerChannel() {
 		ServerChannel channel = new NioServerSocketChannel();
-		channel.pipeline().addLast(this.unverified.acceptor());
+		channel.pipeline().addLast(this.unverified.acceptor(), this.sockets);
 		return channel;
 	}
 

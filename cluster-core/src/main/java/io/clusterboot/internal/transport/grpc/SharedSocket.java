@@ -1,0 +1,266 @@
+package io.clusterboot.internal.transport.grpc;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+import io.clusterboot.internal.logging.Loggers;
+
+/**
+ * Lets other threads write to the socket of a Netty channel while Netty has nothing to
+ * write. That saves them waking the event loop, which costs more than the write itself.
+ * <p>
+ * TLS records must reach the socket in the order of their encryption. So Netty and the
+ * other threads take turns under one lock. Netty encrypts when it flushes, when it closes
+ * and, for a change of keys, when it reads. Another thread only tries the lock, and the
+ * socket is non-blocking, so that it never waits. Netty writes what the socket did not
+ * take, before anything else.
+ */
+final class SharedSocket extends ChannelDuplexHandler {
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	private final NioSocketChannel channel;
+
+	private final SocketChannel socket;
+
+	/** Null for plain text. */
+	private final @Nullable SSLEngine engine;
+
+	private final BooleanSupplier quiet;
+
+	private final BelowTls belowTls = new BelowTls();
+
+	/** Whether other threads may write. */
+	private boolean idle;
+
+	/** Whether Netty has written since its last flush. */
+	private boolean written = true;
+
+	private boolean closing;
+
+	/** What the socket did not take from another thread. */
+	private @Nullable ByteBuffer rest;
+
+	private ByteBuffer encrypted = ByteBuffer.allocate(0);
+
+	/**
+	 * Prepares to share a socket whose TLS handshake is complete.
+	 * @param quiet whether the protocol allows other threads to write. The event loop
+	 * asks it under the lock, at the end of each of its turns
+	 */
+	SharedSocket(NioSocketChannel channel, BooleanSupplier quiet) {
+		SslHandler tls = channel.pipeline().get(SslHandler.class);
+		this.channel = channel;
+		this.socket = (SocketChannel) channel.unsafe().ch();
+		this.engine = (tls != null) ? tls.engine() : null;
+		this.quiet = quiet;
+	}
+
+	/**
+	 * Starts to share the socket, in a task of its own, because the event loop may be
+	 * within a read that has not taken the lock.
+	 * @param protocol the name of the handler above TLS
+	 */
+	void share(String protocol) {
+		this.channel.eventLoop().execute(() -> {
+			if (this.channel.isActive()) {
+				this.channel.pipeline().addFirst(this.belowTls).addBefore(protocol, null, this);
+				takeTurn();
+			}
+		});
+	}
+
+	/**
+	 * Writes on the current thread if the socket is idle. May be called by any thread.
+	 * @param bytes is called under the lock if the socket is idle, and returns a whole
+	 * frame of the protocol or null
+	 * @return whether the bytes were taken. They are lost if the connection fails
+	 */
+	boolean tryWrite(Supplier<@Nullable ByteBuffer> bytes) {
+		if (this.lock.isHeldByCurrentThread() || !this.lock.tryLock()) {
+			return false;
+		}
+		try {
+			ByteBuffer plain = this.idle ? bytes.get() : null;
+			if (plain != null) {
+				write((this.engine != null) ? encrypt(this.engine, plain) : plain);
+			}
+			return plain != null;
+		}
+		catch (SSLException ex) {
+			this.closing = true;
+			this.idle = false;
+			this.channel.eventLoop().execute(() -> this.channel.pipeline().fireExceptionCaught(ex));
+			return true;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/** The engine may put a record for a change of keys before that of the bytes. */
+	private ByteBuffer encrypt(SSLEngine engine, ByteBuffer plain) throws SSLException {
+		this.encrypted.clear();
+		while (plain.hasRemaining()) {
+			SSLEngineResult result = engine.wrap(plain, this.encrypted);
+			if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
+				this.encrypted = ByteBuffer
+					.allocate(this.encrypted.capacity() + engine.getSession().getPacketBufferSize())
+					.put(this.encrypted.flip());
+			}
+			else if (result.bytesProduced() == 0) {
+				throw new SSLException("TLS encrypts nothing further: " + result.getStatus());
+			}
+		}
+		return this.encrypted.flip();
+	}
+
+	private void write(ByteBuffer bytes) {
+		try {
+			this.socket.write(bytes);
+		}
+		catch (IOException ex) {
+			Loggers.NETWORK.debug("A write has failed, and the event loop repeats it: {}", ex.toString());
+		}
+		finally {
+			if (bytes.hasRemaining()) {
+				this.rest = bytes;
+				this.idle = false;
+				this.channel.eventLoop().execute(this::takeTurn);
+			}
+		}
+	}
+
+	/**
+	 * Waits for a write that is in progress, and asks the protocol again whether it
+	 * allows further ones. Called on the event loop.
+	 */
+	void takeTurn() {
+		beginTurn();
+		endTurn();
+	}
+
+	private void beginTurn() {
+		this.lock.lock();
+		ByteBuffer unwritten = this.rest;
+		if (unwritten != null) {
+			this.rest = null;
+			this.belowTls.write(unwritten);
+		}
+	}
+
+	private void endTurn() {
+		try {
+			ChannelOutboundBuffer waiting = this.channel.unsafe().outboundBuffer();
+			this.idle = !this.closing && this.belowTls.context != null && waiting != null
+					&& waiting.totalPendingWriteBytes() == 0
+					&& (this.engine == null
+							|| this.engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING)
+					&& this.quiet.getAsBoolean();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/** Other threads may write while the protocol handles what was decrypted. */
+	@Override
+	public void channelRead(ChannelHandlerContext context, Object message) {
+		if (!this.lock.isHeldByCurrentThread()) {
+			context.fireChannelRead(message);
+			return;
+		}
+		endTurn();
+		try {
+			context.fireChannelRead(message);
+		}
+		finally {
+			beginTurn();
+		}
+	}
+
+	@Override
+	public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+		this.written = true;
+		beginTurn();
+		try {
+			Future<?> unused = context.write(message, promise);
+		}
+		finally {
+			endTurn();
+		}
+	}
+
+	/** gRPC flushes twice after each read, mostly with nothing to write. */
+	@Override
+	public void flush(ChannelHandlerContext context) {
+		if (!this.written) {
+			return;
+		}
+		this.written = false;
+		beginTurn();
+		try {
+			context.flush();
+		}
+		finally {
+			endTurn();
+		}
+	}
+
+	@Override
+	public void close(ChannelHandlerContext context, ChannelPromise promise) {
+		beginTurn();
+		this.closing = true;
+		endTurn();
+		Future<?> unused = context.close(promise);
+	}
+
+	/** The handler next to the socket. */
+	private final class BelowTls extends ChannelInboundHandlerAdapter {
+
+		private @Nullable ChannelHandlerContext context;
+
+		@Override
+		public void handlerAdded(ChannelHandlerContext context) {
+			this.context = context;
+		}
+
+		@Override
+		public void channelRead(ChannelHandlerContext context, Object message) {
+			beginTurn();
+			try {
+				context.fireChannelRead(message);
+			}
+			finally {
+				endTurn();
+			}
+		}
+
+		private void write(ByteBuffer bytes) {
+			if (this.context != null) {
+				Future<?> unused = this.context.writeAndFlush(Unpooled.copiedBuffer(bytes));
+			}
+		}
+
+	}
+
+}

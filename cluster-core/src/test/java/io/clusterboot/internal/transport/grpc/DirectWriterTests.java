@@ -1,0 +1,245 @@
+package io.clusterboot.internal.transport.grpc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import javax.net.ssl.SSLEngine;
+
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslHandler;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.clusterboot.internal.secret.QuickKeys;
+import io.clusterboot.internal.transport.Envelope;
+import io.clusterboot.internal.transport.grpc.Talk.End;
+
+import static io.clusterboot.internal.transport.grpc.Talk.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests messages that their senders write, over real sockets and with gRPC as the reader.
+ */
+class DirectWriterTests {
+
+	private static final TlsMaterial TLS = TlsMaterial.of(new QuickKeys().accepting());
+
+	private static final int WINDOW = 1024 * 1024;
+
+	private static final Executor NEW_THREAD = (task) -> new Thread(task).start();
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void senderWritesWhileItsEventLoopIsBusy(boolean secure) throws Exception {
+		try (Talk talk = talk(secure).open(WINDOW)) {
+			for (End from : List.of(talk.dialling, talk.accepting)) {
+				End to = from.equals(talk.dialling) ? talk.accepting : talk.dialling;
+				CompletableFuture<Boolean> busy = new CompletableFuture<>();
+				CompletableFuture<Boolean> free = new CompletableFuture<>();
+				from.sendDirectly(message(2, 100));
+				from.conversation().execute(() -> {
+					busy.complete(true);
+					free.join();
+				});
+				busy.join();
+				boolean written = from.trySend(message(3, 100));
+				free.complete(true);
+				assertThat(written).isTrue();
+				to.expect(message(2, 100));
+				to.expect(message(3, 100));
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void bothWaysKeepTheOrderAndTheSmallestWindowsOfHttp2(boolean secure) throws Exception {
+		try (Talk talk = talk(secure, (server) -> server.flowControlWindow(65_535),
+				(channel) -> channel.flowControlWindow(65_535))
+			.open(WINDOW)) {
+			exchange(talk, () -> {
+			});
+		}
+	}
+
+	@Test
+	void bothWaysKeepTheOrderOfTlsWhileItsKeysChange() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			SSLEngine engine = talk.dialling.socket().pipeline().get(SslHandler.class).engine();
+			// with TLS 1.3, both sides then change their keys
+			exchange(talk, engine::beginHandshake);
+		}
+	}
+
+	private static void exchange(Talk talk, Step beforeEachBurst) {
+		CompletableFuture<Void> there = CompletableFuture
+			.runAsync(() -> stream(talk.dialling, talk.accepting, 1, beforeEachBurst), NEW_THREAD);
+		stream(talk.accepting, talk.dialling, 2, () -> {
+		});
+		assertThat(there).succeedsWithin(NamedNode.TIMEOUT);
+		assertThat(talk.dialling.direct).hasValueGreaterThan(20);
+		assertThat(talk.accepting.direct).hasValueGreaterThan(20);
+	}
+
+	/** Sends bursts of messages, some of which are larger than all windows. */
+	private static void stream(End from, End to, long seed, Step beforeEachBurst) {
+		Random random = new Random(seed);
+		int number = 2;
+		try {
+			for (int i = 0; i < 300; i++) {
+				beforeEachBurst.run();
+				List<Envelope> burst = new ArrayList<>();
+				for (int left = random.nextInt(6); left >= 0; left--) {
+					burst.add(message(number++, random.nextInt((random.nextInt(50) == 0) ? 300_000 : 5000)));
+				}
+				burst.forEach(from::send);
+				for (Envelope sent : burst) {
+					to.expect(sent);
+				}
+			}
+		}
+		catch (Exception ex) {
+			throw new AssertionError("at message " + number, ex);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void fullSocketNeitherBlocksASenderNorLosesWhatItHasTaken(boolean secure) throws Exception {
+		try (Talk talk = talk(secure, (server) -> server.withOption(ChannelOption.SO_RCVBUF, 1),
+				(channel) -> channel.withOption(ChannelOption.SO_SNDBUF, 1))
+			.open(WINDOW)) {
+			talk.accepting.socket().config().setAutoRead(false);
+			int last = 1;
+			while (talk.dialling.socket().unsafe().outboundBuffer().totalPendingWriteBytes() == 0) {
+				if (talk.dialling.trySend(message(last + 1, 1000))) {
+					last++;
+				}
+				else {
+					awaitTurnOfLoop(talk.dialling);
+				}
+				assertThat(last).isLessThan(100);
+			}
+			awaitTurnOfLoop(talk.dialling);
+			assertThat(talk.dialling.trySend(message(last + 1, 1))).isFalse();
+			talk.dialling.send(message(++last, 1000));
+
+			talk.accepting.socket().config().setAutoRead(true);
+			for (int number = 2; number <= last; number++) {
+				talk.accepting.expect(message(number, 1000));
+			}
+		}
+	}
+
+	/** A turn renews the allowance, and passes on what the socket did not take. */
+	private static void awaitTurnOfLoop(End end) throws InterruptedException {
+		end.socket().eventLoop().submit(end.socket().pipeline().get(SharedSocket.class)::takeTurn).sync();
+	}
+
+	@Test
+	void isNotReadyWhileTheOtherSideDoesNotRead() throws Exception {
+		try (Talk talk = talk(false).open(WINDOW)) {
+			talk.accepting.socket().config().setAutoRead(false);
+			talk.dialling.send(message(2, 900_000));
+			NamedNode.await("not ready", () -> !talk.dialling.conversation().isReady());
+			assertThat(talk.dialling.trySend(message(3, 1))).isFalse();
+			int before = talk.dialling.readyAgain.get();
+
+			talk.accepting.socket().config().setAutoRead(true);
+			talk.accepting.expect(message(2, 900_000));
+			NamedNode.await("ready again", () -> talk.dialling.readyAgain.get() > before);
+			assertThat(talk.dialling.conversation().isReady()).isTrue();
+		}
+	}
+
+	@Test
+	void interruptedSenderLeavesTheSocketOpen() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			Thread.currentThread().interrupt();
+			talk.dialling.sendDirectly(message(2, 1));
+			assertThat(Thread.interrupted()).isTrue();
+			talk.dialling.send(message(3, 1));
+			talk.accepting.expect(message(2, 1));
+			talk.accepting.expect(message(3, 1));
+		}
+	}
+
+	@Test
+	void deliversAllThatItHasTakenBeforeSendingStops() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 1));
+			talk.dialling.conversation().stopSending();
+			int last = 2;
+			while (!talk.accepting.closed.isDone()) {
+				last += talk.dialling.trySend(message(last + 1, 1)) ? 1 : 0;
+			}
+			assertThat(talk.accepting.closed).isCompletedWithValue("sending stopped");
+			assertThat(talk.accepting.received).hasSize(last - 1);
+			assertThat(talk.dialling.trySend(message(last + 1, 1))).isFalse();
+			talk.accepting.sendDirectly(message(2, 1));
+			talk.dialling.expect(message(2, 1));
+		}
+	}
+
+	@Test
+	void takesNothingOnceTheListenerKnowsOfTheEnd() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 1));
+			CompletableFuture<Boolean> taken = talk.dialling.closed
+				.thenApply((detail) -> talk.dialling.trySend(message(3, 1)));
+			talk.accepting.conversation().close("done");
+			assertThat(taken).succeedsWithin(NamedNode.TIMEOUT).isEqualTo(false);
+		}
+	}
+
+	@Test
+	void writesNothingThatIsNoLongerWanted() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 1));
+			assertThat(talk.dialling.conversation().trySend(message(3, 1), () -> false)).isFalse();
+			talk.dialling.send(message(4, 1));
+			talk.accepting.expect(message(2, 1));
+			talk.accepting.expect(message(4, 1));
+		}
+	}
+
+	@Test
+	void leavesTheWritingToGrpcIfDisabledOrWithAMemberOfTheFirstRelease() throws Exception {
+		try (Talk disabled = talk(false); Talk first = talk(false).open(0)) {
+			disabled.dialling.transport.disableDirectWrites();
+			disabled.open(WINDOW);
+			for (Talk talk : List.of(disabled, first)) {
+				for (int number = 2; number < 50; number++) {
+					talk.dialling.send(message(number, 1));
+					talk.accepting.expect(message(number, 1));
+				}
+				assertThat(talk.dialling.direct).hasValue(0);
+			}
+		}
+	}
+
+	private static Talk talk(boolean secure) {
+		return talk(secure, (server) -> {
+		}, (channel) -> {
+		});
+	}
+
+	private static Talk talk(boolean secure, Consumer<NettyServerBuilder> server,
+			Consumer<NettyChannelBuilder> channel) {
+		return new Talk(secure ? TLS : null, server, channel);
+	}
+
+	private interface Step {
+
+		void run() throws Exception;
+
+	}
+
+}
