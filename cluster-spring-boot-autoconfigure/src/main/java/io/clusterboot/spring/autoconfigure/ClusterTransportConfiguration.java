@@ -73,6 +73,9 @@ class ClusterTransportConfiguration {
 		GrpcTransport transport = (secrets != null) ? new GrpcTransport(setup.keys(secrets, settings.name()),
 				setup.executor(), servers, channels, payloadBytes)
 				: new GrpcTransport(certificates, servers, channels, payloadBytes);
+		if (serverCustomizers.stream().findAny().isPresent() || channelCustomizers.stream().findAny().isPresent()) {
+			transport.disableDirectWrites();
+		}
 		if (tls != null) {
 			tls.onUpdate(transport::reload);
 		}
