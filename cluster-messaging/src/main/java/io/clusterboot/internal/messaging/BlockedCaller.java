@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockedCaller {
 
-	/** Completes with the callback, or with null once the thread no longer waits for it. */
+	/**
+	 * Completes with the callback, or with null once the thread no longer waits for it.
+	 */
 	private static final ThreadLocal<@Nullable CompletableFuture<@Nullable Runnable>> CALLBACK = new ThreadLocal<>();
 
 	private BlockedCaller() {

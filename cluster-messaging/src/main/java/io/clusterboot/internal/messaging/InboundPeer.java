@@ -71,7 +71,7 @@ final class InboundPeer implements Conversation.Listener {
 		this.handlers = handlers;
 		this.credits = new Credits(settings.windowBytes());
 		this.counter = new TrafficCounter(counter);
-		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge);
+		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge, System::nanoTime);
 	}
 
 	NodeId id() {

@@ -90,7 +90,7 @@ final class OutboundPeer implements Conversation.Listener {
 		this.deadLetters = deadLetters;
 		this.counter = counter;
 		this.queue = new SendQueue(settings.queueBytes(), counter,
-				(message) -> lose(message, MessageLimits.tooLargeFor(id(), message.envelope)));
+				(message) -> lose(message, MessageLimits.tooLargeFor(id(), message.envelope)), System::nanoTime);
 		this.asks = new PendingAsks(id(), settings.maxOutstandingAsks(), timer);
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.clusterboot.internal.transport.Conversation;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects a {@link Backlog} with its conversation. Many threads add messages. The thread
  * of the conversation takes all that may be sent and puts them into frames, so that under
- * load more messages share a frame, and none waits for a timer.
+ * load more messages share a frame, and none waits for a timer. A message that comes
+ * alone is written by its sender, which saves waking that thread.
  */
 final class SendQueue {
 
@@ -25,6 +27,12 @@ final class SendQueue {
 	 */
 	private static final int MAX_FRAMES_IN_A_ROW = 16;
 
+	/** A message that follows a write within this time belongs to its burst. */
+	private static final long BURST_GAP_NS = 15_000;
+
+	/** Two, as in the release of a lock and the request for the next one. */
+	private static final int DIRECT_WRITES_IN_A_BURST = 2;
+
 	private final TrafficCounter counter;
 
 	/**
@@ -32,6 +40,9 @@ final class SendQueue {
 	 * conversation.
 	 */
 	private final Consumer<QueuedMessage> onTooLarge;
+
+	/** Monotonic ns. */
+	private final LongSupplier clock;
 
 	/** Also the lock for itself, on which blocked senders wait. */
 	private final Backlog backlog;
@@ -45,20 +56,55 @@ final class SendQueue {
 
 	private volatile @Nullable Consumer<Conversation> onFinished;
 
-	SendQueue(long maxBytes, TrafficCounter counter, Consumer<QueuedMessage> onTooLarge) {
+	/** Monotonic ns. With the next field only a hint, so a lost update does no harm. */
+	private volatile long lastWriteAt;
+
+	private volatile int writesInBurst;
+
+	SendQueue(long maxBytes, TrafficCounter counter, Consumer<QueuedMessage> onTooLarge, LongSupplier clock) {
 		this.backlog = new Backlog(maxBytes);
 		this.counter = counter;
 		this.onTooLarge = onTooLarge;
+		this.clock = clock;
+		this.lastWriteAt = clock.getAsLong();
 	}
 
 	/** Adds a message; returns false if there is no room for it. */
 	boolean offer(QueuedMessage message) {
+		if (trySend(message)) {
+			return true;
+		}
 		synchronized (this.backlog) {
 			if (!this.backlog.offer(message)) {
 				return false;
 			}
 		}
 		schedule();
+		return true;
+	}
+
+	/** Each write costs a call of the kernel, so the rest of a burst shares frames. */
+	private boolean trySend(QueuedMessage message) {
+		Conversation open = this.conversation;
+		if (open == null || this.scheduled.get()) {
+			return false;
+		}
+		int earlier = (this.clock.getAsLong() - this.lastWriteAt < BURST_GAP_NS) ? this.writesInBurst : 0;
+		this.writesInBurst = Math.min(earlier + 1, DIRECT_WRITES_IN_A_BURST);
+		if (earlier == DIRECT_WRITES_IN_A_BURST || !open.trySend(message.envelope, () -> pass(message, open))) {
+			return false;
+		}
+		this.lastWriteAt = this.clock.getAsLong();
+		return true;
+	}
+
+	private boolean pass(QueuedMessage message, Conversation open) {
+		synchronized (this.backlog) {
+			if (!open.equals(this.conversation) || this.onFinished != null || !this.backlog.pass(message)) {
+				return false;
+			}
+		}
+		this.counter.onSent(List.of(message.envelope));
 		return true;
 	}
 
@@ -220,6 +266,7 @@ final class SendQueue {
 		}
 		this.counter.onSent(frame);
 		open.send(frame);
+		this.lastWriteAt = this.clock.getAsLong();
 		return true;
 	}
 
