@@ -20,23 +20,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
-			<artifactId>cluster-core</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.clusterboot</groupId>
-			<artifactId>cluster-messaging</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.clusterboot</groupId>
-			<artifactId>cluster-ownership</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.clusterboot</groupId>
-			<artifactId>cluster-spring-boot-autoconfigure</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>ch.qos.logback</groupId>
-			<artifactId>logback-classic</artifactId>
+			<artifactId>cluster-spring-boot-starter</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.bucket4j</groupId>
@@ -57,10 +41,6 @@
 			<artifactId>picocli</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>io.lettuce</groupId>
-			<artifactId>lettuce-core</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
 		</dependency>
@@ -75,12 +55,12 @@
 			<version>${jmh.version}</version>
 		</dependency>
 		<dependency>
-			<groupId>redis.clients</groupId>
-			<artifactId>jedis</artifactId>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-actuator</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>tools.jackson.core</groupId>
-			<artifactId>jackson-databind</artifactId>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-redis</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.assertj</groupId>

@@ -1,11 +1,7 @@
 package io.clusterboot.benchmarks;
 
-import io.clusterboot.benchmarks.entities.EntitiesCommand;
 import io.clusterboot.benchmarks.entities.EntityHeapCommand;
-import io.clusterboot.benchmarks.events.EventsCommand;
-import io.clusterboot.benchmarks.limits.RateLimitsCommand;
-import io.clusterboot.benchmarks.messaging.MessagingCommand;
-import io.clusterboot.benchmarks.ownership.LocksCommand;
+import io.clusterboot.benchmarks.replicas.ReplicasCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,8 +11,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntitiesCommand.class, EntityHeapCommand.class,
-				EventsCommand.class, LocksCommand.class, MessagingCommand.class, RateLimitsCommand.class })
+		subcommands = { ApplicationStartCommand.class, EntityHeapCommand.class, ReplicasCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

@@ -8,6 +8,7 @@ import io.clusterboot.MemberStatus;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /**
@@ -19,7 +20,7 @@ public final class Members {
 	public static final String HOST = "127.0.0.1";
 
 	/** How long a call or the formation of a cluster may take. */
-	public static final Duration TIMEOUT = Duration.ofSeconds(60);
+	public static final Duration TIMEOUT = Duration.ofSeconds(120);
 
 	private Members() {
 	}
@@ -28,7 +29,10 @@ public final class Members {
 	public static SpringApplicationBuilder application(Class<?>... beans) {
 		return new SpringApplicationBuilder(Application.class).sources(beans)
 			.bannerMode(Banner.Mode.OFF)
-			.properties("clusterboot.host=" + HOST, "clusterboot.port=0");
+			.properties("clusterboot.host=" + HOST, "clusterboot.port=0",
+					"spring.autoconfigure.exclude=" + DataRedisAutoConfiguration.class.getName(),
+					// on a slow machine, a call can outlast the defaults
+					"clusterboot.entities.timeout=" + TIMEOUT, "clusterboot.messaging.ask-timeout=" + TIMEOUT);
 	}
 
 	/** Waits until a member sees that all members are UP and agree on a leader. */

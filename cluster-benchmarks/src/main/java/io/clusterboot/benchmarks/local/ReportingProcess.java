@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import tools.jackson.databind.JsonNode;
@@ -45,14 +43,8 @@ public final class ReportingProcess implements AutoCloseable {
 		this.input = this.process.outputWriter(StandardCharsets.UTF_8);
 	}
 
-	/** Starts a main class with the class path and the error output of this process. */
-	public static ReportingProcess of(String name, List<String> javaOptions, Class<?> main, String... arguments)
-			throws IOException {
-		List<String> command = new ArrayList<>(List.of(JAVA, "-cp", System.getProperty("java.class.path")));
-		command.addAll(javaOptions);
-		command.add(main.getName());
-		command.addAll(List.of(arguments));
-		return new ReportingProcess(name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
+	public ProcessHandle handle() {
+		return this.process.toHandle();
 	}
 
 	/**

@@ -1,6 +1,5 @@
 /**
- * What several commands need. A benchmark extends {@code Comparison}, and starts a
- * {@code Contender} for each system from the processes, servers and members here.
+ * What several commands need: processes, ports and members on this machine.
  */
 @NullMarked
 package io.clusterboot.benchmarks.local;

@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.local;
+package io.clusterboot.benchmarks.replicas;
 
 import java.time.Duration;
 import java.util.List;
@@ -18,13 +18,10 @@ import org.HdrHistogram.Histogram;
  * @param perSecond their rate
  * @param medianNanos the median time of one operation
  */
-public record Repetition(long count, long perSecond, long medianNanos) {
-
-	/** The number of threads in the measures of a rate. */
-	public static final int THREADS = 16;
+record Repetition(long count, long perSecond, long medianNanos) {
 
 	/** Repeats an operation. Each thread waits for one before it begins the next. */
-	public static Repetition of(int threads, Duration duration, Operation operation)
+	static Repetition of(int threads, Duration duration, Operation operation)
 			throws InterruptedException, ExecutionException {
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try {
@@ -58,8 +55,16 @@ public record Repetition(long count, long perSecond, long medianNanos) {
 		return times;
 	}
 
+	Figure time() {
+		return new Figure(this.medianNanos, this.count);
+	}
+
+	Figure rate() {
+		return new Figure(this.perSecond, this.count);
+	}
+
 	/** What a thread repeats. */
-	public interface Operation {
+	interface Operation {
 
 		/** Runs once, in the thread with the given number. */
 		void run(int thread) throws Exception;

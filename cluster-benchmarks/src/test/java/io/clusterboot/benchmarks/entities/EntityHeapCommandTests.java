@@ -10,15 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Runs each part briefly, and checks the figures that do not depend on the machine. */
 @Tag("long")
 @Tag("turn-entities")
-class EntitiesCommandTests {
-
-	@Test
-	void comparesEntitiesWithTheirBaselines() {
-		assertThat(Output.of(new EntitiesCommand(), "ratio", "--warmup-rounds=0", "--rounds=3", "--millis=50"))
-			.allSatisfy((line) -> assertThat(line.at("/ratio/mean").asDouble()).isPositive())
-			.extracting((line) -> line.path("against").asString())
-			.containsExactly("exchange", "hazelcast");
-	}
+class EntityHeapCommandTests {
 
 	@Test
 	void idleEntityCostsUpTo500BytesBeyondItsBean() {

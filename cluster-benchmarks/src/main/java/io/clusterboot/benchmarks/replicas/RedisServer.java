@@ -1,22 +1,21 @@
-package io.clusterboot.benchmarks.local;
+package io.clusterboot.benchmarks.replicas;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
+import io.clusterboot.benchmarks.local.Members;
+
 /**
  * A {@code redis-server} from the PATH, on loopback and without persistence.
  */
-public final class RedisServer implements AutoCloseable {
-
-	private final int port = FreePorts.one();
+final class RedisServer implements AutoCloseable {
 
 	private final Process process;
 
 	/** Starts the server, which ends with this JVM at the latest. */
-	public RedisServer() throws IOException {
-		this.process = new ProcessBuilder("redis-server", "--bind", Members.HOST, "--port", "" + this.port, "--save",
-				"")
+	RedisServer(int port) throws IOException {
+		this.process = new ProcessBuilder("redis-server", "--bind", Members.HOST, "--port", "" + port, "--save", "")
 			.redirectErrorStream(true)
 			.start();
 		Runtime.getRuntime().addShutdownHook(new Thread(this::close));
@@ -31,8 +30,8 @@ public final class RedisServer implements AutoCloseable {
 		}
 	}
 
-	public int port() {
-		return this.port;
+	ProcessHandle handle() {
+		return this.process.toHandle();
 	}
 
 	@Override

@@ -1,7 +1,0 @@
-/**
- * Measures locks.
- */
-@NullMarked
-package io.clusterboot.benchmarks.ownership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package io.clusterboot.benchmarks.replicas;
+
+import java.util.Locale;
+
+/**
+ * A row of the results. The constants are the values of an option.
+ */
+enum Measure {
+
+	lock("free lock, µs"), locks("locks with 16 threads, per second"),
+
+	call("exchange call, µs"), calls("exchange calls with 16 threads, per second"),
+
+	entity("entity call, µs"), entities("entity calls with 64 in flight, per second"),
+
+	event("one event, µs"), burst("last of ten events, µs"), events("events, per second"),
+
+	messages("one-way messages, per second"),
+
+	limit("rate limit, µs"), limits("rate limits with 16 threads, per second"),
+
+	busy("one busy rate limit with 16 threads, per second");
+
+	private final String label;
+
+	Measure(String label) {
+		this.label = label;
+	}
+
+	String label() {
+		return this.label;
+	}
+
+	/** Writes the value of a {@link Figure} in the unit of the label. */
+	String format(long value) {
+		return String.format(Locale.ROOT, "%,.0f", this.label.endsWith("µs") ? value / 1000.0 : (double) value);
+	}
+
+}
