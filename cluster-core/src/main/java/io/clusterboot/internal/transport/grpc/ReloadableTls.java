@@ -170,8 +170,7 @@ final class ReloadableTls {
 			JdkSslContext client = (JdkSslContext) GrpcSslContexts.configure(builder, SslProvider.JDK)
 				.protocols(protocols)
 				.build();
-			// Netty's builder of a server first tests the JDK with a key store, which is
-			// slow
+			// Netty's builder of a server runs a slow test of the JDK first
 			SslContext server = new JdkSslContext(client.context(), false, client.cipherSuites(),
 					IdentityCipherSuiteFilter.INSTANCE, HTTP_2, ClientAuth.REQUIRE, protocols, false);
 			return new Contexts(server, client, trust, peerName, expiry);
