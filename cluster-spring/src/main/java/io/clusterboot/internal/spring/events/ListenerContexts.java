@@ -20,6 +20,7 @@ import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -134,8 +135,22 @@ final class ListenerContexts implements TopicListener<Object> {
 	@SuppressWarnings("serial")
 	static final class ReceivedEvent<T> extends PayloadApplicationEvent<T> {
 
+		/** Spring would resolve the generics of each event anew, for each listener. */
+		private static final ClassValue<ResolvableType> TYPES = new ClassValue<>() {
+			@Override
+			protected ResolvableType computeValue(Class<?> payload) {
+				return ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, payload);
+			}
+		};
+
 		ReceivedEvent(ApplicationContext source, T payload) {
 			super(source, payload);
+		}
+
+		@Override
+		public ResolvableType getResolvableType() {
+			return (getPayload() instanceof ResolvableTypeProvider) ? super.getResolvableType()
+					: TYPES.get(getPayload().getClass());
 		}
 
 	}
