@@ -76,9 +76,10 @@ public final class DefaultTopic<T> implements Topic<T> {
 			String type = this.format.typeOf(message);
 			byte[] payload = this.format.encode(message);
 			Map<String, String> headers = this.format.headersOf(message);
-			if (this.observer != null) {
+			Map<String, String> trace = (this.observer != null) ? this.observer.publishing(this.name, type) : Map.of();
+			if (!trace.isEmpty()) {
 				headers = new HashMap<>(headers);
-				headers.putAll(this.observer.publishing(this.name, type));
+				headers.putAll(trace);
 			}
 			bytes = LogEntry.encode(type, headers, payload);
 		}

@@ -1,9 +1,10 @@
 package io.clusterboot.internal.topics;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,8 +13,6 @@ import java.util.Map;
  * bytes), and the payload.
  */
 final class LogEntry {
-
-	private static final byte[] NO_HEADERS = new byte[Short.BYTES];
 
 	/** An entry without a type, which subscribers report as a gap. */
 	static final byte[] GAP = encode("", Map.of(), new byte[0]);
@@ -32,24 +31,18 @@ final class LogEntry {
 
 	static byte[] encode(String type, Map<String, String> headers, byte[] payload) {
 		byte[] name = WireText.encode(type);
-		byte[] encodedHeaders = headers.isEmpty() ? NO_HEADERS : encode(headers);
-		return ByteBuffer.allocate(name.length + encodedHeaders.length + Integer.BYTES + payload.length)
-			.put(name)
-			.put(encodedHeaders)
-			.putInt(payload.length)
-			.put(payload)
-			.array();
-	}
-
-	private static byte[] encode(Map<String, String> headers) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		bytes.write(headers.size() >> Byte.SIZE);
-		bytes.write(headers.size());
-		headers.forEach((name, value) -> {
-			bytes.writeBytes(WireText.encode(name));
-			bytes.writeBytes(WireText.encode(value));
+		List<byte[]> texts = new ArrayList<>(2 * headers.size());
+		headers.forEach((header, value) -> {
+			texts.add(WireText.encode(header));
+			texts.add(WireText.encode(value));
 		});
-		return bytes.toByteArray();
+		int size = name.length + Short.BYTES + Integer.BYTES + payload.length;
+		for (byte[] text : texts) {
+			size += text.length;
+		}
+		ByteBuffer bytes = ByteBuffer.allocate(size).put(name).putShort((short) headers.size());
+		texts.forEach(bytes::put);
+		return bytes.putInt(payload.length).put(payload).array();
 	}
 
 	/**

@@ -67,7 +67,9 @@ final class Differences {
 
 	@SuppressWarnings("ReferenceEquality")
 	private @Nullable Difference compare(@Nullable Object sent, @Nullable Object copy, Map<Object, Object> seen) {
-		if (sent == copy) {
+		// Most values end here, before the slow checks for interfaces.
+		if (sent == copy
+				|| ((sent instanceof String || sent instanceof Long || sent instanceof Integer) && sent.equals(copy))) {
 			return null;
 		}
 		if (sent == null || copy == null) {

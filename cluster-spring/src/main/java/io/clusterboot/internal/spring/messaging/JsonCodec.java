@@ -16,6 +16,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.ValueDeserializer;
@@ -44,6 +45,8 @@ public final class JsonCodec implements Codecs.Lossy {
 	private final Map<Class<?>, Boolean> unreadable = new ConcurrentHashMap<>();
 
 	private final Map<Type, Function<Object, byte[]>> encoders = new ConcurrentHashMap<>();
+
+	private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	public JsonCodec(@Nullable JsonMapper applicationMapper) {
 		this.original = new SingletonSupplier<>(applicationMapper, JsonCodec::createDefaultMapper)::obtain;
@@ -106,12 +109,16 @@ public final class JsonCodec implements Codecs.Lossy {
 
 	@Override
 	public Object decode(byte[] bytes, Type type) {
-		JsonMapper mapper = this.mapper.get();
-		Object payload = mapper.readValue(bytes, mapper.constructType(type));
+		Object payload = this.readers.computeIfAbsent(type, this::createReader).readValue(bytes);
 		if (payload == null) {
 			throw new IllegalArgumentException("The payload must not be null");
 		}
 		return payload;
+	}
+
+	private ObjectReader createReader(Type type) {
+		JsonMapper mapper = this.mapper.get();
+		return mapper.readerFor(mapper.constructType(type));
 	}
 
 	/** Returns whether no JSON tells which class to create for a type. */
