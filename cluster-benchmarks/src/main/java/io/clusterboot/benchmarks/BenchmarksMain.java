@@ -1,6 +1,5 @@
 package io.clusterboot.benchmarks;
 
-import io.clusterboot.benchmarks.entities.EntityHeapCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, EntityHeapCommand.class, ReplicasCommand.class })
+		subcommands = { ApplicationStartCommand.class, ReplicasCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

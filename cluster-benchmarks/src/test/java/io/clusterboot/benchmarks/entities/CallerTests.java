@@ -1,30 +1,16 @@
 package io.clusterboot.benchmarks.entities;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Tests that only correct answers give a figure. */
 class CallerTests {
-
-	@Test
-	void callsAllEntitiesEquallyOften() throws InterruptedException {
-		Map<String, Integer> counts = new HashMap<>();
-		Caller caller = caller((id, payload) -> Payload.setCount(payload, counts.merge(id, 1, Integer::sum)));
-		for (int i = 0; i < 6; i++) {
-			caller.rate(Duration.ZERO);
-		}
-		assertThat(counts.values()).containsExactly(2, 2, 2);
-	}
 
 	@Test
 	void rejectsAnEntityThatLosesItsState() {
@@ -44,7 +30,7 @@ class CallerTests {
 	void rejectsAFailedCall() {
 		IOException failure = new IOException("closed");
 		Caller caller = new Caller((id, payload) -> CompletableFuture.failedFuture(failure), 3, 2);
-		assertThatIllegalStateException().isThrownBy(() -> caller.rate(Duration.ZERO)).withCause(failure);
+		assertThatIllegalStateException().isThrownBy(() -> caller.call(IntStream.of(0))).withCause(failure);
 	}
 
 	private static Caller caller(BiFunction<String, byte[], byte[]> entities) {

@@ -1,6 +1,5 @@
 package io.clusterboot.benchmarks.entities;
 
-import java.time.Duration;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls entities from one thread, and checks their answers. */
 final class Caller {
 
-	/** The number of calls that wait for an answer in the benchmarks. */
+	/** The number of calls that wait for an answer. */
 	static final int IN_FLIGHT = 64;
 
 	private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -30,27 +29,11 @@ final class Caller {
 
 	private final Semaphore permits;
 
-	private int next;
-
 	Caller(BiFunction<String, byte[], CompletionStage<byte[]>> target, int entities, int inFlight) {
 		this.target = target;
 		this.counts = new int[entities];
 		this.inFlight = inFlight;
 		this.permits = new Semaphore(inFlight);
-	}
-
-	/** Calls all entities in turn, and returns the calls per second. */
-	long rate(Duration duration) throws InterruptedException {
-		long start = System.nanoTime();
-		long calls = 0;
-		do {
-			send(this.next);
-			this.next = (this.next + 1) % this.counts.length;
-			calls++;
-		}
-		while (System.nanoTime() - start < duration.toNanos());
-		awaitAnswers();
-		return Math.round(calls * 1e9 / (System.nanoTime() - start));
 	}
 
 	/** Calls the given entities, and waits for their answers. */

@@ -2,25 +2,24 @@ package io.clusterboot.benchmarks.entities;
 
 import java.lang.ref.Reference;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Samples the heap under loads that would fill it if a host had no limits. */
-@Command(name = "entity-heap", description = "Measures the memory of entities.", mixinStandardHelpOptions = true,
-		showDefaultValues = true)
-public final class EntityHeapCommand extends BenchmarkCommand {
+@Tag("long")
+@Tag("turn-entities")
+class EntityHeapTests {
 
 	private static final int STEPS = 10;
 
@@ -29,31 +28,32 @@ public final class EntityHeapCommand extends BenchmarkCommand {
 	/** These entities claim the shards, and create the threads and buffers of a pair. */
 	private static final int WARMUP_ENTITIES = 10_000;
 
-	@Option(names = "--part", split = ",", defaultValue = "idle,ids,flood", description = "The measurements.")
-	private Set<Part> parts = new LinkedHashSet<>();
-
-	@Option(names = "--calls", description = "The number of calls in the parts ids and flood.")
-	private int calls = 1_000_000;
-
-	EntityHeapCommand() {
-	}
-
-	@Override
-	public Integer call() throws InterruptedException {
-		require(this.calls >= STEPS, "--calls must be at least " + STEPS);
-		for (Part part : this.parts) {
-			try (SpringPair.Entities pair = new SpringPair.Entities()) {
-				printJson(switch (part) {
-					case idle -> idle(pair);
-					case ids -> distinctIds(pair, this.calls / STEPS);
-					case flood -> flood(pair, this.calls / STEPS);
-				});
-			}
+	@Test
+	void idleEntityCostsUpTo500BytesBeyondItsBean() throws InterruptedException {
+		try (Pair pair = new Pair()) {
+			long bytes = idle(pair);
+			System.out.println("measured: " + bytes + " bytes for an idle entity");
+			assertThat(bytes).isBetween(50L, 500L);
 		}
-		return 0;
 	}
 
-	private static Idle idle(Pair pair) throws InterruptedException {
+	@Test
+	void heapStopsGrowingAtTheLimitOfInstances() throws InterruptedException {
+		try (Pair pair = new Pair()) {
+			List<Long> heap = distinctIds(pair, 50_000);
+			System.out.println("measured: " + heap + " KiB with a new id for each call");
+			assertThat(heap.get(9) - heap.get(2)).isLessThan(5 * 1024);
+		}
+	}
+
+	@Test
+	void floodedEntityRejectsCalls() throws InterruptedException {
+		try (Pair pair = new Pair()) {
+			System.out.println("measured: " + flood(pair, 5000) + " KiB with a flooded entity");
+		}
+	}
+
+	private static long idle(Pair pair) throws InterruptedException {
 		long beanBytes = Heap.sizeOf(Counter::new);
 		Caller caller = new Caller(pair::call, IDLE_ENTITIES, Caller.IN_FLIGHT);
 		caller.call(IntStream.range(0, WARMUP_ENTITIES));
@@ -62,11 +62,11 @@ public final class EntityHeapCommand extends BenchmarkCommand {
 		long bytes = (Heap.used() - before) / (IDLE_ENTITIES - WARMUP_ENTITIES);
 		// the counts in these answers prove that all entities were in the heap
 		caller.call(IntStream.range(0, IDLE_ENTITIES));
-		return new Idle(bytes - beanBytes);
+		return bytes - beanBytes;
 	}
 
 	/** Calls each id once. */
-	private static Growth distinctIds(Pair pair, int step) throws InterruptedException {
+	private static List<Long> distinctIds(Pair pair, int step) throws InterruptedException {
 		Caller caller = new Caller(pair::call, step * STEPS, Caller.IN_FLIGHT);
 		List<Long> heap = new ArrayList<>();
 		long before = Heap.used();
@@ -80,11 +80,11 @@ public final class EntityHeapCommand extends BenchmarkCommand {
 			// its counts are part of the first sample
 			Reference.reachabilityFence(caller);
 		}
-		return new Growth(Part.ids, step * STEPS, 0, heap);
+		return heap;
 	}
 
 	/** Calls one slow entity without waiting for answers. */
-	private static Growth flood(SpringPair.Entities pair, int step) throws InterruptedException {
+	private static List<Long> flood(Pair pair, int step) throws InterruptedException {
 		CountDownLatch open = new CountDownLatch(step * STEPS);
 		AtomicInteger rejected = new AtomicInteger();
 		AtomicReference<@Nullable Throwable> unexpected = new AtomicReference<>();
@@ -107,29 +107,13 @@ public final class EntityHeapCommand extends BenchmarkCommand {
 		}
 		open.await();
 		int handled = count(pair) - first - 1;
-		if (unexpected.get() != null || handled + rejected.get() != step * STEPS) {
-			throw new IllegalStateException(
-					"Of " + step * STEPS + " calls, " + handled + " ran and " + rejected + " found a full queue",
-					unexpected.get());
-		}
-		return new Growth(Part.flood, handled, rejected.get(), heap);
+		assertThat(unexpected.get()).isNull();
+		assertThat(rejected.get()).isPositive().isEqualTo(step * STEPS - handled);
+		return heap;
 	}
 
 	private static int count(Pair pair) {
 		return Payload.count(pair.call(Payload.id(0), Payload.of(0, 0)).toCompletableFuture().join());
-	}
-
-	/** What can be measured. */
-	enum Part {
-
-		idle, ids, flood
-
-	}
-
-	record Idle(long idleBytesBeyondBean) {
-	}
-
-	record Growth(Part part, int answered, int rejected, List<Long> addedHeapKib) {
 	}
 
 }
