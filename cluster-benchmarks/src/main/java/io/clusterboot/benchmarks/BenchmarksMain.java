@@ -9,8 +9,7 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, ReplicasCommand.class })
+		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, ReplicasCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

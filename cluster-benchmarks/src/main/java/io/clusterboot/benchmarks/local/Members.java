@@ -20,7 +20,7 @@ public final class Members {
 	public static final String HOST = "127.0.0.1";
 
 	/** How long a call or the formation of a cluster may take. */
-	public static final Duration TIMEOUT = Duration.ofSeconds(120);
+	public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	private Members() {
 	}

@@ -30,12 +30,7 @@ public final class ReportingProcess implements AutoCloseable {
 
 	private final BufferedWriter input;
 
-	/**
-	 * Starts a process.
-	 * @param name the name of the process in exceptions
-	 * @param builder the command
-	 * @throws IOException if the process cannot be started
-	 */
+	/** Starts a process, whose name appears in exceptions. */
 	public ReportingProcess(String name, ProcessBuilder builder) throws IOException {
 		this.name = name;
 		this.process = builder.start();
@@ -47,12 +42,7 @@ public final class ReportingProcess implements AutoCloseable {
 		return this.process.toHandle();
 	}
 
-	/**
-	 * Sends a line and waits for the next report.
-	 * @param line the line
-	 * @return the report
-	 * @throws IOException if the process has ended
-	 */
+	/** Sends a line and waits for the next report. */
 	public JsonNode request(String line) throws IOException {
 		this.input.write(line);
 		this.input.newLine();
@@ -60,11 +50,7 @@ public final class ReportingProcess implements AutoCloseable {
 		return nextReport();
 	}
 
-	/**
-	 * Waits for the next report.
-	 * @return the report
-	 * @throws IOException if the process has ended
-	 */
+	/** Waits for the next report, and fails if the process ends instead. */
 	public JsonNode nextReport() throws IOException {
 		StringBuilder log = new StringBuilder();
 		for (String line = this.output.readLine(); line != null; line = this.output.readLine()) {

@@ -2,15 +2,16 @@ package io.clusterboot.benchmarks.replicas;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import io.clusterboot.benchmarks.local.FreePorts;
 import io.clusterboot.benchmarks.local.Members;
 import io.clusterboot.benchmarks.local.ReportingProcess;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -25,7 +26,7 @@ final class Deployment implements AutoCloseable {
 	private final String secret = UUID.randomUUID().toString();
 
 	/** The first replica has the lowest address. */
-	private final List<Integer> ports = FreePorts.find(3).stream().sorted().toList();
+	private final List<Integer> ports = Stream.generate(FreePorts::one).distinct().limit(3).sorted().toList();
 
 	/** The caller is the last one. */
 	private final List<ReportingProcess> replicas = new ArrayList<>();
@@ -34,8 +35,6 @@ final class Deployment implements AutoCloseable {
 
 	private final Contender system;
 
-	private @Nullable RedisServer redis;
-
 	Deployment(Contender system) {
 		this.system = system;
 	}
@@ -43,8 +42,7 @@ final class Deployment implements AutoCloseable {
 	/** Starts the processes, and returns when they are ready for the first turn. */
 	void start(String classPath, List<String> javaOptions, Path directory) throws IOException {
 		if (this.system == Contender.redis) {
-			this.redis = new RedisServer(this.ports.get(0));
-			this.processes.add(this.redis.handle());
+			startRedis();
 		}
 		int first = (this.system == Contender.hazelcast) ? Replica.HOST : Replica.FIRST;
 		for (int number = first; number <= Replica.CALLER; number++) {
@@ -64,13 +62,25 @@ final class Deployment implements AutoCloseable {
 		}
 	}
 
+	private void startRedis() throws IOException {
+		Process server = new ProcessBuilder("redis-server", "--bind", Members.HOST, "--port", "" + this.ports.get(0),
+				"--save", "")
+			.start();
+		// the replicas end with their standard input, but the server does not
+		Runtime.getRuntime().addShutdownHook(new Thread(server::destroyForcibly));
+		this.processes.add(server.toHandle());
+		if (server.inputReader(StandardCharsets.UTF_8).lines().noneMatch((line) -> line.contains("Ready to accept"))) {
+			throw new IOException("redis-server has ended");
+		}
+	}
+
 	private List<String> properties(int port, String seed, int number) {
 		List<String> properties = new ArrayList<>(switch (this.system) {
 			case clusterboot,
 					baseline ->
 				List.of("--clusterboot.port=" + port, "--clusterboot.seed-nodes=" + seed,
 						"--clusterboot.security.secret=" + this.secret,
-						"--clusterboot.roles=" + ((number == Replica.HOST) ? ClusterBootClient.ROLE : "other"));
+						"--clusterboot.roles=" + ((number == Replica.HOST) ? ClusterBootBeans.ROLE : "other"));
 			case redis -> List.of("--clusterboot.enabled=false", "--spring.autoconfigure.exclude=",
 					"--spring.data.redis.url=redis://" + seed);
 			case hazelcast -> List.of("--clusterboot.enabled=false", "--port=" + port, "--seed=" + seed);
@@ -100,9 +110,7 @@ final class Deployment implements AutoCloseable {
 	@Override
 	public void close() {
 		this.replicas.forEach(ReportingProcess::close);
-		if (this.redis != null) {
-			this.redis.close();
-		}
+		this.processes.forEach(ProcessHandle::destroyForcibly);
 	}
 
 }

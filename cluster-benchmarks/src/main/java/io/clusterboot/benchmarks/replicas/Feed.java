@@ -34,14 +34,14 @@ final class Feed {
 	 * last item. The sender sleeps after each burst, so that it does not disturb the
 	 * listeners, and the next burst finds the system idle.
 	 */
-	Figure time(Duration duration, int size, int pauseMillis, Consumer<Item> sender) throws InterruptedException {
+	Figure time(Turn turn, int size, int pauseMillis, Consumer<Item> sender) throws InterruptedException {
 		List<Long> times = new ArrayList<>();
-		long end = System.nanoTime() + duration.toNanos();
+		long end = System.nanoTime() + turn.duration().toNanos();
 		do {
-			List<Item> burst = next(size);
+			List<Item> burst = next(turn.heats() ? 100 : size);
 			long start = System.nanoTime();
 			burst.forEach(sender);
-			Thread.sleep(pauseMillis);
+			Thread.sleep(turn.heats() ? 0 : pauseMillis);
 			times.add(this.scoreboard.await(this.rows, this.sent) - start);
 		}
 		while (System.nanoTime() - end < 0);
@@ -57,8 +57,7 @@ final class Feed {
 			this.scoreboard.await(this.rows, this.sent + BATCH - WINDOW);
 		}
 		while (System.nanoTime() - start < duration.toNanos());
-		long count = this.sent - before;
-		return new Figure(Math.round(count * 1e9 / (this.scoreboard.await(this.rows, this.sent) - start)), count);
+		return Figure.rate(this.sent - before, this.scoreboard.await(this.rows, this.sent) - start);
 	}
 
 	private List<Item> next(int size) {

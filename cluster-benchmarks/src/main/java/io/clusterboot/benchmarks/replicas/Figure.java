@@ -7,4 +7,9 @@ package io.clusterboot.benchmarks.replicas;
  * @param operations the number of operations in the turn
  */
 record Figure(long value, long operations) {
+
+	static Figure rate(long operations, long nanos) {
+		return new Figure(Math.round(operations * 1e9 / nanos), operations);
+	}
+
 }

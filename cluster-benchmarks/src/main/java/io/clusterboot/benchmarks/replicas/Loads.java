@@ -1,29 +1,34 @@
 package io.clusterboot.benchmarks.replicas;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
-import org.springframework.util.function.SingletonSupplier;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
+import org.springframework.util.Assert;
+import org.springframework.util.function.ThrowingConsumer;
 
 /**
- * Takes the turns of a system. Throws an exception rather than return a figure for wrong
- * results.
+ * Makes measures of the operations that a system adds. A wrong result ends the run.
  */
 final class Loads {
 
 	/** The number of keys, entities and buckets. */
 	static final int KEYS = 1000;
-
-	private static final int THREADS = 16;
 
 	private static final int IN_FLIGHT = 64;
 
@@ -34,64 +39,81 @@ final class Loads {
 		.addLimit((limit) -> limit.capacity(TOKENS).refillIntervally(TOKENS, Duration.ofDays(1)))
 		.build();
 
-	private final AtomicLong lockNames = new AtomicLong();
+	private final Map<Measure, Load> loads = new EnumMap<>(Measure.class);
 
 	private final long[] entityCalls = new long[KEYS];
 
-	private final Client client;
+	private final Scoreboard scoreboard;
 
-	private final Feed events;
-
-	private final Feed messages;
-
-	private final Supplier<List<Bucket>> manyBuckets;
-
-	private final Supplier<List<Bucket>> busyBucket;
-
-	Loads(Client client, Scoreboard scoreboard) {
-		this.client = client;
-		this.events = new Feed(scoreboard, List.of(Replica.FIRST, Replica.HOST));
-		this.messages = new Feed(scoreboard, List.of(Scoreboard.MESSAGES));
-		this.manyBuckets = SingletonSupplier
-			.of(() -> IntStream.range(0, KEYS).mapToObj((key) -> bucket("user-" + key)).toList());
-		this.busyBucket = SingletonSupplier.of(() -> List.of(bucket(client.remoteBucket())));
+	Loads(Scoreboard scoreboard) {
+		this.scoreboard = scoreboard;
 	}
 
-	Figure take(Turn turn) throws InterruptedException, ExecutionException {
-		Duration duration = turn.duration();
-		int threads = turn.heats() ? THREADS : 1;
-		return switch (turn.measure()) {
-			case lock -> Repetition.of(threads, duration, (thread) -> lock()).time();
-			case locks -> Repetition.of(THREADS, duration, (thread) -> lock()).rate();
-			case call -> Repetition.of(threads, duration, (thread) -> find()).time();
-			case calls -> Repetition.of(THREADS, duration, (thread) -> find()).rate();
+	Figure take(Turn turn) throws Exception {
+		return Objects.requireNonNull(this.loads.get(turn.measure())).take(turn);
+	}
+
+	/** Adds an operation that acquires a free lock and releases it. */
+	void addLocks(ThrowingConsumer<String> lock) {
+		AtomicLong names = new AtomicLong();
+		add(Measure.lock, Measure.locks, (thread) -> lock.accept("invoice-" + names.incrementAndGet()));
+	}
+
+	/** Adds a call that reads the item of a key from another process. */
+	void addCalls(Measure time, IntFunction<Item> find) {
+		add(time, Measure.calls, (thread) -> {
+			int key = random(KEYS);
+			check(find.apply(key), key, 0);
+		});
+	}
+
+	/** Adds the calls of an entity that answers with the count of its calls. */
+	void addEntities(IntFunction<Item> count, IntFunction<CompletionStage<Item>> countAsync) {
+		this.loads.put(Measure.entity, (turn) -> Repetition.time(turn, (thread) -> {
 			// each thread has entities of its own, so that it knows their counts
-			case entity ->
-				Repetition.of(threads, duration, (thread) -> count(random(KEYS / threads) * threads + thread)).time();
-			case entities -> countAsync(duration);
-			case event, burst -> publish(turn);
-			case events -> this.events.rate(duration, this.client::publishAll);
-			case messages -> this.messages.rate(duration, (batch) -> batch.forEach(this.client::send));
-			case limit -> consume(threads, turn, this.manyBuckets.get()).time();
-			case limits -> consume(THREADS, turn, this.manyBuckets.get()).rate();
-			case busy -> consume(THREADS, turn, this.busyBucket.get()).rate();
-		};
+			int id = random(KEYS / Repetition.THREADS) * Repetition.THREADS + thread;
+			check(count.apply(id), id, ++this.entityCalls[id]);
+		}));
+		this.loads.put(Measure.entities, (turn) -> inFlight(turn.duration(), countAsync));
 	}
 
-	private void lock() throws InterruptedException {
-		this.client.lock("invoice-" + this.lockNames.incrementAndGet());
+	/** Adds the usual way to publish an event, and the fastest way to publish many. */
+	void addEvents(Consumer<Item> publish, Consumer<List<Item>> publishAll) {
+		Feed feed = new Feed(this.scoreboard, List.of(Replica.FIRST, Replica.HOST));
+		this.loads.put(Measure.event, (turn) -> feed.time(turn, 1, 3, publish));
+		this.loads.put(Measure.burst, (turn) -> feed.time(turn, 10, 8, publish));
+		this.loads.put(Measure.events, (turn) -> feed.rate(turn.duration(), publishAll));
 	}
 
-	private void find() {
-		int key = random(KEYS);
-		check(this.client.find(key), key, 0);
+	/** Adds one-way messages to the host. */
+	void addMessages(Consumer<Item> send) {
+		Feed feed = new Feed(this.scoreboard, List.of(Scoreboard.MESSAGES));
+		this.loads.put(Measure.messages, (turn) -> feed.rate(turn.duration(), (batch) -> batch.forEach(send)));
 	}
 
-	private void count(int id) {
-		check(this.client.count(id), id, this.client.hasEntities() ? ++this.entityCalls[id] : 0);
+	/** Adds a store of buckets, and finds a key that another process keeps. */
+	void addLimits(ProxyManager<String> store, Supplier<String> remoteKey) {
+		List<Bucket> many = IntStream.range(0, KEYS)
+			.<Bucket>mapToObj((key) -> store.getProxy("user-" + key, () -> LIMIT))
+			.toList();
+		add(Measure.limit, Measure.limits, (thread) -> consume(many.get(random(KEYS))));
+		this.loads.put(Measure.busy, (turn) -> {
+			Bucket busy = store.getProxy(remoteKey.get(), () -> LIMIT);
+			long before = busy.getAvailableTokens();
+			Figure figure = Repetition.rate(turn, (thread) -> consume(busy));
+			// a cold JVM can be silent for so long that another member stands in
+			Assert.state(!turn.counts() || before - busy.getAvailableTokens() == figure.operations(),
+					"A bucket has not charged one token for each request");
+			return figure;
+		});
 	}
 
-	private Figure countAsync(Duration duration) throws InterruptedException, ExecutionException {
+	private void add(Measure time, Measure rate, IntConsumer operation) {
+		this.loads.put(time, (turn) -> Repetition.time(turn, operation));
+		this.loads.put(rate, (turn) -> Repetition.rate(turn, operation));
+	}
+
+	private Figure inFlight(Duration duration, IntFunction<CompletionStage<Item>> countAsync) throws Exception {
 		Semaphore permits = new Semaphore(IN_FLIGHT);
 		CompletableFuture<Figure> result = new CompletableFuture<>();
 		long start = System.nanoTime();
@@ -100,62 +122,36 @@ final class Loads {
 			permits.acquire();
 			int id = (int) (calls++ % KEYS);
 			long count = ++this.entityCalls[id];
-			this.client.countAsync(id)
-				.thenAccept((answer) -> check(answer, id, count))
-				.whenComplete((none, failure) -> {
-					if (failure != null) {
-						result.completeExceptionally(failure);
-					}
-					permits.release();
-				});
+			countAsync.apply(id).thenAccept((answer) -> check(answer, id, count)).whenComplete((none, failure) -> {
+				if (failure != null) {
+					result.completeExceptionally(failure);
+				}
+				permits.release();
+			});
 		}
 		while (System.nanoTime() - start < duration.toNanos());
 		permits.acquire(IN_FLIGHT);
-		result.complete(new Figure(Math.round(calls * 1e9 / (System.nanoTime() - start)), calls));
+		result.complete(Figure.rate(calls, System.nanoTime() - start));
 		return result.get();
 	}
 
-	private Figure publish(Turn turn) throws InterruptedException {
-		if (turn.heats()) {
-			return this.events.time(turn.duration(), 100, 0, this.client::publish);
-		}
-		return (turn.measure() == Measure.event) ? this.events.time(turn.duration(), 1, 3, this.client::publish)
-				: this.events.time(turn.duration(), 10, 8, this.client::publish);
-	}
-
-	/** Takes single tokens, and checks the balance of the first bucket. */
-	private static Repetition consume(int threads, Turn turn, List<Bucket> buckets)
-			throws InterruptedException, ExecutionException {
-		AtomicLong balance = new AtomicLong(buckets.get(0).getAvailableTokens());
-		Repetition requests = Repetition.of(threads, turn.duration(), (thread) -> {
-			int index = random(buckets.size());
-			if (!buckets.get(index).tryConsume(1)) {
-				throw new IllegalStateException("A bucket with tokens has refused a request");
-			}
-			if (index == 0) {
-				balance.decrementAndGet();
-			}
-		});
-		// a cold JVM can be silent for so long that another member stands in
-		if (turn.counts() && balance.get() != buckets.get(0).getAvailableTokens()) {
-			throw new IllegalStateException("A bucket has not charged one token for each request");
-		}
-		return requests;
-	}
-
-	private Bucket bucket(String key) {
-		return this.client.buckets().getProxy(key, () -> LIMIT);
+	private static void consume(Bucket bucket) {
+		Assert.state(bucket.tryConsume(1), "A bucket with tokens has refused a request");
 	}
 
 	private static void check(Item answer, int key, long count) {
 		Item expected = new Item(key, count, Replica.HOST);
-		if (!expected.equals(answer)) {
-			throw new IllegalStateException("Expected " + expected + ", but the answer is " + answer);
-		}
+		Assert.state(expected.equals(answer), () -> "Expected " + expected + ", but the answer is " + answer);
 	}
 
 	private static int random(int bound) {
 		return ThreadLocalRandom.current().nextInt(bound);
+	}
+
+	private interface Load {
+
+		Figure take(Turn turn) throws Exception;
+
 	}
 
 }

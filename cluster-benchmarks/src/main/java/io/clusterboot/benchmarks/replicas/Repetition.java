@@ -3,26 +3,38 @@ package io.clusterboot.benchmarks.replicas;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import org.HdrHistogram.Histogram;
 
 /**
- * The figures of an operation that threads have repeated for some time.
- *
- * @param count the number of operations of all threads
- * @param perSecond their rate
- * @param medianNanos the median time of one operation
+ * Repeats an operation, which receives the number of its thread. Each thread waits for
+ * one before it begins the next.
  */
-record Repetition(long count, long perSecond, long medianNanos) {
+final class Repetition {
 
-	/** Repeats an operation. Each thread waits for one before it begins the next. */
-	static Repetition of(int threads, Duration duration, Operation operation)
-			throws InterruptedException, ExecutionException {
+	static final int THREADS = 16;
+
+	private Repetition() {
+	}
+
+	/** Measures the median time with one thread. */
+	static Figure time(Turn turn, IntConsumer operation) throws Exception {
+		Histogram times = run(turn.heats() ? THREADS : 1, turn.duration(), operation);
+		return new Figure(times.getValueAtPercentile(50), times.getTotalCount());
+	}
+
+	/** Measures the rate of many threads. */
+	static Figure rate(Turn turn, IntConsumer operation) throws Exception {
+		long start = System.nanoTime();
+		return Figure.rate(run(THREADS, turn.duration(), operation).getTotalCount(), System.nanoTime() - start);
+	}
+
+	private static Histogram run(int threads, Duration duration, IntConsumer operation) throws Exception {
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try {
 			Histogram times = new Histogram(3);
@@ -33,42 +45,24 @@ record Repetition(long count, long perSecond, long medianNanos) {
 			for (Future<Histogram> result : executor.invokeAll(tasks)) {
 				times.add(result.get());
 			}
-			long count = times.getTotalCount();
-			return new Repetition(count, Math.round(count * 1e9 / (System.nanoTime() - start)),
-					times.getValueAtPercentile(50));
+			return times;
 		}
 		finally {
 			executor.shutdownNow();
 		}
 	}
 
-	private static Histogram repeat(int thread, long end, Operation operation) throws Exception {
+	private static Histogram repeat(int thread, long end, IntConsumer operation) {
 		Histogram times = new Histogram(3);
 		long now = System.nanoTime();
 		do {
 			long before = now;
-			operation.run(thread);
+			operation.accept(thread);
 			now = System.nanoTime();
 			times.recordValue(now - before);
 		}
 		while (now - end < 0);
 		return times;
-	}
-
-	Figure time() {
-		return new Figure(this.medianNanos, this.count);
-	}
-
-	Figure rate() {
-		return new Figure(this.perSecond, this.count);
-	}
-
-	/** What a thread repeats. */
-	interface Operation {
-
-		/** Runs once, in the thread with the given number. */
-		void run(int thread) throws Exception;
-
 	}
 
 }

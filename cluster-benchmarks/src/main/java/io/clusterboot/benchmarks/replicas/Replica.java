@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 import io.clusterboot.benchmarks.local.Members;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,17 +38,15 @@ record Replica(int number, Scoreboard scoreboard) {
 		});
 		Replica replica = new Replica(Integer.parseInt(args[1]), new Scoreboard(Path.of(args[2])));
 		Class<?> beans = switch (Contender.valueOf(args[0])) {
-			case clusterboot, baseline -> ClusterBootClient.class;
-			case redis -> RedisClient.class;
-			case hazelcast -> HazelcastClient.class;
+			case clusterboot, baseline -> ClusterBootBeans.class;
+			case redis -> RedisBeans.class;
+			case hazelcast -> HazelcastBeans.class;
 		};
-		ConfigurableApplicationContext context = Members.application(beans)
-			.initializers((GenericApplicationContext starting) -> starting.registerBean(Replica.class, () -> replica))
-			.registerShutdownHook(false)
-			.run(args);
-		Client client = context.getBean(Client.class);
-		client.awaitReplicas();
-		Loads loads = new Loads(client, replica.scoreboard());
+		Loads loads = new Loads(replica.scoreboard());
+		Members.application(beans).registerShutdownHook(false).initializers((GenericApplicationContext context) -> {
+			context.registerBean(Replica.class, () -> replica);
+			context.registerBean(Loads.class, () -> loads);
+		}).run(args);
 		System.out.println("{}");
 		JsonMapper json = JsonMapper.shared();
 		BufferedReader turns = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

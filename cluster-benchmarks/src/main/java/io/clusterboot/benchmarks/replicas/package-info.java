@@ -1,9 +1,9 @@
 /**
  * Measures what applications run: replicas in separate processes that use Spring beans.
  * {@code ReplicasCommand} starts a {@code Deployment} of each {@code Contender}. In each
- * turn, one {@code Replica} applies {@code Loads} to the {@code Client} of its system.
+ * turn, one {@code Replica} runs one of the {@code Loads} that its beans have added.
  * <p>
- * To add a measure, add a {@code Measure} and its case in {@code Loads}. The replicas
+ * To add a measure, add a {@code Measure} and its load in {@code Loads}. The replicas
  * also run on the jars of the release, so they use only its public API.
  */
 @NullMarked

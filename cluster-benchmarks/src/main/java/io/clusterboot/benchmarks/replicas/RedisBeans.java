@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 import io.github.bucket4j.redis.lettuce.Bucket4jLettuce;
+import io.lettuce.core.RedisClient;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.RedisTemplate;
@@ -25,12 +27,13 @@ import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.serializer.JacksonJsonRedisSerializer;
 import org.springframework.data.redis.serializer.RedisSerializer;
+import org.springframework.util.Assert;
 
 /**
  * The beans of an application with Spring Data Redis and Lettuce.
  */
 @Configuration(proxyBeanMethods = false)
-class RedisClient implements Client {
+class RedisBeans {
 
 	private static final String CHANNEL = "items";
 
@@ -42,30 +45,27 @@ class RedisClient implements Client {
 
 	private final RedisSerializer<Item> json = new JacksonJsonRedisSerializer<>(Item.class);
 
-	private final RedisTemplate<String, Item> items = new RedisTemplate<>();
-
-	private final StringRedisTemplate strings;
-
-	private final LettuceConnectionFactory connections;
-
-	private @Nullable ProxyManager<String> buckets;
-
-	RedisClient(StringRedisTemplate strings, LettuceConnectionFactory connections) {
-		this.strings = strings;
-		this.connections = connections;
-		this.items.setConnectionFactory(connections);
-		this.items.setKeySerializer(RedisSerializer.string());
-		this.items.setValueSerializer(this.json);
-		this.items.afterPropertiesSet();
-		for (int key = 0; key < Loads.KEYS; key++) {
-			this.items.opsForValue().set("item-" + key, new Item(key, 0, Replica.HOST));
+	@Bean
+	ApplicationRunner operations(Loads loads, StringRedisTemplate strings, LettuceConnectionFactory connections) {
+		RedisTemplate<String, Item> items = new RedisTemplate<>();
+		items.setConnectionFactory(connections);
+		items.setKeySerializer(RedisSerializer.string());
+		items.setValueSerializer(this.json);
+		items.afterPropertiesSet();
+		loads.addLocks((name) -> lock(strings, name));
+		for (Measure measure : List.of(Measure.call, Measure.entity)) {
+			loads.addCalls(measure, (key) -> Objects.requireNonNull(items.opsForValue().get("item-" + key)));
 		}
+		loads.addEvents((event) -> items.convertAndSend(CHANNEL, event), (batch) -> pipeline(items, batch));
+		loads.addLimits(buckets((RedisClient) connections.getRequiredNativeClient()), () -> "busy");
+		return (arguments) -> IntStream.range(0, Loads.KEYS)
+			.forEach((key) -> items.opsForValue().set("item-" + key, new Item(key, 0, Replica.HOST)));
 	}
 
 	@Bean
-	RedisMessageListenerContainer redisMessageListenerContainer(Replica replica) {
+	RedisMessageListenerContainer redisMessageListenerContainer(Replica replica, LettuceConnectionFactory connections) {
 		RedisMessageListenerContainer container = new RedisMessageListenerContainer();
-		container.setConnectionFactory(this.connections);
+		container.setConnectionFactory(connections);
 		// the default starts a thread for each message, which is slower and loses the
 		// order
 		container.setTaskExecutor(Executors.newSingleThreadExecutor());
@@ -78,56 +78,26 @@ class RedisClient implements Client {
 		return container;
 	}
 
-	@Override
-	public void lock(String name) {
+	private static void lock(StringRedisTemplate strings, String name) {
 		String holder = UUID.randomUUID().toString();
-		if (!Boolean.TRUE.equals(this.strings.opsForValue().setIfAbsent(name, holder, EXPIRY))
-				|| !Boolean.TRUE.equals(this.strings.execute(RELEASE, List.of(name), holder))) {
-			throw new IllegalStateException("Redis has refused or lost the free lock " + name);
-		}
+		Assert.state(Boolean.TRUE.equals(strings.opsForValue().setIfAbsent(name, holder, EXPIRY)), "A lock is held");
+		Assert.state(Boolean.TRUE.equals(strings.execute(RELEASE, List.of(name), holder)), "A lock was lost");
 	}
 
-	@Override
-	public Item find(int key) {
-		return Objects.requireNonNull(this.items.opsForValue().get("item-" + key));
-	}
-
-	@Override
-	public boolean hasEntities() {
-		return false;
-	}
-
-	@Override
-	public Item count(int id) {
-		return find(id);
-	}
-
-	@Override
-	public void publish(Item event) {
-		this.items.convertAndSend(CHANNEL, event);
-	}
-
-	@Override
-	public void publishAll(List<Item> events) {
+	@SuppressWarnings("NullAway") // the callback of a pipeline must return null
+	private void pipeline(RedisTemplate<String, Item> items, List<Item> events) {
 		byte[] channel = RedisSerializer.string().serialize(CHANNEL);
-		RedisCallback<@Nullable Object> pipeline = (RedisConnection connection) -> {
+		items.executePipelined((RedisCallback<@Nullable Object>) (connection) -> {
 			events.forEach((event) -> connection.publish(channel, this.json.serialize(event)));
 			return null;
-		};
-		this.items.executePipelined(pipeline);
+		});
 	}
 
 	/** Uses compare-and-swap over one shared connection, as Bucket4j's manual does. */
-	@Override
-	public ProxyManager<String> buckets() {
-		if (this.buckets == null) {
-			var lettuce = (io.lettuce.core.RedisClient) this.connections.getRequiredNativeClient();
-			this.buckets = Bucket4jLettuce
-				.casBasedBuilder(lettuce.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE)))
-				.expirationAfterWrite(ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(EXPIRY))
-				.build();
-		}
-		return this.buckets;
+	private static ProxyManager<String> buckets(RedisClient client) {
+		return Bucket4jLettuce.casBasedBuilder(client.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE)))
+			.expirationAfterWrite(ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(EXPIRY))
+			.build();
 	}
 
 }

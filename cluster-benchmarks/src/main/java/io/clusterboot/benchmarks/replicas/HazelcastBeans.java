@@ -3,7 +3,6 @@ package io.clusterboot.benchmarks.replicas;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.InMemoryFormat;
@@ -23,15 +22,13 @@ import org.springframework.beans.factory.annotation.Value;
  * all partitions, and the caller is a lite member that submits entry processors. Like
  * entities, the entries are objects and have no backup.
  */
-class HazelcastClient implements Client {
+class HazelcastBeans {
 
 	private static final String MAP = "counters";
 
 	private static final int FACTORY_ID = 1;
 
-	private final IMap<String, Long> counts;
-
-	HazelcastClient(Replica replica, @Value("${port}") int port, @Value("${seed}") String seed) {
+	HazelcastBeans(Replica replica, Loads loads, @Value("${port}") int port, @Value("${seed}") String seed) {
 		Config config = new Config().setLiteMember(replica.number() == Replica.CALLER);
 		config.setProperty("hazelcast.phone.home.enabled", "false");
 		config.setProperty("hazelcast.socket.server.bind.any", "false");
@@ -47,17 +44,9 @@ class HazelcastClient implements Client {
 			.addDataSerializableFactory(FACTORY_ID, (type) -> new Count(0, replica.number()));
 		// with fewer than three processors, the default starts threads for each call
 		ConcurrencyUtil.setDefaultAsyncExecutor(ConcurrencyUtil.CALLER_RUNS);
-		this.counts = Hazelcast.newHazelcastInstance(config).getMap(MAP);
-	}
-
-	@Override
-	public Item count(int id) {
-		return this.counts.executeOnKey("counter-" + id, new Count(id, Replica.CALLER));
-	}
-
-	@Override
-	public CompletionStage<Item> countAsync(int id) {
-		return this.counts.submitToKey("counter-" + id, new Count(id, Replica.CALLER));
+		IMap<String, Long> counts = Hazelcast.newHazelcastInstance(config).getMap(MAP);
+		loads.addEntities((id) -> counts.executeOnKey("counter-" + id, new Count(id, replica.number())),
+				(id) -> counts.submitToKey("counter-" + id, new Count(id, replica.number())));
 	}
 
 	@SuppressWarnings("serial") // Java serialization is not used

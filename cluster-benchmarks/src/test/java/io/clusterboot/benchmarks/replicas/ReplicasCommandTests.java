@@ -1,0 +1,52 @@
+package io.clusterboot.benchmarks.replicas;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the command briefly, with the systems that need no server. */
+class ReplicasCommandTests {
+
+	private final StringWriter out = new StringWriter();
+
+	@Test
+	@Tag("long")
+	@Tag("turn-messaging")
+	void takesEachMeasureOfThisBuild() {
+		assertThat(execute("--system=clusterboot")).as("%s", this.out).isZero();
+		for (Measure measure : Measure.values()) {
+			assertThat(this.out.toString()).contains("round 2, " + measure + ": {clusterboot=",
+					"| `" + measure + "` |");
+		}
+	}
+
+	@Test
+	@Tag("long")
+	@Tag("turn-entities")
+	void comparesEntitiesWithHazelcast() {
+		assertThat(execute("--system=clusterboot,hazelcast", "--measure=entity,entities")).as("%s", this.out).isZero();
+		assertThat(this.out.toString()).contains("| measure | Cluster Boot | Hazelcast | ratio |",
+				"| entity call, µs |");
+	}
+
+	@Test
+	void rejectsTheSystemBaselineWithoutItsCheckout() {
+		assertThat(execute("--system=baseline")).isEqualTo(2);
+		assertThat(this.out.toString()).contains("--baseline and the system baseline need each other");
+	}
+
+	private int execute(String... arguments) {
+		Stream<String> briefly = Stream.of("--warmup-rounds=1", "--rounds=3", "--millis=1",
+				"--java-option=-XX:TieredStopAtLevel=1");
+		return new CommandLine(new ReplicasCommand()).setOut(new PrintWriter(this.out))
+			.setErr(new PrintWriter(this.out))
+			.execute(Stream.concat(briefly, Stream.of(arguments)).toArray(String[]::new));
+	}
+
+}
