@@ -18,7 +18,6 @@ import io.clusterboot.internal.ownership.v1.OwnershipKey;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
-import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.Messenger;
@@ -99,8 +98,7 @@ final class CoordinatorRuntime {
 		return call((now) -> this.coordinator.areKeysFree());
 	}
 
-	void onReport(NodeId from, OwnershipReport wire) {
-		Message.Report report = MessageConverter.fromWire(wire);
+	void onReport(NodeId from, Message.Report report) {
 		run((now) -> this.coordinator.onReport(from, report, now));
 	}
 

@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
-import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,16 +218,22 @@ class ClosedLockTests {
 	}
 
 	private static Message withoutCheck(Message message) {
-		Object wire = MessageConverter.toWire(message);
-		if (wire instanceof OwnershipReport report && report.hasPosition()) {
-			return MessageConverter
-				.fromWire(report.toBuilder().setPosition(report.getPosition().toBuilder().clearCheck()).build());
+		if (message instanceof Message.Report report && report.position() != null) {
+			return new Message.Report(report.process(), report.registration(), report.number(), report.sentAt(),
+					report.highest(), report.runningFor(), report.remembersFor(), report.formerOwnersFor(),
+					report.otherGroupFor(), report.complete(), report.claims(), report.released(),
+					withoutCheck(report.position()));
 		}
-		if (wire instanceof OwnershipAnswer answer) {
-			return MessageConverter
-				.fromWire(answer.toBuilder().setPosition(answer.getPosition().toBuilder().clearCheck()).build());
+		if (message instanceof Message.Answer answer && answer.position() != null) {
+			return new Message.Answer(answer.registration(), answer.number(), answer.sentAt(), answer.highest(),
+					answer.grants(), answer.revoked(), answer.recalled(), answer.waiting(), answer.keys(),
+					withoutCheck(answer.position()));
 		}
 		return message;
+	}
+
+	private static Message.Position withoutCheck(Message.Position position) {
+		return new Message.Position(position.sent(), position.received(), position.whole(), 0);
 	}
 
 	private record Attempt(long claim, long closedBefore) {
