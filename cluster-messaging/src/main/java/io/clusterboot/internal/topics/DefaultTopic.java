@@ -25,6 +25,12 @@ import io.clusterboot.topics.TopicSubscription;
  */
 public final class DefaultTopic<T> implements Topic<T> {
 
+	/**
+	 * Longer than encoding a usual message, and shorter than waiting for another member.
+	 * A rate would not reveal a burst, because sending each message at once limits it.
+	 */
+	private static final long PAUSE_NANOS = 50_000;
+
 	private final TopicCounters counters = new TopicCounters();
 
 	private final String name;
@@ -40,6 +46,8 @@ public final class DefaultTopic<T> implements Topic<T> {
 	private final Executor worker;
 
 	private @Nullable Inbox<T> inbox;
+
+	private volatile long appendedAt = System.nanoTime();
 
 	/**
 	 * Creates a topic.
@@ -103,7 +111,7 @@ public final class DefaultTopic<T> implements Topic<T> {
 	 * @throws UndeliveredException if this node is leaving or has left
 	 */
 	public void send(PreparedMessage message) {
-		this.runtime.publish(this.name, message.bytes);
+		append(message.bytes);
 		this.counters.published.increment();
 	}
 
@@ -112,7 +120,12 @@ public final class DefaultTopic<T> implements Topic<T> {
 	 * @throws UndeliveredException if this node is leaving or has left
 	 */
 	public void sendGap() {
-		this.runtime.publish(this.name, LogEntry.GAP);
+		append(LogEntry.GAP);
+	}
+
+	private void append(byte[] entry) {
+		this.runtime.publish(this.name, entry, System.nanoTime() - this.appendedAt > PAUSE_NANOS);
+		this.appendedAt = System.nanoTime();
 	}
 
 	/**

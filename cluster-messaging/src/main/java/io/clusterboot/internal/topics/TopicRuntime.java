@@ -167,7 +167,7 @@ final class TopicRuntime {
 		return this.maxMessageBytes;
 	}
 
-	void publish(String topic, byte[] message) {
+	void publish(String topic, byte[] message, boolean afterPause) {
 		UndeliveredException failure = this.unusable;
 		if (failure != null) {
 			throw new UndeliveredException(failure.reason(), String.valueOf(failure.getMessage()), false);
@@ -178,7 +178,7 @@ final class TopicRuntime {
 			if (this.protocol.positionToAwait(topic, message.length).isPresent() && this.mayWait.getAsBoolean()) {
 				slow = awaitRoom(topic, message.length);
 			}
-			if (!this.protocol.publish(topic, message, now())) {
+			if (!this.protocol.publish(topic, message, afterPause, now())) {
 				throw leaving(topic);
 			}
 		}

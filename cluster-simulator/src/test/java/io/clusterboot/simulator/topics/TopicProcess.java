@@ -98,7 +98,7 @@ final class TopicProcess implements TopicOutput {
 	void commitAfter(String topic, long millis) {
 		assertThat(this.protocol.reserve()).isTrue();
 		after(millis, () -> {
-			publishOne(topic);
+			publishOne(topic, true);
 			this.protocol.release(now());
 		});
 	}
@@ -117,14 +117,15 @@ final class TopicProcess implements TopicOutput {
 	private void publish(String topic) {
 		int burst = (this.random.nextInt(20) == 0) ? this.random.nextInt(100) : 1;
 		for (int i = 0; i < burst && this.simulation.publishing; i++) {
-			publishOne(topic);
+			publishOne(topic, i == 0);
 		}
 		after(this.random.nextInt(400), () -> publish(topic));
 	}
 
-	private void publishOne(String topic) {
+	private void publishOne(String topic, boolean afterPause) {
 		List<Long> times = this.published.get(topic);
-		if (this.protocol.publish(topic, ByteBuffer.allocate(Integer.BYTES).putInt(times.size()).array(), now())) {
+		if (this.protocol.publish(topic, ByteBuffer.allocate(Integer.BYTES).putInt(times.size()).array(), afterPause,
+				now())) {
 			times.add(this.simulation.cluster.now());
 		}
 	}

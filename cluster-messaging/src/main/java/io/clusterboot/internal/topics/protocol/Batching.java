@@ -2,23 +2,20 @@ package io.clusterboot.internal.topics.protocol;
 
 /**
  * Decides when the messages of a log may be sent. Each one is sent at once, unless many
- * are published within a millisecond. They then wait for a full segment or the next
- * flush, because a frame costs far more than a message.
+ * are published without a pause. They then wait for a full segment or the next flush,
+ * because a frame costs far more than a message.
  */
 final class Batching {
 
 	/**
-	 * The number of messages within a millisecond, or between two flushes, that is no
-	 * burst. It exceeds the events of a usual transaction, which must not wait for a
-	 * timer. Below it, the window of a {@link Reader} limits the frames.
+	 * The number of messages without a pause, or between two flushes, that is no burst.
+	 * It exceeds the events of a usual transaction, which must not wait for a timer.
 	 */
 	private static final int SINGLE_MESSAGES = 64;
 
 	private final TopicLog log;
 
 	private boolean collecting;
-
-	private long countedAt;
 
 	private int count;
 
@@ -29,9 +26,8 @@ final class Batching {
 	}
 
 	/** Called after a message was appended; returns whether it may allow a batch. */
-	boolean onAppended(long now) {
-		if (!this.collecting && now != this.countedAt) {
-			this.countedAt = now;
+	boolean onAppended(boolean afterPause) {
+		if (!this.collecting && afterPause) {
 			this.count = 0;
 		}
 		this.count++;

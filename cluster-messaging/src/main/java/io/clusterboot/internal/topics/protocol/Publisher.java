@@ -38,12 +38,12 @@ final class Publisher {
 	 * Appends a message, whatever must be discarded for it.
 	 * @return whether it needs a {@link #flush}
 	 */
-	boolean publish(String topic, byte[] message, long now) {
+	boolean publish(String topic, byte[] message, boolean afterPause, long now) {
 		Feed feed = feed(topic);
 		makeRoom(feed, message.length, (any) -> true);
 		feed.log.append(message, now);
 		this.totalBytes += message.length;
-		if (feed.batching.onAppended(now)) {
+		if (feed.batching.onAppended(afterPause)) {
 			feed.push(false);
 		}
 		return feed.batching.isCollecting();

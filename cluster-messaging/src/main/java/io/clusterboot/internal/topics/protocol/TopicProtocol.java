@@ -152,13 +152,14 @@ public final class TopicProtocol {
 
 	/**
 	 * Publishes a message that fits into a log.
+	 * @param afterPause whether it begins another series of messages
 	 * @return false if this process has sent its end marks, or has left
 	 */
-	public boolean publish(String topic, byte[] message, long now) {
+	public boolean publish(String topic, byte[] message, boolean afterPause, long now) {
 		if (this.publisher.isClosed() || hasLeft()) {
 			return false;
 		}
-		requestFlushIf(this.publisher.publish(topic, message, now));
+		requestFlushIf(this.publisher.publish(topic, message, afterPause, now));
 		loop(now);
 		return true;
 	}

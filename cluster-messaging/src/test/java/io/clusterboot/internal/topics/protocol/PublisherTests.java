@@ -42,16 +42,26 @@ class PublisherTests {
 	void aShortBurstIsSentAtOnceAndNeedsNoFlush() {
 		subscribe("a");
 		for (int i = 0; i < 10; i++) {
-			assertThat(this.publisher.publish("a", new byte[1], 0)).isFalse();
+			assertThat(this.publisher.publish("a", new byte[1], false, 0)).isFalse();
 		}
 		assertThat(sizesOfBatches()).hasSize(10).containsOnly(1);
+	}
+
+	@Test
+	void aBurstIsASeriesWithoutAPauseWhateverItsRate() {
+		for (int i = 0; i < 100; i++) {
+			assertThat(this.publisher.publish("a", new byte[1], i % 10 == 0, 0)).isFalse();
+		}
+		for (int now = 0; now < 100; now++) {
+			assertThat(this.publisher.publish("a", new byte[1], now == 0, now)).isEqualTo(now >= 64);
+		}
 	}
 
 	@Test
 	void messagesBeyondTheWindowShareTheNextBatch() {
 		subscribe("a");
 		for (int i = 0; i < 64; i++) {
-			assertThat(this.publisher.publish("a", new byte[1], 0)).isFalse();
+			assertThat(this.publisher.publish("a", new byte[1], false, 0)).isFalse();
 		}
 		assertThat(sizesOfBatches()).hasSize(16).containsOnly(1);
 		this.sent.clear();
@@ -63,19 +73,19 @@ class PublisherTests {
 	void aLongBurstWaitsForFullSegmentsAndFlushesUntilItEnds() {
 		subscribe("a");
 		for (int i = 1; i <= 64; i++) {
-			this.publisher.publish("a", new byte[1], 0);
+			this.publisher.publish("a", new byte[1], false, 0);
 			this.publisher.onFrame(this.peer, new TopicFrame.Ack("a", 1, i));
 		}
 		this.sent.clear();
 		for (int i = 0; i < 42; i++) {
-			assertThat(this.publisher.publish("a", new byte[1], 0)).isTrue();
+			assertThat(this.publisher.publish("a", new byte[1], false, 0)).isTrue();
 		}
 		assertThat(this.publisher.flush()).isTrue();
 		for (int i = 0; i < 10; i++) {
-			this.publisher.publish("a", new byte[1], 3);
+			this.publisher.publish("a", new byte[1], false, 3);
 		}
 		assertThat(this.publisher.flush()).isFalse();
-		this.publisher.publish("a", new byte[1], 5);
+		this.publisher.publish("a", new byte[1], false, 5);
 		assertThat(sizesOfBatches()).containsExactly(36, 6, 10, 1);
 	}
 
@@ -132,7 +142,7 @@ class PublisherTests {
 	private void publish(String topic, int count) {
 		for (int i = 0; i < count; i++) {
 			assertThat(this.publisher.positionToAwait(topic, 100)).isEmpty();
-			this.publisher.publish(topic, new byte[100], 0);
+			this.publisher.publish(topic, new byte[100], false, 0);
 		}
 	}
 
