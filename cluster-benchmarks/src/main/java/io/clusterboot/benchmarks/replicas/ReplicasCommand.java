@@ -40,7 +40,7 @@ public final class ReplicasCommand extends BenchmarkCommand {
 	private @Nullable Path baseline;
 
 	@Option(names = "--warmup-rounds", description = "The number of earlier rounds that do not count.")
-	private int warmupRounds = 30;
+	private int warmupRounds = 40;
 
 	@Option(names = "--rounds", description = "The number of rounds that count.")
 	private int rounds = 20;
