@@ -1,7 +1,6 @@
 package io.clusterboot.sample;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,9 +24,7 @@ class ReadmeFiguresTests {
 
 	private static final String TOPOLOGIES = "docs/reference/guarantee.md#by-topology";
 
-	private static final String LOCKS = "docs/measurements/benchmarks.md#locks-and-singletons";
-
-	private static final String EVENTS = "docs/measurements/benchmarks.md#events-to-four-subscribers";
+	private static final String REDIS = "docs/measurements/benchmarks.md#against-redis";
 
 	private static final String TAKEOVER = "docs/measurements/reliability.md#takeover-of-a-singleton";
 
@@ -35,12 +32,16 @@ class ReadmeFiguresTests {
 	private static final List<Source> SOURCES = List.of(
 			new Source(TOPOLOGIES, "the leader fails", "two seed nodes and a witness", Unit.SECONDS),
 			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS),
-			new Source(LOCKS, "Cluster Boot", "one thread: median time, µs", Unit.MICROSECONDS),
-			new Source(LOCKS, "Redis", "one thread: median time, µs", Unit.MICROSECONDS),
-			new Source(EVENTS, "Cluster Boot", "time to the last listener: median, µs", Unit.MICROSECONDS),
-			new Source(EVENTS, "Redis", "time to the last listener: median, µs", Unit.MICROSECONDS),
-			new Source(EVENTS, "Cluster Boot", "thousand messages per second", Unit.THOUSANDS),
-			new Source(EVENTS, "Redis", "thousand messages per second", Unit.THOUSANDS),
+			new Source(REDIS, "free lock", "Cluster Boot", Unit.MICROSECONDS),
+			new Source(REDIS, "free lock", "Redis", Unit.MICROSECONDS),
+			new Source(REDIS, "locks with 16 threads", "Cluster Boot", Unit.PLAIN),
+			new Source(REDIS, "locks with 16 threads", "Redis", Unit.PLAIN),
+			new Source(REDIS, "exchange call, µs", "Cluster Boot", Unit.MICROSECONDS),
+			new Source(REDIS, "exchange call, µs", "Redis", Unit.MICROSECONDS),
+			new Source(REDIS, "one event", "Cluster Boot", Unit.MICROSECONDS),
+			new Source(REDIS, "one event", "Redis", Unit.MICROSECONDS),
+			new Source(REDIS, "events, per second", "Cluster Boot", Unit.PLAIN),
+			new Source(REDIS, "events, per second", "Redis", Unit.PLAIN),
 			new Source(TAKEOVER, "only a witness", "killed", Unit.SECONDS),
 			new Source(TAKEOVER, "only a witness", "killed, and was the leader", Unit.SECONDS));
 
@@ -112,14 +113,13 @@ class ReadmeFiguresTests {
 
 	private enum Unit {
 
-		SECONDS, MICROSECONDS, THOUSANDS;
+		SECONDS, MICROSECONDS, PLAIN;
 
 		String format(String value) {
 			return switch (this) {
 				case SECONDS -> value + " s";
 				case MICROSECONDS -> value + " µs";
-				case THOUSANDS ->
-					String.format(Locale.ROOT, "%,.0f", new BigDecimal(value.replace(",", "")).movePointRight(3));
+				case PLAIN -> value;
 			};
 		}
 
