@@ -67,16 +67,6 @@ final class Backlog {
 		this.arrivals.add(message);
 	}
 
-	/**
-	 * Lets a message pass without waiting, unless it would overtake another one or must
-	 * not be sent now.
-	 * @return whether it counts as sent
-	 */
-	boolean pass(QueuedMessage message) {
-		return isEmpty() && this.taken.isEmpty() && isOpen(message.envelope.handler())
-				&& message.envelope.payload().length <= this.payloadBytes && count(message) > 0;
-	}
-
 	/** The receiver has handled messages of a weight. */
 	void onCredit(String handler, long weight) {
 		if (this.window != null) {
@@ -148,25 +138,16 @@ final class Backlog {
 			tooLarge.add(message);
 			return 0;
 		}
-		int weight = count(message);
-		if (weight > 0) {
-			frame.add(envelope);
-		}
-		return weight;
-	}
-
-	/** Counts a message as sent, and returns its weight; 0 if it is no longer wanted. */
-	private int count(QueuedMessage message) {
 		if (!message.isWanted()) {
 			return 0;
 		}
-		Envelope envelope = message.envelope;
 		// as the receiver will compute it, even if the sender has changed its headers
 		int weight = envelope.weight();
 		if (this.window != null) {
 			this.window.add(envelope.handler(), weight);
 		}
 		message.onSending();
+		frame.add(envelope);
 		return weight;
 	}
 

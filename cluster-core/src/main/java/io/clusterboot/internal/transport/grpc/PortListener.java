@@ -72,6 +72,8 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 			.maxInboundMetadataSize(ChannelFactory.HEADER_BYTES)
 			.maxConcurrentCallsPerConnection(MAX_STREAMS)
 			.maxRstFramesPerWindow(MAX_RESETS, RESETS_WINDOW_SECONDS)
+			// gRPC forgives a ping only after a write of its own, not after a direct one.
+			.permitKeepAliveTime(0, TimeUnit.SECONDS)
 			.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.maxConnectionIdle(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.decompressorRegistry(ChannelFactory.NO_COMPRESSION)
