@@ -1,7 +1,6 @@
 package io.clusterboot.internal.transport;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /**
  * A stream of application messages between two members, in order in each direction. The
@@ -49,11 +48,12 @@ public interface Conversation {
 	 * Sends a small message on the current thread, if the connection is idle. Never
 	 * waits, and may be called by any thread.
 	 * @param envelope the message
-	 * @param wanted has the last word. If it agrees, the message follows all frames that
-	 * were {@link #send sent} before, and precedes {@link Listener#onClosed}
+	 * @param beforeWrite runs if the message will be sent, and must not wait. The message
+	 * then follows all frames that were {@link #send sent} before, and this call precedes
+	 * {@link Listener#onClosed}
 	 * @return whether the message was sent
 	 */
-	default boolean trySend(Envelope envelope, BooleanSupplier wanted) {
+	default boolean trySend(Envelope envelope, Runnable beforeWrite) {
 		return false;
 	}
 

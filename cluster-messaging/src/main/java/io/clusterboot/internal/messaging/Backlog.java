@@ -67,6 +67,20 @@ final class Backlog {
 		this.arrivals.add(message);
 	}
 
+	/**
+	 * Lets a message pass without waiting, and counts it in the window.
+	 * @return false if it would overtake another one, or cannot be sent now
+	 */
+	boolean pass(QueuedMessage message) {
+		Envelope envelope = message.envelope;
+		boolean passes = isEmpty() && this.taken.isEmpty() && isOpen(envelope.handler())
+				&& envelope.payload().length <= this.payloadBytes && message.isWanted();
+		if (passes && this.window != null) {
+			this.window.add(envelope.handler(), message.weight);
+		}
+		return passes;
+	}
+
 	/** The receiver has handled messages of a weight. */
 	void onCredit(String handler, long weight) {
 		if (this.window != null) {

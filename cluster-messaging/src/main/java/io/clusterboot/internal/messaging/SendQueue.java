@@ -91,21 +91,29 @@ final class SendQueue {
 		}
 		int earlier = (this.clock.getAsLong() - this.lastWriteAt < BURST_GAP_NS) ? this.writesInBurst : 0;
 		this.writesInBurst = Math.min(earlier + 1, DIRECT_WRITES_IN_A_BURST);
-		if (earlier == DIRECT_WRITES_IN_A_BURST || !open.trySend(message.envelope, () -> pass(message, open))) {
+		if (earlier == DIRECT_WRITES_IN_A_BURST) {
 			return false;
 		}
-		this.lastWriteAt = this.clock.getAsLong();
-		return true;
-	}
-
-	private boolean pass(QueuedMessage message, Conversation open) {
 		synchronized (this.backlog) {
-			if (!open.equals(this.conversation) || this.onFinished != null || !this.backlog.pass(message)) {
+			if (!open.equals(this.conversation) || !this.backlog.pass(message)) {
 				return false;
 			}
 		}
-		this.counter.onSent(List.of(message.envelope));
-		return true;
+		// takes no lock, as a virtual thread that waited for one would hold up the socket
+		boolean sent = open.trySend(message.envelope, () -> {
+			message.onSending();
+			this.counter.onSent(List.of(message.envelope));
+		});
+		if (sent) {
+			this.lastWriteAt = this.clock.getAsLong();
+			return true;
+		}
+		synchronized (this.backlog) {
+			if (open.equals(this.conversation)) {
+				this.backlog.onCredit(message.envelope.handler(), message.weight);
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.function.BooleanSupplier;
 
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +90,16 @@ class SendQueueTests {
 	}
 
 	@Test
+	void refusedWriteUsesNoWindow() {
+		open(1000);
+		this.conversation.ready = false;
+		offerAfterPause(1, 1000);
+		this.conversation.ready = true;
+		this.queue.drain();
+		assertThat(this.conversation.frames).containsExactly("loop [1]");
+	}
+
+	@Test
 	void writesNoPayloadThatTheOtherSideWouldRefuse() {
 		open(0);
 		offerAfterPause(1, this.conversation.payloadBytes() + 1);
@@ -148,8 +157,12 @@ class SendQueueTests {
 		}
 
 		@Override
-		public boolean trySend(Envelope envelope, BooleanSupplier wanted) {
-			return this.ready && wanted.getAsBoolean() && this.frames.add("sender " + envelope.correlation());
+		public boolean trySend(Envelope envelope, Runnable beforeWrite) {
+			if (!this.ready) {
+				return false;
+			}
+			beforeWrite.run();
+			return this.frames.add("sender " + envelope.correlation());
 		}
 
 		@Override

@@ -1,7 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.nio.ByteBuffer;
-import java.util.function.BooleanSupplier;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -128,18 +127,23 @@ final class DirectWriter {
 	/**
 	 * Writes a message on the current thread if that needs no waiting. May be called by
 	 * any thread.
-	 * @param wanted has the last word, and is asked only if the message can be written
+	 * @param beforeWrite runs if the message will be written, and must not wait
 	 * @return whether the message was written
 	 */
-	boolean trySend(byte[] message, BooleanSupplier wanted) {
-		return this.socket.tryWrite(() -> (PREFIX_BYTES + message.length <= this.allowance && wanted.getAsBoolean())
-				? frame(message) : null);
+	boolean trySend(byte[] message, Runnable beforeWrite) {
+		int length = PREFIX_BYTES + message.length;
+		return Http2CodecUtil.FRAME_HEADER_LENGTH + length <= WriteBuffer.MAX_BYTES && this.socket.tryWrite(() -> {
+			if (length > this.allowance) {
+				return null;
+			}
+			this.allowance -= length;
+			beforeWrite.run();
+			return frame(message, length);
+		});
 	}
 
 	/** See RFC 9113, section 4.1. */
-	private ByteBuffer frame(byte[] message) {
-		int length = PREFIX_BYTES + message.length;
-		this.allowance -= length;
+	private ByteBuffer frame(byte[] message, int length) {
 		return ByteBuffer.allocate(Http2CodecUtil.FRAME_HEADER_LENGTH + length)
 			.putInt((length << 8) | Http2FrameTypes.DATA)
 			.put((byte) 0)

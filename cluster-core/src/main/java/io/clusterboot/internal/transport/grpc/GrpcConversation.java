@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -198,10 +197,10 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	}
 
 	@Override
-	public boolean trySend(Envelope envelope, BooleanSupplier wanted) {
+	public boolean trySend(Envelope envelope, Runnable beforeWrite) {
 		DirectWriter writer = this.writer;
 		return writer != null && envelope.weight() <= DIRECT_WEIGHT
-				&& writer.trySend(new MessageBatchEncoder().write(List.of(envelope)), wanted);
+				&& writer.trySend(new MessageBatchEncoder().write(List.of(envelope)), beforeWrite);
 	}
 
 	/**

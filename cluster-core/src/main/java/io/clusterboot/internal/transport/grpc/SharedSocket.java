@@ -12,6 +12,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -58,9 +59,7 @@ final class SharedSocket extends ChannelDuplexHandler {
 	private boolean closing;
 
 	/** What the socket did not take from another thread. */
-	private @Nullable ByteBuffer rest;
-
-	private ByteBuffer encrypted = ByteBuffer.allocate(0);
+	private @Nullable ByteBuf rest;
 
 	/**
 	 * Prepares to share a socket whose TLS handshake is complete.
@@ -84,6 +83,7 @@ final class SharedSocket extends ChannelDuplexHandler {
 		this.channel.eventLoop().execute(() -> {
 			if (this.channel.isActive()) {
 				this.channel.pipeline().addFirst(this.belowTls).addBefore(protocol, null, this);
+				WriteBuffer.provide();
 				takeTurn();
 			}
 		});
@@ -91,47 +91,31 @@ final class SharedSocket extends ChannelDuplexHandler {
 
 	/**
 	 * Writes on the current thread if the socket is idle. May be called by any thread.
-	 * @param bytes is called under the lock if the socket is idle, and returns a whole
-	 * frame of the protocol or null
-	 * @return whether the bytes were taken. They are lost if the connection fails
+	 * @param frame is called under the lock if the socket is idle, and must not wait. It
+	 * returns a whole frame of the protocol, of up to {@link WriteBuffer#MAX_BYTES}, or
+	 * null
+	 * @return whether the frame was taken. It is lost if the connection fails
 	 */
-	boolean tryWrite(Supplier<@Nullable ByteBuffer> bytes) {
+	boolean tryWrite(Supplier<@Nullable ByteBuffer> frame) {
 		if (this.lock.isHeldByCurrentThread() || !this.lock.tryLock()) {
 			return false;
 		}
-		try {
-			ByteBuffer plain = this.idle ? bytes.get() : null;
-			if (plain != null) {
-				write((this.engine != null) ? encrypt(this.engine, plain) : plain);
+		try (WriteBuffer buffer = (this.idle && this.socket.isOpen()) ? WriteBuffer.borrow() : null) {
+			ByteBuffer plain = (buffer != null) ? frame.get() : null;
+			if (buffer != null && plain != null) {
+				write(buffer.fill(plain, this.engine));
 			}
 			return plain != null;
 		}
 		catch (SSLException ex) {
-			this.closing = true;
+			Loggers.NETWORK.debug("TLS has ended during a write, so the connection is closed: {}", ex.toString());
 			this.idle = false;
-			this.channel.eventLoop().execute(() -> this.channel.pipeline().fireExceptionCaught(ex));
+			this.channel.eventLoop().execute(this.channel::close);
 			return true;
 		}
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	/** The engine may put a record for a change of keys before that of the bytes. */
-	private ByteBuffer encrypt(SSLEngine engine, ByteBuffer plain) throws SSLException {
-		this.encrypted.clear();
-		while (plain.hasRemaining()) {
-			SSLEngineResult result = engine.wrap(plain, this.encrypted);
-			if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
-				this.encrypted = ByteBuffer
-					.allocate(this.encrypted.capacity() + engine.getSession().getPacketBufferSize())
-					.put(this.encrypted.flip());
-			}
-			else if (result.bytesProduced() == 0) {
-				throw new SSLException("TLS encrypts nothing further: " + result.getStatus());
-			}
-		}
-		return this.encrypted.flip();
 	}
 
 	private void write(ByteBuffer bytes) {
@@ -141,12 +125,10 @@ final class SharedSocket extends ChannelDuplexHandler {
 		catch (IOException ex) {
 			Loggers.NETWORK.debug("A write has failed, and the event loop repeats it: {}", ex.toString());
 		}
-		finally {
-			if (bytes.hasRemaining()) {
-				this.rest = bytes;
-				this.idle = false;
-				this.channel.eventLoop().execute(this::takeTurn);
-			}
+		if (bytes.hasRemaining()) {
+			this.idle = false;
+			this.rest = Unpooled.copiedBuffer(bytes);
+			this.channel.eventLoop().execute(this::takeTurn);
 		}
 	}
 
@@ -161,7 +143,7 @@ final class SharedSocket extends ChannelDuplexHandler {
 
 	private void beginTurn() {
 		this.lock.lock();
-		ByteBuffer unwritten = this.rest;
+		ByteBuf unwritten = this.rest;
 		if (unwritten != null) {
 			this.rest = null;
 			this.belowTls.write(unwritten);
@@ -255,9 +237,9 @@ final class SharedSocket extends ChannelDuplexHandler {
 			}
 		}
 
-		private void write(ByteBuffer bytes) {
+		private void write(ByteBuf bytes) {
 			if (this.context != null) {
-				Future<?> unused = this.context.writeAndFlush(Unpooled.copiedBuffer(bytes));
+				Future<?> unused = this.context.writeAndFlush(bytes);
 			}
 		}
 

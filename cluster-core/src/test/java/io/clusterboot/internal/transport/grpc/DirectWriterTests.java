@@ -1,17 +1,23 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 import javax.net.ssl.SSLEngine;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +72,12 @@ class DirectWriterTests {
 			.open(WINDOW)) {
 			exchange(talk, () -> {
 			});
+			// a window that lacked the direct writes would grow until it overflows
+			Http2Connection http2 = talk.dialling.socket().pipeline().get(Http2ConnectionHandler.class).connection();
+			Future<Integer> window = talk.dialling.socket()
+				.eventLoop()
+				.submit(() -> http2.remote().flowController().windowSize(http2.forEachActiveStream((only) -> false)));
+			assertThat(window.get()).isLessThanOrEqualTo(65_535);
 		}
 	}
 
@@ -84,7 +96,7 @@ class DirectWriterTests {
 		stream(talk.accepting, talk.dialling, 2, () -> {
 		});
 		assertThat(there).succeedsWithin(NamedNode.TIMEOUT);
-		assertThat(talk.dialling.direct).hasValueGreaterThan(20);
+		assertThat(talk.dialling.direct).hasValueGreaterThan(20).hasValue(talk.dialling.announced.get());
 		assertThat(talk.accepting.direct).hasValueGreaterThan(20);
 	}
 
@@ -200,13 +212,46 @@ class DirectWriterTests {
 	}
 
 	@Test
-	void writesNothingThatIsNoLongerWanted() throws Exception {
+	void pingsOfAProxyDoNotEndTheConversation() throws Exception {
+		try (Talk talk = talk(false).open(WINDOW)) {
+			ChannelHandlerContext context = talk.dialling.socket().pipeline().context(Http2ConnectionHandler.class);
+			Http2ConnectionHandler http2 = (Http2ConnectionHandler) context.handler();
+			for (int number = 2; number < 12; number++) {
+				context.executor().submit(() -> {
+					Future<?> unused = http2.encoder().writePing(context, false, 7, context.newPromise());
+					http2.flush(context);
+				}).sync();
+				talk.dialling.sendDirectly(message(number, 1));
+				talk.accepting.expect(message(number, 1));
+				talk.accepting.sendDirectly(message(number, 1));
+				talk.dialling.expect(message(number, 1));
+			}
+		}
+	}
+
+	@Test
+	void sendersKeepNoDirectMemory() throws Exception {
+		BufferPoolMXBean direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)
+			.stream()
+			.filter((pool) -> pool.getName().equals("direct"))
+			.findAny()
+			.orElseThrow();
+		CompletableFuture<Boolean> counted = new CompletableFuture<>();
 		try (Talk talk = talk(true).open(WINDOW)) {
-			talk.dialling.sendDirectly(message(2, 1));
-			assertThat(talk.dialling.conversation().trySend(message(3, 1), () -> false)).isFalse();
-			talk.dialling.send(message(4, 1));
-			talk.accepting.expect(message(2, 1));
-			talk.accepting.expect(message(4, 1));
+			long before = direct.getCount();
+			for (int number = 2; number < 102; number++) {
+				Envelope message = message(number, 100);
+				NEW_THREAD.execute(() -> {
+					talk.dialling.sendDirectly(message);
+					counted.join();
+				});
+				talk.accepting.expect(message);
+				awaitTurnOfLoop(talk.dialling);
+			}
+			assertThat(direct.getCount() - before).isLessThan(50);
+		}
+		finally {
+			counted.complete(true);
 		}
 	}
 

@@ -78,6 +78,8 @@ final class Talk implements AutoCloseable {
 
 		final AtomicInteger direct = new AtomicInteger();
 
+		final AtomicInteger announced = new AtomicInteger();
+
 		final AtomicInteger readyAgain = new AtomicInteger();
 
 		private final CompletableFuture<Conversation> conversation = new CompletableFuture<>();
@@ -118,7 +120,7 @@ final class Talk implements AutoCloseable {
 		}
 
 		boolean trySend(Envelope message) {
-			return conversation().trySend(message, () -> true);
+			return conversation().trySend(message, this.announced::incrementAndGet);
 		}
 
 		/** Sends on the current thread, as soon as the event loop allows it. */
