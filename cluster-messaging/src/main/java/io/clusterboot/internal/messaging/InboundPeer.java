@@ -71,7 +71,7 @@ final class InboundPeer implements Conversation.Listener {
 		this.handlers = handlers;
 		this.credits = new Credits(settings.windowBytes());
 		this.counter = new TrafficCounter(counter);
-		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge, System::nanoTime);
+		this.replies = new SendQueue(settings.queueBytes(), this.counter, this::onTooLarge, Burst.OF_JVM);
 	}
 
 	NodeId id() {
@@ -134,6 +134,7 @@ final class InboundPeer implements Conversation.Listener {
 	}
 
 	private void deliver(List<Envelope> messages) {
+		Burst.OF_JVM.onReceived(messages.size());
 		this.counter.onReceived(messages);
 		long now = System.nanoTime();
 		int start = 0;

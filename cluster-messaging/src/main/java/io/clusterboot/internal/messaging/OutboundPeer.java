@@ -90,7 +90,7 @@ final class OutboundPeer implements Conversation.Listener {
 		this.deadLetters = deadLetters;
 		this.counter = counter;
 		this.queue = new SendQueue(settings.queueBytes(), counter,
-				(message) -> lose(message, MessageLimits.tooLargeFor(id(), message.envelope)), System::nanoTime);
+				(message) -> lose(message, MessageLimits.tooLargeFor(id(), message.envelope)), Burst.OF_JVM);
 		this.asks = new PendingAsks(id(), settings.maxOutstandingAsks(), timer);
 	}
 
@@ -280,6 +280,7 @@ final class OutboundPeer implements Conversation.Listener {
 			this.queue.onCredit(replies);
 		}
 		else {
+			Burst.OF_JVM.onReceived(replies.size());
 			this.counter.onReceived(replies);
 			replies.forEach(this.asks::onReply);
 		}

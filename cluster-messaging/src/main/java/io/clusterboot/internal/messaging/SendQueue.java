@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.clusterboot.internal.transport.Conversation;
@@ -27,12 +26,6 @@ final class SendQueue {
 	 */
 	private static final int MAX_FRAMES_IN_A_ROW = 16;
 
-	/** A message that follows a write within this time belongs to its burst. */
-	private static final long BURST_GAP_NS = 15_000;
-
-	/** Two, as in the release of a lock and the request for the next one. */
-	private static final int DIRECT_WRITES_IN_A_BURST = 2;
-
 	private final TrafficCounter counter;
 
 	/**
@@ -41,8 +34,7 @@ final class SendQueue {
 	 */
 	private final Consumer<QueuedMessage> onTooLarge;
 
-	/** Monotonic ns. */
-	private final LongSupplier clock;
+	private final Burst burst;
 
 	/** Also the lock for itself, on which blocked senders wait. */
 	private final Backlog backlog;
@@ -56,17 +48,11 @@ final class SendQueue {
 
 	private volatile @Nullable Consumer<Conversation> onFinished;
 
-	/** Monotonic ns. With the next field only a hint, so a lost update does no harm. */
-	private volatile long lastWriteAt;
-
-	private volatile int writesInBurst;
-
-	SendQueue(long maxBytes, TrafficCounter counter, Consumer<QueuedMessage> onTooLarge, LongSupplier clock) {
+	SendQueue(long maxBytes, TrafficCounter counter, Consumer<QueuedMessage> onTooLarge, Burst burst) {
 		this.backlog = new Backlog(maxBytes);
 		this.counter = counter;
 		this.onTooLarge = onTooLarge;
-		this.clock = clock;
-		this.lastWriteAt = clock.getAsLong();
+		this.burst = burst;
 	}
 
 	/** Adds a message; returns false if there is no room for it. */
@@ -83,15 +69,9 @@ final class SendQueue {
 		return true;
 	}
 
-	/** Each write costs a call of the kernel, so the rest of a burst shares frames. */
 	private boolean trySend(QueuedMessage message) {
 		Conversation open = this.conversation;
-		if (open == null || this.scheduled.get()) {
-			return false;
-		}
-		int earlier = (this.clock.getAsLong() - this.lastWriteAt < BURST_GAP_NS) ? this.writesInBurst : 0;
-		this.writesInBurst = Math.min(earlier + 1, DIRECT_WRITES_IN_A_BURST);
-		if (earlier == DIRECT_WRITES_IN_A_BURST) {
+		if (open == null || this.scheduled.get() || !this.burst.allowsDirectWrite()) {
 			return false;
 		}
 		synchronized (this.backlog) {
@@ -105,7 +85,7 @@ final class SendQueue {
 			this.counter.onSent(List.of(message.envelope));
 		});
 		if (sent) {
-			this.lastWriteAt = this.clock.getAsLong();
+			this.burst.onWritten();
 			return true;
 		}
 		synchronized (this.backlog) {
@@ -222,6 +202,7 @@ final class SendQueue {
 					schedule();
 				}
 			});
+			this.burst.onWritten();
 		}
 	}
 
@@ -274,7 +255,7 @@ final class SendQueue {
 		}
 		this.counter.onSent(frame);
 		open.send(frame);
-		this.lastWriteAt = this.clock.getAsLong();
+		this.burst.onWritten();
 		return true;
 	}
 

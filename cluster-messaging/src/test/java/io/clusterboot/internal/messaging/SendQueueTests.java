@@ -29,7 +29,9 @@ class SendQueueTests {
 
 	private long now;
 
-	private final SendQueue queue = new SendQueue(1 << 20, this.counter, this.tooLarge::add, () -> this.now);
+	private final Burst burst = new Burst(() -> this.now);
+
+	private final SendQueue queue = new SendQueue(1 << 20, this.counter, this.tooLarge::add, this.burst);
 
 	@Test
 	void senderWritesEachMessageThatComesAlone() {
@@ -53,6 +55,34 @@ class SendQueueTests {
 		offerAfterPause(7, 10);
 		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 2", "loop [3, 4, 5]", "loop [6]",
 				"sender 7");
+	}
+
+	@Test
+	void singleAnswerEndsABurstButAFrameOfSeveralDoesNot() {
+		open(0);
+		for (int i = 1; i <= 5; i++) {
+			this.queue.offer(message(i, 10));
+			this.conversation.runLoop();
+			this.burst.onReceived((i <= 2) ? 1 : 2);
+		}
+		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 2", "sender 3", "sender 4",
+				"loop [5]");
+	}
+
+	@Test
+	void senderWritesAMessageForManyMembersOnlyTwice() {
+		List<SendQueue> members = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			members.add(new SendQueue(1 << 20, this.counter, this.tooLarge::add, this.burst));
+			members.get(i).open(this.conversation, 0);
+		}
+		this.conversation.runLoop();
+		for (SendQueue member : members) {
+			this.now += 60_000;
+			member.offer(message(1, 10));
+		}
+		this.conversation.runLoop();
+		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 1", "loop [1]", "loop [1]");
 	}
 
 	@Test
