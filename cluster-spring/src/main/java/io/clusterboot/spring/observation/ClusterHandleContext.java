@@ -14,6 +14,9 @@ public class ClusterHandleContext extends ReceiverContext<Map<String, String>> {
 
 	private final IncomingMessage message;
 
+	/** The address of the other member, which each observation needs three times. */
+	final String peer;
+
 	/**
 	 * Create a context.
 	 * @param message the message
@@ -22,7 +25,8 @@ public class ClusterHandleContext extends ReceiverContext<Map<String, String>> {
 		super((headers, key) -> headers.get(key), Kind.CONSUMER);
 		this.message = message;
 		setCarrier(message.headers());
-		setRemoteServiceAddress(message.sender().address().toString());
+		this.peer = message.sender().address().toString();
+		setRemoteServiceAddress(this.peer);
 	}
 
 	/**

@@ -15,6 +15,9 @@ public class ClusterSendContext extends SenderContext<Map<String, String>> {
 
 	private final OutgoingMessage message;
 
+	/** The address of the other member, which each observation needs three times. */
+	final String peer;
+
 	/**
 	 * Create a context.
 	 * @param message the message
@@ -27,7 +30,8 @@ public class ClusterSendContext extends SenderContext<Map<String, String>> {
 		}, message.ask() ? Kind.CLIENT : Kind.PRODUCER);
 		this.message = message;
 		setCarrier(new LinkedHashMap<>(message.headers()));
-		setRemoteServiceAddress(message.to().address().toString());
+		this.peer = message.to().address().toString();
+		setRemoteServiceAddress(this.peer);
 	}
 
 	/**

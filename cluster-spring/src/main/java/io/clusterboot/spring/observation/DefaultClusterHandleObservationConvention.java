@@ -29,14 +29,15 @@ public class DefaultClusterHandleObservationConvention implements ClusterHandleO
 	@Override
 	public KeyValues getLowCardinalityKeyValues(ClusterHandleContext context) {
 		IncomingMessage message = context.getMessage();
-		return KeyValues.of(LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
-				LowCardinalityKeyNames.TYPE.withValue(message.type()),
-				LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())));
+		// sorted by key, which saves sorting them
+		return KeyValues.of(LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())),
+				LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
+				LowCardinalityKeyNames.TYPE.withValue(message.type()));
 	}
 
 	@Override
 	public KeyValues getHighCardinalityKeyValues(ClusterHandleContext context) {
-		return KeyValues.of(HighCardinalityKeyNames.PEER.withValue(context.getMessage().sender().address().toString()));
+		return KeyValues.of(HighCardinalityKeyNames.PEER.withValue(context.peer));
 	}
 
 }

@@ -40,14 +40,15 @@ public class DefaultClusterSendObservationConvention implements ClusterSendObser
 	@Override
 	public KeyValues getLowCardinalityKeyValues(ClusterSendContext context) {
 		OutgoingMessage message = context.getMessage();
-		return KeyValues.of(LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
-				LowCardinalityKeyNames.TYPE.withValue(message.type()),
-				LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())));
+		// sorted by key, which saves sorting them
+		return KeyValues.of(LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())),
+				LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
+				LowCardinalityKeyNames.TYPE.withValue(message.type()));
 	}
 
 	@Override
 	public KeyValues getHighCardinalityKeyValues(ClusterSendContext context) {
-		return KeyValues.of(HighCardinalityKeyNames.PEER.withValue(context.getMessage().to().address().toString()));
+		return KeyValues.of(HighCardinalityKeyNames.PEER.withValue(context.peer));
 	}
 
 }
