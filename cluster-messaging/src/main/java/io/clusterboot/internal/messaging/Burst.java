@@ -41,17 +41,14 @@ final class Burst {
 	/**
 	 * A frame with a number of messages has arrived. A single one ends the burst, because
 	 * calls that wait for each other's answers cannot share a frame, however quick they
-	 * are.
+	 * are. Several begin a burst of answers or further calls.
 	 */
 	void onReceived(int messages) {
-		if (messages == 1) {
-			this.length = 0;
-		}
+		this.length = (messages == 1) ? 0 : DIRECT_WRITES;
+		onWritten();
 	}
 
-	/**
-	 * A sender or an event loop has written, or a sender has left a message to a loop.
-	 */
+	/** A message was written, or left to an event loop. */
 	void onWritten() {
 		this.lastWriteAt = this.clock.getAsLong();
 	}

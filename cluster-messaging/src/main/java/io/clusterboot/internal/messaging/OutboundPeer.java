@@ -35,6 +35,9 @@ final class OutboundPeer implements Conversation.Listener {
 
 	private static final long LONGEST_PAUSE_MS = 1000;
 
+	/** With more open asks, further messages follow soon and can share a frame. */
+	private static final int FEW_ASKS = 4;
+
 	private final ConversationHello hello;
 
 	private final MessagingSettings settings;
@@ -115,7 +118,8 @@ final class OutboundPeer implements Conversation.Listener {
 			dial();
 			throw notConnected();
 		}
-		if (!this.queue.offer(message)) {
+		boolean accepted = (this.asks.size() > FEW_ASKS) ? this.queue.offer(message) : this.queue.send(message);
+		if (!accepted) {
 			offerWhenThereIsRoom(message);
 		}
 		UndeliveredException meanwhile = this.ending;

@@ -84,6 +84,10 @@ final class PendingAsks {
 		return removed;
 	}
 
+	int size() {
+		return this.byCorrelation.size();
+	}
+
 	boolean isEmpty() {
 		return this.byCorrelation.isEmpty();
 	}

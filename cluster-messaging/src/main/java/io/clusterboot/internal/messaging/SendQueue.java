@@ -55,11 +55,13 @@ final class SendQueue {
 		this.burst = burst;
 	}
 
+	/** Sends or adds a message; returns false if there is no room for it. */
+	boolean send(QueuedMessage message) {
+		return trySend(message) || offer(message);
+	}
+
 	/** Adds a message; returns false if there is no room for it. */
 	boolean offer(QueuedMessage message) {
-		if (trySend(message)) {
-			return true;
-		}
 		synchronized (this.backlog) {
 			if (!this.backlog.offer(message)) {
 				return false;

@@ -47,10 +47,10 @@ class SendQueueTests {
 	void restOfABurstSharesOneFrame() {
 		open(0);
 		for (int i = 1; i <= 5; i++) {
-			this.queue.offer(message(i, 10));
+			this.queue.send(message(i, 10));
 		}
 		this.conversation.runLoop();
-		this.queue.offer(message(6, 10));
+		this.queue.send(message(6, 10));
 		this.conversation.runLoop();
 		offerAfterPause(7, 10);
 		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 2", "loop [3, 4, 5]", "loop [6]",
@@ -58,14 +58,14 @@ class SendQueueTests {
 	}
 
 	@Test
-	void singleAnswerEndsABurstButAFrameOfSeveralDoesNot() {
+	void singleAnswerEndsABurstAndAFrameOfSeveralBeginsOne() {
 		open(0);
 		for (int i = 1; i <= 5; i++) {
-			this.queue.offer(message(i, 10));
+			this.queue.send(message(i, 10));
 			this.conversation.runLoop();
 			this.burst.onReceived((i <= 2) ? 1 : 2);
 		}
-		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 2", "sender 3", "sender 4",
+		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 2", "sender 3", "loop [4]",
 				"loop [5]");
 	}
 
@@ -79,7 +79,7 @@ class SendQueueTests {
 		this.conversation.runLoop();
 		for (SendQueue member : members) {
 			this.now += 60_000;
-			member.offer(message(1, 10));
+			member.send(message(1, 10));
 		}
 		this.conversation.runLoop();
 		assertThat(this.conversation.frames).containsExactly("sender 1", "sender 1", "loop [1]", "loop [1]");
@@ -102,7 +102,7 @@ class SendQueueTests {
 			this.conversation.beforeSend = () -> {
 			};
 			this.now += 1_000_000;
-			this.queue.offer(message(2, 10));
+			this.queue.send(message(2, 10));
 		};
 		this.queue.force(message(1, 10));
 		this.conversation.runLoop();
@@ -141,10 +141,10 @@ class SendQueueTests {
 	void askCountsAsSentOnlyIfItIsWritten() {
 		open(0);
 		Ask written = ask(1);
-		this.queue.offer(written);
+		this.queue.send(written);
 		this.conversation.ready = false;
 		Ask waiting = ask(2);
-		this.queue.offer(waiting);
+		this.queue.send(waiting);
 		assertThat(written.wasSent()).isTrue();
 		assertThat(waiting.wasSent()).isFalse();
 	}
@@ -156,7 +156,7 @@ class SendQueueTests {
 
 	private void offerAfterPause(int number, int bytes) {
 		this.now += 1_000_000;
-		this.queue.offer(message(number, bytes));
+		this.queue.send(message(number, bytes));
 		this.conversation.runLoop();
 	}
 
