@@ -131,11 +131,6 @@ final class ExpectationMonitor implements ProtocolStateListener, DowningHistory.
 		if (expectation instanceof IntervalExpectation.Downed) {
 			downed(downings, until);
 		}
-		else if (expectation instanceof IntervalExpectation.MaxDownings limit) {
-			for (int node : this.nodes) {
-				checkLimit(downings.downings(node, this.expected.at(), until), limit.max(), "downings of node " + node);
-			}
-		}
 		else if (expectation instanceof IntervalExpectation.MaxRejoins limit) {
 			for (int node : this.nodes) {
 				checkLimit(downings.rejoins(node, this.expected.at(), until), limit.max(), "rejoins of node " + node);
@@ -162,9 +157,6 @@ final class ExpectationMonitor implements ProtocolStateListener, DowningHistory.
 		else if (expectation instanceof IntervalExpectation.MaxDetectionTime limit) {
 			checkLimit(measurements.detection().durations().longest(this.expected.at(), until), limit.maxMillis(),
 					"ms until detection");
-		}
-		else if (expectation instanceof IntervalExpectation.MaxFalsePositives limit) {
-			checkLimit(measurements.falsePositives(), limit.max(), "false positives");
 		}
 	}
 

@@ -47,14 +47,8 @@ final class StateExpectationChecker {
 		if (expectation instanceof StateExpectation.Agreed agreed) {
 			return agreed(nodes(agreed.of()));
 		}
-		if (expectation instanceof StateExpectation.MemberCount count) {
-			return atAllMembers((protocolState) -> protocolState.tables().members().size() == count.count());
-		}
 		if (expectation instanceof StateExpectation.Members members) {
 			return members(nodes(members.of()));
-		}
-		if (expectation instanceof StateExpectation.Up up) {
-			return up(nodes(up.of()));
 		}
 		if (expectation instanceof StateExpectation.Statuses statuses) {
 			return statuses(nodes(statuses.of()), statuses.statuses());
@@ -127,16 +121,6 @@ final class StateExpectationChecker {
 				+ all.stream().limit(MAX_NAMED_NODES).map(SimulatedNode::toString).collect(Collectors.joining("; "));
 	}
 
-	private @Nullable String atAllMembers(Predicate<ProtocolState> holds) {
-		List<ProtocolState> wrong = memberStates().stream().filter(holds.negate()).toList();
-		if (wrong.isEmpty()) {
-			return null;
-		}
-		ProtocolState first = wrong.get(0);
-		return "not at " + wrong.size() + " nodes, among them " + first.self() + ", which lists "
-				+ first.tables().members().size() + " members";
-	}
-
 	private @Nullable String members(List<SimulatedNode> nodes) {
 		Set<Object> addresses = nodes.stream().map(SimulatedNode::address).collect(Collectors.toSet());
 		return named(nodes, (node) -> {
@@ -148,13 +132,6 @@ final class StateExpectationChecker {
 						.stream()
 						.allMatch((member) -> addresses.contains(member.id().address()));
 		}, "lists other members");
-	}
-
-	private @Nullable String up(List<SimulatedNode> nodes) {
-		return named(nodes, (node) -> !node.isRunning() || !memberStates().stream().allMatch((protocolState) -> {
-			MemberRecord record = protocolState.tables().members().at(node.address());
-			return record != null && record.status() == MemberStatus.UP;
-		}), "is not UP everywhere");
 	}
 
 	private @Nullable String statuses(List<SimulatedNode> nodes, Set<MemberStatus> statuses) {

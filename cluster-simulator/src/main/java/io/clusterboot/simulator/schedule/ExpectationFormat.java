@@ -23,8 +23,7 @@ final class ExpectationFormat {
 	private static Map<String, Function<FieldReader, Expectation>> kinds() {
 		Map<String, Function<FieldReader, Expectation>> kinds = new LinkedHashMap<>();
 		kinds.put("agreed", (entry) -> new StateExpectation.Agreed(entry.selector("agreed")));
-		kinds.put("members", ExpectationFormat::members);
-		kinds.put("up", (entry) -> new StateExpectation.Up(entry.selector("up")));
+		kinds.put("members", (entry) -> new StateExpectation.Members(entry.selector("members")));
 		kinds.put("removed", (entry) -> new StateExpectation.Removed(entry.selector("removed")));
 		kinds.put("stopped", (entry) -> new StateExpectation.Stopped(entry.selector("stopped")));
 		kinds.put("unreachable", (entry) -> new StateExpectation.Unreachable(entry.selector("unreachable")));
@@ -42,8 +41,6 @@ final class ExpectationFormat {
 						entry.selector("seen-by", Selector.ALL)));
 		kinds.put("never-downed", (entry) -> new IntervalExpectation.NeverDowned(entry.selector("never-downed")));
 		kinds.put("downed", (entry) -> new IntervalExpectation.Downed(entry.selector("downed")));
-		kinds.put("max-downings",
-				(entry) -> new IntervalExpectation.MaxDownings(count(entry, "max-downings"), entry.selector("of")));
 		kinds.put("max-rejoins",
 				(entry) -> new IntervalExpectation.MaxRejoins(count(entry, "max-rejoins"), entry.selector("of")));
 		kinds.put("never-reports-unreachable", (entry) -> new IntervalExpectation.NeverReportsUnreachable(
@@ -63,19 +60,11 @@ final class ExpectationFormat {
 				(entry) -> new IntervalExpectation.MaxQueue(entry.read("max-queue", Quantities::bytes, null)));
 		kinds.put("max-distinct-sizes",
 				(entry) -> new IntervalExpectation.MaxDistinctSizes(count(entry, "max-distinct-sizes")));
-		kinds.put("max-false-positives",
-				(entry) -> new IntervalExpectation.MaxFalsePositives(count(entry, "max-false-positives")));
 		return kinds;
 	}
 
 	private static int count(FieldReader entry, String name) {
 		return entry.read(name, FieldReader::number, null);
-	}
-
-	private static Expectation members(FieldReader entry) {
-		String text = entry.text("members");
-		return text.matches("\\d+") ? new StateExpectation.MemberCount(count(entry, "members"))
-				: new StateExpectation.Members(entry.selector("members"));
 	}
 
 	private static Expectation suspected(FieldReader entry) {

@@ -93,15 +93,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	}
 
 	/**
-	 * Limits how often each of the nodes is downed.
-	 *
-	 * @param max the highest number of downings
-	 * @param of the nodes
-	 */
-	record MaxDownings(int max, Selector of) implements CountLimit {
-	}
-
-	/**
 	 * Limits how often each of the nodes is removed and rejoins.
 	 *
 	 * @param max the highest number of rejoins
@@ -164,18 +155,6 @@ public sealed interface IntervalExpectation extends Expectation {
 	 * @param max the highest number of sizes
 	 */
 	record MaxDistinctSizes(int max) implements IntervalExpectation {
-		@Override
-		public Object value() {
-			return this.max;
-		}
-	}
-
-	/**
-	 * Limits the number of false positives.
-	 *
-	 * @param max the highest number of false positives
-	 */
-	record MaxFalsePositives(int max) implements IntervalExpectation {
 		@Override
 		public Object value() {
 			return this.max;

@@ -45,36 +45,11 @@ public sealed interface StateExpectation extends Expectation {
 	}
 
 	/**
-	 * Every running member lists this number of members.
-	 *
-	 * @param count the number of members
-	 */
-	record MemberCount(int count) implements StateExpectation {
-		@Override
-		public String kind() {
-			return "members";
-		}
-
-		@Override
-		public Object value() {
-			return this.count;
-		}
-	}
-
-	/**
 	 * Each of the nodes lists exactly these nodes as members.
 	 *
 	 * @param of the nodes
 	 */
 	record Members(Selector of) implements NodeState {
-	}
-
-	/**
-	 * The nodes run, and every running member lists them as UP.
-	 *
-	 * @param of the nodes
-	 */
-	record Up(Selector of) implements NodeState {
 	}
 
 	/**

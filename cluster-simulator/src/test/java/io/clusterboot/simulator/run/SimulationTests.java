@@ -32,9 +32,7 @@ class SimulationTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			agreed: '[0-3]', at: 20s, within: 10s
 			agreed: running, at: end
-			members: 4, at: 30s
 			members: '[0-3]', at: 30s
-			up: '[0-3]', at: 30s
 			removed: target, at: 20s, within: 10s
 			stopped: target, at: 21s
 			unreachable: target, at: 20s, within: 1s
@@ -47,7 +45,6 @@ class SimulationTests {
 			never-unreachable: target, seen-by: target
 			never-downed: not target
 			downed: target
-			max-downings: 1, of: all
 			max-rejoins: 0, of: all
 			max-out-of-service: 1s
 			never-reports-unreachable: target
@@ -57,7 +54,6 @@ class SimulationTests {
 			max-detection-time: 1s
 			max-queue: 1MB
 			max-distinct-sizes: 5
-			max-false-positives: 0
 			""", quoteCharacter = '"')
 	@Tag("slow")
 	void passesWhenTheExpectationIsMet(String expectation) {
@@ -67,9 +63,7 @@ class SimulationTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			agreed: all, at: 20s, within: 5s               | not within 5s: 5 of 5 nodes do not agree
-			members: 5, at: 30s                            | which lists 4 members
 			members: all, at: 30s                          | node 0, 1, 2 and 2 more lists other members
-			up: all, at: 30s                               | node 4 is not UP everywhere
 			removed: '[3-4]', at: 30s                      | node 3 is still listed
 			stopped: '[3-4]', at: 30s                      | node 3 still runs
 			unreachable: target, at: 15s                   | node 0, 1, 2 and 1 more considers other nodes unreachable
@@ -80,7 +74,6 @@ class SimulationTests {
 			statuses: [LEAVING], of: 3, at: 30s            | node 3 is not listed, or has another status
 			never-unreachable: all                         | considers [
 					downed: 3                                      | not downed: [3], downed unexpectedly: [4]
-			max-downings: 0, of: target                  | downings of node 4: 1, limit 0
 			max-detection-steps: 0, of: target                         | in step 1
 					max-agreement-time: 1ms                                 | ms until agreement:
 			max-detection-time: 1ms                                 | ms until detection:

@@ -116,11 +116,7 @@ class ScheduleReaderTests {
 			  - agreed: running except sick
 			    at: 20s
 			    within: 5s
-			  - members: 9
-			    at: 20s
 			  - members: "[0-8]"
-			    at: 20s
-			  - up: all
 			    at: 20s
 			  - removed: 6
 			    at: end
@@ -145,8 +141,6 @@ class ScheduleReaderTests {
 			    from: 10s
 			    until: 1m
 			  - downed: 7
-			  - max-downings: 2
-			    of: all
 			  - never-reports-unreachable: 8
 			  - max-detection-steps: 1
 			    of: sick
@@ -155,14 +149,13 @@ class ScheduleReaderTests {
 			  - max-detection-time: 6s
 			  - max-queue: 1MB
 			  - max-distinct-sizes: 20
-			  - max-false-positives: 0
 			""";
 
 	@Test
 	void readsAndWritesEveryFaultAndExpectation() {
 		Schedule schedule = ScheduleReader.read(EVERYTHING);
 		assertThat(schedule.faults()).hasSize(19);
-		assertThat(schedule.expectations()).hasSize(23);
+		assertThat(schedule.expectations()).hasSize(19);
 		String written = ScheduleWriter.write(schedule);
 		assertThat(ScheduleReader.read(written)).as(written).isEqualTo(schedule);
 	}
