@@ -81,16 +81,6 @@ final class DowningHistory implements SimulationListener {
 		this.observers.forEach((observer) -> observer.onDowned(node, incarnation, when));
 	}
 
-	/** Returns the nodes of which an incarnation was downed. */
-	List<Integer> nodes() {
-		return this.at.keySet()
-			.stream()
-			.map((incarnation) -> SimulatedCluster.indexOf(incarnation.address()))
-			.distinct()
-			.sorted()
-			.toList();
-	}
-
 	/** Returns how often a node rejoined in a period. */
 	long rejoins(int node, long from, long until) {
 		return this.rejoins.getOrDefault(node, List.of()).stream().filter((at) -> at >= from && at <= until).count();

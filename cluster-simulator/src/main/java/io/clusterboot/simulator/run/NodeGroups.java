@@ -73,11 +73,6 @@ final class NodeGroups implements NodeInventory {
 	}
 
 	@Override
-	public List<Integer> removed() {
-		return List.of();
-	}
-
-	@Override
 	public List<Integer> leader() {
 		return List.of();
 	}

@@ -20,14 +20,11 @@ final class NodeSelection implements NodeInventory {
 
 	private final SimulatedCluster cluster;
 
-	private final DowningHistory downings;
-
 	private final NodeGroups named;
 
-	NodeSelection(SimulatedCluster cluster, NodeGroups named, DowningHistory downings) {
+	NodeSelection(SimulatedCluster cluster, NodeGroups named) {
 		this.cluster = cluster;
 		this.named = named;
-		this.downings = downings;
 	}
 
 	List<Integer> select(Selector selector, String purpose, List<Integer> other, int round) {
@@ -82,11 +79,6 @@ final class NodeSelection implements NodeInventory {
 	@Override
 	public List<Integer> seeds() {
 		return this.named.seeds();
-	}
-
-	@Override
-	public List<Integer> removed() {
-		return this.downings.nodes();
 	}
 
 	@Override

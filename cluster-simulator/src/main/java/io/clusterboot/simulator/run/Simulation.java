@@ -76,7 +76,7 @@ public final class Simulation {
 		this.cluster.listen(this.stateMonitor);
 		FaultHistory faultHistory = new FaultHistory(schedule.nodes());
 		this.measurements = new Measurements(this.cluster, this.stateMonitor, faultHistory);
-		this.selection = new NodeSelection(this.cluster, named, this.downings);
+		this.selection = new NodeSelection(this.cluster, named);
 		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements,
 				this.downings);
 	}

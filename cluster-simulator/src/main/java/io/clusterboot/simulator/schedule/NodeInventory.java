@@ -28,12 +28,6 @@ public interface NodeInventory {
 	List<Integer> seeds();
 
 	/**
-	 * Returns the nodes of which an incarnation was downed earlier in the run.
-	 * @return their numbers
-	 */
-	List<Integer> removed();
-
-	/**
 	 * Returns the leader, as seen by the running node with the lowest number.
 	 * @return the number of the leader, or an empty list
 	 */

@@ -33,8 +33,7 @@ public record Selector(String text) {
 	/** No node. */
 	public static final Selector NONE = new Selector("none");
 
-	private static final Set<String> WORDS = Set.of("all", "none", "running", "stopped", "seeds", "leader", "removed",
-			"others");
+	private static final Set<String> WORDS = Set.of("all", "none", "running", "stopped", "seeds", "leader", "others");
 
 	private static final String EXCEPT = " except ";
 
@@ -192,7 +191,6 @@ public record Selector(String text) {
 			case "stopped" -> all(population).filter((node) -> !population.isRunning(node)).boxed().toList();
 			case "seeds" -> population.seeds();
 			case "leader" -> population.leader();
-			case "removed" -> population.removed();
 			case "others" -> all(population).filter((node) -> !other.contains(node)).boxed().toList();
 			default -> isList() || NUMBER.matcher(this.text).matches() ? numbers(population.size())
 					: population.group(this.text);

@@ -81,7 +81,7 @@ class ScheduleReaderTests {
 			  - clock-jump: all
 			    by: -1h
 			    at: 50s
-			  - replay: removed
+			  - replay: 7
 			    at: 50s
 			  - cut: "[0%-40%]"
 			    at: 60s

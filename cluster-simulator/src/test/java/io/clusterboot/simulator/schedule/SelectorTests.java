@@ -32,7 +32,6 @@ class SelectorTests {
 			stopped                 | 8 9
 			seeds                   | 0 1
 			leader                  | 0
-			removed                 | 6
 			others                  | 0 1 2 3 5 6 7 8 9
 			sick                    | 2 3
 			not sick                | 0 1 4 5 6 7 8 9
@@ -98,11 +97,6 @@ class SelectorTests {
 		@Override
 		public List<Integer> seeds() {
 			return List.of(0, 1);
-		}
-
-		@Override
-		public List<Integer> removed() {
-			return List.of(6);
 		}
 
 		@Override
