@@ -25,10 +25,6 @@
 			<artifactId>picocli</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>org.hdrhistogram</groupId>
-			<artifactId>HdrHistogram</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
 		</dependency>

@@ -3,10 +3,8 @@ package io.clusterboot.simulator.cli;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.clusterboot.simulator.run.Percentiles;
 import io.clusterboot.simulator.run.Result;
 import io.clusterboot.simulator.run.Violation;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -29,8 +27,8 @@ final class ResultJson {
 		fields.put("virtualSeconds", result.virtualSeconds());
 		fields.put("wallSeconds", result.wallSeconds());
 		fields.put("events", result.events());
-		fields.put("detectionMillis", percentiles(result.detectionMillis()));
-		fields.put("agreementMillis", percentiles(result.agreementMillis()));
+		fields.put("detectionMillis", result.detectionMillis());
+		fields.put("agreementMillis", result.agreementMillis());
 		fields.put("incidents", result.incidents());
 		fields.put("withoutLeaderMillis", result.withoutLeaderMillis());
 		fields.put("outOfServiceMillis", result.outOfServiceMillis());
@@ -41,14 +39,6 @@ final class ResultJson {
 		fields.put("distinctSizesSeen", result.distinctSizesSeen());
 		fields.put("hash", result.hash());
 		return MAPPER.writeValueAsString(fields);
-	}
-
-	private static Map<String, @Nullable Object> percentiles(Percentiles percentiles) {
-		Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-		fields.put("p50", percentiles.p50());
-		fields.put("p99", percentiles.p99());
-		fields.put("max", percentiles.max());
-		return fields;
 	}
 
 }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 import io.clusterboot.simulator.random.Shrinker;
-import io.clusterboot.simulator.run.Percentiles;
 import io.clusterboot.simulator.run.Result;
 import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.run.Violation;
@@ -60,8 +59,8 @@ final class ResultPrinter implements Consumer<Result> {
 		this.runs++;
 		this.virtualSeconds += result.virtualSeconds();
 		this.wallSeconds += result.wallSeconds();
-		this.slowestAgreement = Math.max(this.slowestAgreement, max(result.agreementMillis()));
-		this.slowestDetection = Math.max(this.slowestDetection, max(result.detectionMillis()));
+		this.slowestAgreement = Math.max(this.slowestAgreement, result.agreementMillis());
+		this.slowestDetection = Math.max(this.slowestDetection, result.detectionMillis());
 		if (this.json) {
 			this.out.println(ResultJson.of(result));
 		}
@@ -82,11 +81,6 @@ final class ResultPrinter implements Consumer<Result> {
 			}
 			this.err.flush();
 		}
-	}
-
-	private static long max(Percentiles percentiles) {
-		Long max = percentiles.max();
-		return (max != null) ? max : 0;
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.clusterboot.simulator.cli;
 
 import java.util.Locale;
 
-import io.clusterboot.simulator.run.Percentiles;
 import io.clusterboot.simulator.run.Result;
 
 /**
@@ -23,8 +22,8 @@ final class ResultText {
 		result.violations().forEach((violation) -> text.append("  violated at ").append(violation).append('\n'));
 		line(text, "time", String.format(Locale.ROOT, "%.1f s virtual in %.1f s, %,d events", result.virtualSeconds(),
 				result.wallSeconds(), result.events()));
-		line(text, "detection", percentiles(result.detectionMillis()));
-		line(text, "agreement", percentiles(result.agreementMillis()));
+		line(text, "detection", longest(result.detectionMillis()));
+		line(text, "agreement", longest(result.agreementMillis()));
 		line(text, "without leader", longest(result.withoutLeaderMillis()));
 		line(text, "out of service", longest(result.outOfServiceMillis()));
 		line(text, "false positives", String.valueOf(result.falsePositives()));
@@ -43,12 +42,6 @@ final class ResultText {
 
 	private static String longest(long millis) {
 		return (millis > 0) ? String.format(Locale.ROOT, "up to %,d ms", millis) : "never";
-	}
-
-	private static String percentiles(Percentiles percentiles) {
-		return (percentiles.count() == 0) ? "none"
-				: String.format(Locale.ROOT, "p50 %,d ms, p99 %,d ms, max %,d ms (%,d)", percentiles.p50(),
-						percentiles.p99(), percentiles.max(), percentiles.count());
 	}
 
 }

@@ -3,20 +3,15 @@ package io.clusterboot.simulator.run;
 import java.util.Map;
 import java.util.TreeMap;
 
-import org.HdrHistogram.Histogram;
-
 /**
  * Collects durations of one kind.
  */
 final class Durations {
 
-	private final Histogram histogram = new Histogram(3);
-
 	/** The longest duration by start time. */
 	private final TreeMap<Long, Long> longest = new TreeMap<>();
 
 	void add(long from, long to) {
-		this.histogram.recordValue(to - from);
 		this.longest.merge(from, to - from, Math::max);
 	}
 
@@ -29,10 +24,6 @@ final class Durations {
 			}
 		}
 		return longestOfAll;
-	}
-
-	Percentiles percentiles() {
-		return Percentiles.of(this.histogram);
 	}
 
 }

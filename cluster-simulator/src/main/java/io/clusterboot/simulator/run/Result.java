@@ -14,11 +14,11 @@ import java.util.List;
  * @param virtualSeconds the length of the run in virtual time
  * @param wallSeconds the real duration of the run
  * @param events the number of inputs that all nodes handled
- * @param detectionMillis the time from the crash, pause or cut of a member until all
- * other live nodes, or those on the other side of the cut, show it as unreachable or
- * removed
- * @param agreementMillis the time from a start, leave or crash until all live nodes agree
- * on a state that reflects it
+ * @param detectionMillis the longest time from the crash, pause or cut of a member until
+ * all other live nodes, or those on the other side of the cut, show it as unreachable or
+ * removed; 0 if there was none
+ * @param agreementMillis the longest time from a start, leave or crash until all live
+ * nodes agree on a state that reflects it; 0 if there was none
  * @param incidents the outcome of the starts at the beginning, followed by the outcome of
  * each fault
  * @param withoutLeaderMillis the longest time without an acting leader, measured from the
@@ -37,10 +37,10 @@ import java.util.List;
  * @param hash a hash of all state changes, which is equal for equal schedules and seeds
  */
 public record Result(String scenario, int nodes, long seed, boolean passed, List<Violation> violations,
-		double virtualSeconds, double wallSeconds, long events, Percentiles detectionMillis,
-		Percentiles agreementMillis, List<FaultOutcome> incidents, long withoutLeaderMillis, long outOfServiceMillis,
-		long falsePositives, double bytesPerNodePerSecond, double framesPerNodePerSecond, long maxQueueBytes,
-		int distinctSizesSeen, String hash) {
+		double virtualSeconds, double wallSeconds, long events, long detectionMillis, long agreementMillis,
+		List<FaultOutcome> incidents, long withoutLeaderMillis, long outOfServiceMillis, long falsePositives,
+		double bytesPerNodePerSecond, double framesPerNodePerSecond, long maxQueueBytes, int distinctSizesSeen,
+		String hash) {
 
 	/**
 	 * Creates the result.

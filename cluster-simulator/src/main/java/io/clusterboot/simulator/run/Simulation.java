@@ -149,8 +149,9 @@ public final class Simulation {
 		List<Violation> violations = this.violations.all();
 		return new Result(this.schedule.name(), this.schedule.nodes(), this.seed, violations.isEmpty(), violations,
 				this.cluster.now() / MILLIS, Math.round(wall * MILLIS) / MILLIS, this.cluster.events(),
-				this.measurements.detection().durations().percentiles(),
-				this.measurements.agreement().durations().percentiles(), this.measurements.outcomes().all(),
+				this.measurements.detection().durations().longest(0, this.cluster.now()),
+				this.measurements.agreement().durations().longest(0, this.cluster.now()),
+				this.measurements.outcomes().all(),
 				this.measurements.serviceGaps().withoutLeader(from, this.cluster.now()),
 				this.measurements.serviceGaps().outOfService(from, this.cluster.now()),
 				this.measurements.falsePositives(), this.measurements.trafficRate().bytesPerNodePerSecond(),

@@ -51,7 +51,7 @@ class SimulatorMainTests {
 	@Test
 	void printsTheResultOfARun() {
 		assertThat(run("run", "formation", "--nodes", "3", "--seed", "5")).isZero();
-		assertThat(this.out.toString()).startsWith("passed formation, 3 nodes, seed 5").contains("agreement", "p50");
+		assertThat(this.out.toString()).startsWith("passed formation, 3 nodes, seed 5").contains("agreement");
 		assertThat(this.err.toString()).isEmpty();
 	}
 
@@ -68,9 +68,8 @@ class SimulatorMainTests {
 		assertThat(json.get("nodes").intValue()).isEqualTo(3);
 		assertThat(json.get("passed").booleanValue()).isTrue();
 		assertThat(json.get("violations").isArray()).isTrue();
-		assertThat(json.get("agreementMillis").propertyNames()).containsExactly("p50", "p99", "max");
-		assertThat(json.get("agreementMillis").get("max").longValue()).isPositive();
-		assertThat(json.get("detectionMillis").get("max").isNull()).isTrue();
+		assertThat(json.get("agreementMillis").longValue()).isPositive();
+		assertThat(json.get("detectionMillis").longValue()).isZero();
 		assertThat(json.get("incidents").get(0).propertyNames()).containsExactly("what", "atMillis", "nodes",
 				"detectionMillis", "agreementMillis");
 		assertThat(json.get("incidents").get(0).get("what").stringValue()).isEqualTo("start");

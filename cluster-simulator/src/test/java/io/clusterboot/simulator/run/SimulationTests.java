@@ -175,11 +175,8 @@ class SimulationTests {
 	@Test
 	void measuresDetectionAndAgreementOfACrash() {
 		Result result = Simulation.run(ScheduleReader.read(FAULTS), 1);
-		assertThat(result.detectionMillis().count()).isEqualTo(1);
-		assertThat(result.detectionMillis().max()).isBetween(1L, 1000L);
-		// five starts and one crash
-		assertThat(result.agreementMillis().count()).isEqualTo(6);
-		assertThat(result.agreementMillis().max()).isBetween(2000L, 4000L);
+		assertThat(result.detectionMillis()).isBetween(1L, 1000L);
+		assertThat(result.agreementMillis()).isBetween(2000L, 4000L);
 		assertThat(result.virtualSeconds()).isEqualTo(60);
 		assertThat(result.bytesPerNodePerSecond()).isPositive();
 		assertThat(result.framesPerNodePerSecond()).isPositive();
@@ -218,13 +215,13 @@ class SimulationTests {
 	@Test
 	void measuresTheDetectionOfAPausedNode() {
 		Result result = Simulation.run(ScheduleReader.read("name: x\nfaults:\n  - {pause: 4, at: 20s, for: 10s}\n"), 1);
-		assertThat(result.detectionMillis().max()).isBetween(4000L, 6500L);
+		assertThat(result.detectionMillis()).isBetween(4000L, 6500L);
 	}
 
 	@Test
 	void ignoresAPauseThatIsNotDetected() {
 		Result result = Simulation.run(ScheduleReader.read("name: x\nfaults:\n  - {pause: 4, at: 20s, for: 2s}\n"), 1);
-		assertThat(result.detectionMillis().count()).isZero();
+		assertThat(result.detectionMillis()).isZero();
 	}
 
 	@Test
