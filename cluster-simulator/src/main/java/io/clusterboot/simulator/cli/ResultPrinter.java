@@ -10,6 +10,8 @@ import io.clusterboot.simulator.run.Simulation;
 import io.clusterboot.simulator.run.Violation;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.ScheduleWriter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Prints results: all details of a single run, or the failures and a summary of many
@@ -18,6 +20,8 @@ import io.clusterboot.simulator.schedule.ScheduleWriter;
 final class ResultPrinter implements Consumer<Result> {
 
 	private static final int MAX_TRIES = 400;
+
+	private static final JsonMapper JSON = JsonMapper.builder().build();
 
 	private final PrintWriter out;
 
@@ -62,14 +66,10 @@ final class ResultPrinter implements Consumer<Result> {
 		this.slowestAgreement = Math.max(this.slowestAgreement, result.agreementMillis());
 		this.slowestDetection = Math.max(this.slowestDetection, result.detectionMillis());
 		if (this.json) {
-			this.out.println(ResultJson.of(result));
+			this.out.println(JSON.writeValueAsString(result));
 		}
-		else if (this.single) {
-			this.out.println(ResultText.of(result));
-		}
-		else if (!result.passed()) {
-			this.out.println(ResultText.headline(result));
-			result.violations().forEach((violation) -> this.out.println("  violated at " + violation));
+		else if (this.single || !result.passed()) {
+			print(result);
 		}
 		this.out.flush();
 		if (!result.passed()) {
@@ -80,6 +80,21 @@ final class ResultPrinter implements Consumer<Result> {
 				shrink(result);
 			}
 			this.err.flush();
+		}
+	}
+
+	/** Prints the violations, and for a single run the fields that hold one value. */
+	private void print(Result result) {
+		this.out.printf(Locale.ROOT, "%s %s, %d nodes, seed %d%n", result.passed() ? "passed" : "FAILED",
+				result.scenario(), result.nodes(), result.seed());
+		result.violations().forEach((violation) -> this.out.println("  violated at " + violation));
+		if (this.single) {
+			JsonNode fields = JSON.valueToTree(result);
+			fields.forEachEntry((name, value) -> {
+				if (value.isValueNode()) {
+					this.out.printf(Locale.ROOT, "  %-24s %s%n", name, value.asString());
+				}
+			});
 		}
 	}
 

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of a run.
+ * The result of a run. The command line prints the components under their names, on which
+ * tools depend.
  *
  * @param scenario the name of the schedule
  * @param nodes the number of nodes

@@ -51,7 +51,8 @@ class SimulatorMainTests {
 	@Test
 	void printsTheResultOfARun() {
 		assertThat(run("run", "formation", "--nodes", "3", "--seed", "5")).isZero();
-		assertThat(this.out.toString()).startsWith("passed formation, 3 nodes, seed 5").contains("agreement");
+		assertThat(this.out.toString()).startsWith("passed formation, 3 nodes, seed 5")
+			.containsPattern("agreementMillis +[1-9]");
 		assertThat(this.err.toString()).isEmpty();
 	}
 
