@@ -38,6 +38,8 @@ public sealed interface Fault permits NodeFault, NetworkFault {
 	 * @param nodes the affected nodes
 	 * @return the fault
 	 */
-	Fault on(Selector nodes);
+	default Fault on(Selector nodes) {
+		return FaultFormat.withNodes(this, nodes);
+	}
 
 }

@@ -94,6 +94,13 @@ final class FaultFormat {
 		return timed;
 	}
 
+	/** Writes a fault, replaces its nodes and reads it again. */
+	static Fault withNodes(Fault fault, Selector nodes) {
+		Map<String, Object> fields = write(TimedFault.once(fault, 0, 0));
+		fields.put(fault.kind(), nodes.text());
+		return new FieldReader(YamlNode.parse(ScheduleWriter.yaml(fields))).oneOf("fault", KINDS);
+	}
+
 	static Map<String, Object> write(TimedFault timed) {
 		Map<String, Object> fields = new LinkedHashMap<>();
 		fields.put(timed.fault().kind(), timed.fault().nodes().text());

@@ -44,10 +44,6 @@ public sealed interface NetworkFault extends Fault {
 					entry.read("direction", (text) -> FieldReader.choice(Direction.class, text), Direction.BOTH));
 		}
 
-		Traffic on(Selector other) {
-			return new Traffic(other, this.with, this.direction);
-		}
-
 		Map<String, String> details() {
 			Map<String, String> details = new LinkedHashMap<>();
 			if (!this.with.equals(this.nodes.equals(Selector.ALL) ? Selector.ALL : Selector.OTHERS)) {
@@ -87,11 +83,6 @@ public sealed interface NetworkFault extends Fault {
 	record Cut(Traffic traffic, boolean refuses) implements NetworkFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Cut(this.traffic.on(other), this.refuses);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.refuses ? this.traffic.details("refuses", "true") : this.traffic.details();
 		}
@@ -104,11 +95,6 @@ public sealed interface NetworkFault extends Fault {
 	 * @param rate the fraction of lost segments, from 0 to 1
 	 */
 	record Loss(Traffic traffic, double rate) implements NetworkFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Loss(this.traffic.on(other), this.rate);
-		}
 
 		@Override
 		public Map<String, String> details() {
@@ -124,11 +110,6 @@ public sealed interface NetworkFault extends Fault {
 	 * @param maxMillis the longest delay in ms
 	 */
 	record Delay(Traffic traffic, long minMillis, long maxMillis) implements NetworkFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Delay(this.traffic.on(other), this.minMillis, this.maxMillis);
-		}
 
 		@Override
 		public Map<String, String> details() {
@@ -147,11 +128,6 @@ public sealed interface NetworkFault extends Fault {
 	record Resets(Traffic traffic, long everyMillis) implements NetworkFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Resets(this.traffic.on(other), this.everyMillis);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.traffic.details("mean", Quantities.duration(this.everyMillis));
 		}
@@ -164,11 +140,6 @@ public sealed interface NetworkFault extends Fault {
 	 * @param bytesPerSecond the rate in bytes per second
 	 */
 	record SlowReceiver(Selector nodes, long bytesPerSecond) implements NetworkFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new SlowReceiver(other, this.bytesPerSecond);
-		}
 
 		@Override
 		public Traffic traffic() {

@@ -31,11 +31,6 @@ public sealed interface NodeFault extends Fault {
 	record Start(Selector nodes, Spread spread) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Start(other, this.spread);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.spread.details();
 		}
@@ -48,11 +43,6 @@ public sealed interface NodeFault extends Fault {
 	 * @param spread how the crashes are spread over time
 	 */
 	record Crash(Selector nodes, Spread spread) implements NodeFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Crash(other, this.spread);
-		}
 
 		@Override
 		public Map<String, String> details() {
@@ -92,11 +82,6 @@ public sealed interface NodeFault extends Fault {
 		}
 
 		@Override
-		public Fault on(Selector other) {
-			return new Restart(other, this.downMillis, this.leaves, this.spread, this.seedNodes, this.settings);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			Map<String, String> details = new LinkedHashMap<>();
 			details.put("after", Quantities.duration(this.downMillis));
@@ -120,11 +105,6 @@ public sealed interface NodeFault extends Fault {
 	record Leave(Selector nodes, Spread spread) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Leave(other, this.spread);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return this.spread.details();
 		}
@@ -140,11 +120,6 @@ public sealed interface NodeFault extends Fault {
 	record Down(Selector nodes, Selector by) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Down(other, this.by);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return Map.of("by", this.by.text());
 		}
@@ -156,12 +131,6 @@ public sealed interface NodeFault extends Fault {
 	 * @param nodes the nodes at which the operator acts
 	 */
 	record TakeOver(Selector nodes) implements NodeFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new TakeOver(other);
-		}
-
 	}
 
 	/**
@@ -172,11 +141,6 @@ public sealed interface NodeFault extends Fault {
 	 * @param silent whether the proxy keeps connections open instead of closing them
 	 */
 	record Proxy(Selector nodes, boolean silent) implements NodeFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Proxy(other, this.silent);
-		}
 
 		@Override
 		public Map<String, String> details() {
@@ -197,11 +161,6 @@ public sealed interface NodeFault extends Fault {
 	record Pause(Selector nodes) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Pause(other);
-		}
-
-		@Override
 		public boolean lasts() {
 			return true;
 		}
@@ -214,11 +173,6 @@ public sealed interface NodeFault extends Fault {
 	 * @param perInputMillis the time for one input, in ms
 	 */
 	record Slow(Selector nodes, long perInputMillis) implements NodeFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Slow(other, this.perInputMillis);
-		}
 
 		@Override
 		public Map<String, String> details() {
@@ -245,11 +199,6 @@ public sealed interface NodeFault extends Fault {
 			long maxGapMillis) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new Stall(other, this.minMillis, this.maxMillis, this.minGapMillis, this.maxGapMillis);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			Map<String, String> details = new LinkedHashMap<>();
 			details.put("min", Quantities.duration(this.minMillis));
@@ -273,11 +222,6 @@ public sealed interface NodeFault extends Fault {
 	record WitnessAway(Selector nodes) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new WitnessAway(other);
-		}
-
-		@Override
 		public boolean lasts() {
 			return true;
 		}
@@ -292,11 +236,6 @@ public sealed interface NodeFault extends Fault {
 	record ClockJump(Selector nodes, long byMillis) implements NodeFault {
 
 		@Override
-		public Fault on(Selector other) {
-			return new ClockJump(other, this.byMillis);
-		}
-
-		@Override
 		public Map<String, String> details() {
 			return Map.of("by", Quantities.duration(this.byMillis));
 		}
@@ -308,12 +247,6 @@ public sealed interface NodeFault extends Fault {
 	 * @param nodes the nodes whose frames are repeated
 	 */
 	record Replay(Selector nodes) implements NodeFault {
-
-		@Override
-		public Fault on(Selector other) {
-			return new Replay(other);
-		}
-
 	}
 
 }

@@ -61,6 +61,10 @@ public final class ScheduleWriter {
 			fields.put("wire", false);
 		}
 		lists(schedule, fields);
+		return yaml(fields);
+	}
+
+	static String yaml(Map<String, Object> fields) {
 		return MAPPER.writeValueAsString(fields);
 	}
 

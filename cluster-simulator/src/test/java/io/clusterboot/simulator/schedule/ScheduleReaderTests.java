@@ -161,6 +161,15 @@ class ScheduleReaderTests {
 	}
 
 	@Test
+	void aFaultForOtherNodesKeepsItsOtherFields() {
+		Selector other = Selector.parse("[1, 3]");
+		assertThat(ScheduleReader.read(EVERYTHING).faults()).extracting(TimedFault::fault).allSatisfy((fault) -> {
+			assertThat(fault.on(other).nodes()).isEqualTo(other);
+			assertThat(fault.on(other).on(fault.nodes())).isEqualTo(fault);
+		});
+	}
+
+	@Test
 	void readsAllFields() {
 		Schedule schedule = ScheduleReader.read(EVERYTHING);
 		assertThat(schedule.millis()).isEqualTo(300_000);
