@@ -78,21 +78,9 @@ public record Selector(String text) {
 	}
 
 	private void check() {
-		Difference difference = difference();
-		if (difference != null) {
-			difference.from.check();
-			difference.without.check();
-			return;
-		}
-		String inner = inner();
-		Matcher random = RANDOM.matcher(this.text);
-		if (inner != null) {
-			new Selector(inner).check();
-		}
-		else if (random.matches()) {
-			if (random.group(2) != null) {
-				new Selector(random.group(2)).check();
-			}
+		List<Selector> operands = operands();
+		if (!operands.isEmpty()) {
+			operands.forEach(Selector::check);
 		}
 		else if (isList()) {
 			parts().forEach((part) -> {
@@ -122,21 +110,9 @@ public record Selector(String text) {
 	 * @throws InvalidScheduleException if a node or group does not exist
 	 */
 	void checkFor(int size, Set<String> groups) {
-		Difference difference = difference();
-		if (difference != null) {
-			difference.from.checkFor(size, groups);
-			difference.without.checkFor(size, groups);
-			return;
-		}
-		String inner = inner();
-		Matcher random = RANDOM.matcher(this.text);
-		if (inner != null) {
-			new Selector(inner).checkFor(size, groups);
-		}
-		else if (random.matches()) {
-			if (random.group(2) != null) {
-				new Selector(random.group(2)).checkFor(size, groups);
-			}
+		List<Selector> operands = operands();
+		if (!operands.isEmpty()) {
+			operands.forEach((operand) -> operand.checkFor(size, groups));
 		}
 		else if (isList() || NUMBER.matcher(this.text).matches()) {
 			List<Integer> numbers = numbers(size);
@@ -176,7 +152,7 @@ public record Selector(String text) {
 		}
 		Matcher drawn = RANDOM.matcher(this.text);
 		if (drawn.matches()) {
-			Selector from = (drawn.group(2) != null) ? new Selector(drawn.group(2)) : ALL;
+			Selector from = operands().get(0);
 			return draw(drawn.group(1), population.size(), from.select(population, random, other, round), random);
 		}
 		Matcher slice = SLICE.matcher(this.text);
@@ -218,6 +194,23 @@ public record Selector(String text) {
 		List<Integer> shuffled = new ArrayList<>(from);
 		Collections.shuffle(shuffled, random);
 		return shuffled.stream().limit(count).sorted().toList();
+	}
+
+	/** Returns the selectors from whose nodes this one selects. */
+	private List<Selector> operands() {
+		Difference difference = difference();
+		if (difference != null) {
+			return List.of(difference.from, difference.without);
+		}
+		String inner = inner();
+		if (inner != null) {
+			return List.of(new Selector(inner));
+		}
+		Matcher random = RANDOM.matcher(this.text);
+		if (random.matches()) {
+			return List.of((random.group(2) != null) ? new Selector(random.group(2)) : ALL);
+		}
+		return List.of();
 	}
 
 	private @Nullable String inner() {
