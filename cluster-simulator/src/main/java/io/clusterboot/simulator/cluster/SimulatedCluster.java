@@ -254,7 +254,7 @@ public final class SimulatedCluster {
 	 * @param limit the timeout in virtual ms
 	 * @param condition the condition
 	 * @return the time that it took, in virtual ms
-	 * @throws ConditionTimeoutException if the condition is not met within the limit
+	 * @throws IllegalStateException if the condition is not met within the limit
 	 */
 	public long runUntil(String what, long limit, BooleanSupplier condition) {
 		long start = now();
@@ -265,8 +265,8 @@ public final class SimulatedCluster {
 				if (condition.getAsBoolean()) {
 					break;
 				}
-				throw new ConditionTimeoutException("After " + limit + " ms, this condition is not met: " + what
-						+ " (seed " + this.setup.seed() + ")\n" + this);
+				throw new IllegalStateException("After " + limit + " ms, this condition is not met: " + what + " (seed "
+						+ this.setup.seed() + ")\n" + this);
 			}
 		}
 		return now() - start;
