@@ -94,11 +94,13 @@ final class RunCommand implements Callable<Integer> {
 		SeedRange range = (this.seeds != null) ? this.seeds : SeedRange.only((this.seed != null) ? this.seed : 1);
 		// reject an invalid schedule before the run
 		request.schedule(range.from());
-		if (this.trace != null) {
-			return trace(request, range.from(), this.trace);
-		}
 		ResultPrinter printer = new ResultPrinter(out(), err(), request, this.json, range.isOne(), !this.noShrink);
-		new SeedRunner(request::schedule, this.threads).run(range, printer);
+		if (this.trace != null) {
+			printer.accept(trace(request, range.from(), this.trace));
+		}
+		else {
+			new SeedRunner(request::schedule, this.threads).run(range, printer);
+		}
 		return printer.end();
 	}
 
@@ -140,12 +142,12 @@ final class RunCommand implements Callable<Integer> {
 		}
 	}
 
-	private int trace(RunRequest request, long ofSeed, Path file) {
+	private static Result trace(RunRequest request, long ofSeed, Path file) {
 		StringBuilder lines = new StringBuilder();
 		Result result = Simulation.runWithTrace(request.schedule(ofSeed), ofSeed,
 				(line) -> lines.append(line).append('\n'));
 		write(file, lines.toString());
-		return end(request, result);
+		return result;
 	}
 
 	private static void write(Path file, String text) {
@@ -155,12 +157,6 @@ final class RunCommand implements Callable<Integer> {
 		catch (IOException ex) {
 			throw new UncheckedIOException("The file " + file + " cannot be written", ex);
 		}
-	}
-
-	private int end(RunRequest request, Result result) {
-		ResultPrinter printer = new ResultPrinter(out(), err(), request, this.json, true, !this.noShrink);
-		printer.accept(result);
-		return printer.end();
 	}
 
 	private ParameterException usageError(String message) {
