@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 
 import io.clusterboot.simulator.run.Result;
 import io.clusterboot.simulator.run.Simulation;
-import io.clusterboot.simulator.scenario.FixedScenario;
 import io.clusterboot.simulator.scenario.Scenario;
 import io.clusterboot.simulator.scenario.Scenarios;
 import io.clusterboot.simulator.schedule.InvalidScheduleException;
@@ -119,7 +118,7 @@ final class RunCommand implements Callable<Integer> {
 	private Scenario scenario() {
 		Path file = this.target.file;
 		if (file != null) {
-			return new FixedScenario(read(file));
+			return Scenario.fixed(read(file));
 		}
 		String name = String.valueOf(this.target.scenario);
 		return Scenarios.find(name)

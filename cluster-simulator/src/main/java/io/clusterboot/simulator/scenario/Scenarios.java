@@ -53,14 +53,14 @@ public final class Scenarios {
 	public static List<Scenario> all() {
 		List<Scenario> all = new ArrayList<>();
 		WRITTEN.forEach((name) -> all.add(written(name)));
-		all.add(new RandomScenario("random", "Random faults until the end; the invariants hold after every event",
+		all.add(Scenario.random("random", "Random faults until the end; the invariants hold after every event",
 				RandomSchedules::safety));
-		all.add(new RandomScenario("random-liveness",
+		all.add(Scenario.random("random-liveness",
 				"Random faults that end early; all live nodes form one cluster again", RandomSchedules::liveness));
-		all.add(new RandomScenario("random-seedless", "Random faults in a cluster with contact points and a witness",
+		all.add(Scenario.random("random-seedless", "Random faults in a cluster with contact points and a witness",
 				RandomSchedules::seedless));
-		all.add(new RandomScenario("random-succession",
-				"Several faults at once hit the leader, a member and the witness", SuccessionSchedules::draw));
+		all.add(Scenario.random("random-succession", "Several faults at once hit the leader, a member and the witness",
+				SuccessionSchedules::draw));
 		return all;
 	}
 
@@ -79,7 +79,7 @@ public final class Scenarios {
 			if (stream == null) {
 				throw new IllegalStateException("The resource " + resource + " is missing");
 			}
-			return new FixedScenario(ScheduleReader.read(new String(stream.readAllBytes(), StandardCharsets.UTF_8)));
+			return Scenario.fixed(ScheduleReader.read(new String(stream.readAllBytes(), StandardCharsets.UTF_8)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
