@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -51,7 +52,7 @@ final class DirectWriter {
 	private final Runnable onReady;
 
 	/** What the encoder was given and the socket has not taken yet. */
-	private volatile long waitingBytes;
+	private final AtomicLong waitingBytes = new AtomicLong();
 
 	private boolean stopped;
 
@@ -91,7 +92,7 @@ final class DirectWriter {
 
 	/** Returns whether the other side reads. */
 	boolean isReady() {
-		return this.waitingBytes < PeerStream.READY_BYTES;
+		return this.waitingBytes.get() < PeerStream.READY_BYTES;
 	}
 
 	/**
@@ -103,14 +104,14 @@ final class DirectWriter {
 		}
 		ByteBuf prefix = Unpooled.buffer(PREFIX_BYTES).writeByte(0).writeInt(message.length);
 		int bytes = PREFIX_BYTES + message.length;
-		this.waitingBytes = this.waitingBytes + bytes;
+		this.waitingBytes.addAndGet(bytes);
 		// a failed write ends the stream, which gRPC reports
 		this.http2.encoder()
 			.writeData(this.context, this.stream.id(), Unpooled.wrappedBuffer(prefix, Unpooled.wrappedBuffer(message)),
 					0, false, this.context.newPromise())
 			.addListener((written) -> onWritten(bytes));
 		this.http2.flush(this.context);
-		if (this.waitingBytes > 0) {
+		if (this.waitingBytes.get() > 0) {
 			// without a window, the encoder has not touched the socket
 			this.socket.takeTurn();
 		}
@@ -118,7 +119,7 @@ final class DirectWriter {
 
 	private void onWritten(int bytes) {
 		boolean wasReady = isReady();
-		this.waitingBytes = this.waitingBytes - bytes;
+		this.waitingBytes.addAndGet(-bytes);
 		if (!wasReady && isReady()) {
 			this.context.executor().execute(this.onReady);
 		}
@@ -156,8 +157,8 @@ final class DirectWriter {
 
 	/** Renews the allowance, and returns whether senders may write. */
 	private boolean prepareForSenders() {
-		if (this.stopped || this.waitingBytes > 0 || !this.stream.state().localSideOpen() || this.stream.isResetSent()
-				|| this.http2.connection().numActiveStreams() != 1) {
+		if (this.stopped || this.waitingBytes.get() > 0 || !this.stream.state().localSideOpen()
+				|| this.stream.isResetSent() || this.http2.connection().numActiveStreams() != 1) {
 			return false;
 		}
 		Http2Stream connection = this.http2.connection().connectionStream();

@@ -110,7 +110,9 @@ final class SharedSocket extends ChannelDuplexHandler {
 		catch (SSLException ex) {
 			Loggers.NETWORK.debug("TLS has ended during a write, so the connection is closed: {}", ex.toString());
 			this.idle = false;
-			this.channel.eventLoop().execute(this.channel::close);
+			this.channel.eventLoop().execute(() -> {
+				Future<?> unused = this.channel.close();
+			});
 			return true;
 		}
 		finally {
