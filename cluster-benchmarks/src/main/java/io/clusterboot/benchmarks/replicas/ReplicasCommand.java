@@ -40,10 +40,10 @@ public final class ReplicasCommand extends BenchmarkCommand {
 	private @Nullable Path baseline;
 
 	@Option(names = "--warmup-rounds", description = "The number of earlier rounds that do not count.")
-	private int warmupRounds = 40;
+	private int warmupRounds = 60;
 
 	@Option(names = "--rounds", description = "The number of rounds that count.")
-	private int rounds = 20;
+	private int rounds = 30;
 
 	@Option(names = "--millis", description = "The duration of a turn.")
 	private int millis = 200;
