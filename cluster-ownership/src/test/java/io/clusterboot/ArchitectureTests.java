@@ -25,18 +25,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
-	private static final Map<String, List<String>> USES = Map.of("ownership", List.of(), "internal.ownership",
-			List.of("internal.election", "internal.ownership.v1", "internal.runtime", "messaging", "ownership"),
-			"entities", List.of(), "internal.entities.protocol", List.of("internal.findings", "messaging"),
-			"internal.entities", List.of("entities", "internal.entities.protocol", "internal.entities.v1",
-					"internal.findings", "internal.messaging", "internal.ownership", "internal.runtime", "messaging"),
-			"internal.assembly",
-			List.of("internal.entities", "internal.findings", "internal.history", "internal.load", "internal.ownership",
-					"internal.runtime", "messaging"),
-			"standalone",
-			List.of("internal.assembly", "internal.findings", "internal.transport.grpc", "internal.runtime",
-					"internal.messaging", "internal.ownership", "internal.secret", "internal.topics",
-					"internal.transport", "messaging", "ownership", "topics"));
+	private static final Map<String, List<String>> USES = Map
+		.of("ownership", List.of(), "internal.ownership",
+				List.of("internal.election", "internal.messaging", "internal.ownership.v1", "internal.runtime",
+						"messaging", "ownership"),
+				"entities", List.of(), "internal.entities.protocol", List.of("internal.findings", "messaging"),
+				"internal.entities",
+				List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.findings",
+						"internal.messaging", "internal.ownership", "internal.runtime", "messaging"),
+				"internal.assembly",
+				List.of("internal.entities", "internal.findings", "internal.history", "internal.load",
+						"internal.ownership", "internal.runtime", "messaging"),
+				"standalone",
+				List.of("internal.assembly", "internal.findings", "internal.transport.grpc", "internal.runtime",
+						"internal.messaging", "internal.ownership", "internal.secret", "internal.topics",
+						"internal.transport", "messaging", "ownership", "topics"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
