@@ -70,6 +70,7 @@ class ModuleTests {
 			Map.entry("ResolvedSettings", "is the result of the properties"),
 			Map.entry("VoteExpiry", "is the type of a property"), Map.entry("WitnessCheck", "checks properties"),
 			Map.entry("StartCheck", "checks properties"), Map.entry("RunTimeBeans", "registers beans"),
+			Map.entry("SecretSetup", "binds the properties of a secret before the beans exist"),
 			Map.entry("ContactPointTableCheck", "checks properties"));
 
 	@Test
