@@ -14,6 +14,7 @@ import javax.net.ssl.SSLEngine;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -130,17 +131,21 @@ class DirectWriterTests {
 			.open(WINDOW)) {
 			talk.accepting.socket().config().setAutoRead(false);
 			int last = 1;
-			while (talk.dialling.socket().unsafe().outboundBuffer().totalPendingWriteBytes() == 0) {
-				if (talk.dialling.trySend(message(last + 1, 1000))) {
-					last++;
+			for (boolean full = false; !full;) {
+				while (talk.dialling.trySend(message(last + 1, 1000))) {
+					assertThat(++last).isLessThan(100);
 				}
-				else {
-					awaitTurnOfLoop(talk.dialling);
+				// the kernel can take more at any time, so the event loop must not write
+				CompletableFuture<Boolean> free = new CompletableFuture<>();
+				try {
+					full = holdLoopAfterATurn(talk.dialling, free) > 0;
+					assertThat(talk.dialling.trySend(message(last + 1, 1000))).isEqualTo(!full);
+					last += full ? 0 : 1;
 				}
-				assertThat(last).isLessThan(100);
+				finally {
+					free.complete(true);
+				}
 			}
-			awaitTurnOfLoop(talk.dialling);
-			assertThat(talk.dialling.trySend(message(last + 1, 1))).isFalse();
 			talk.dialling.send(message(++last, 1000));
 
 			talk.accepting.socket().config().setAutoRead(true);
@@ -150,17 +155,30 @@ class DirectWriterTests {
 		}
 	}
 
-	/** A turn renews the allowance, and passes on what the socket did not take. */
-	private static void awaitTurnOfLoop(End end) throws InterruptedException {
-		end.socket().eventLoop().submit(end.socket().pipeline().get(SharedSocket.class)::takeTurn).sync();
+	/**
+	 * A turn renews the allowance, and passes on what the socket did not take.
+	 * @return the bytes that Netty has yet to write
+	 */
+	private static long holdLoopAfterATurn(End end, CompletableFuture<Boolean> free) {
+		CompletableFuture<Long> waiting = new CompletableFuture<>();
+		end.socket().eventLoop().execute(() -> {
+			end.socket().pipeline().get(SharedSocket.class).takeTurn();
+			waiting.complete(end.socket().unsafe().outboundBuffer().totalPendingWriteBytes());
+			free.join();
+		});
+		return waiting.join();
 	}
 
 	@Test
 	void isNotReadyWhileTheOtherSideDoesNotRead() throws Exception {
-		try (Talk talk = talk(false).open(WINDOW)) {
-			talk.accepting.socket().config().setAutoRead(false);
+		// the kernel would take a message that fits into the window
+		try (Talk talk = talk(false, (server) -> server.flowControlWindow(65_535), (channel) -> {
+		}).open(WINDOW)) {
+			Channel reading = talk.accepting.socket();
+			reading.eventLoop().submit(() -> reading.config().setAutoRead(false)).sync();
 			talk.dialling.send(message(2, 900_000));
-			NamedNode.await("not ready", () -> !talk.dialling.conversation().isReady());
+			talk.dialling.socket().eventLoop().submit(() -> true).sync();
+			assertThat(talk.dialling.conversation().isReady()).isFalse();
 			assertThat(talk.dialling.trySend(message(3, 1))).isFalse();
 			int before = talk.dialling.readyAgain.get();
 
@@ -246,7 +264,7 @@ class DirectWriterTests {
 					counted.join();
 				});
 				talk.accepting.expect(message);
-				awaitTurnOfLoop(talk.dialling);
+				holdLoopAfterATurn(talk.dialling, CompletableFuture.completedFuture(true));
 			}
 			assertThat(direct.getCount() - before).isLessThan(50);
 		}
