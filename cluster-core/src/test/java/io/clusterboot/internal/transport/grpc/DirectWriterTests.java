@@ -230,6 +230,25 @@ class DirectWriterTests {
 	}
 
 	@Test
+	void writeAfterTheEndOfTlsEndsTheConversationAndNotItsSender() throws Exception {
+		try (Talk talk = talk(true).open(WINDOW)) {
+			talk.dialling.sendDirectly(message(2, 1));
+			talk.accepting.expect(message(2, 1));
+			CompletableFuture<Boolean> free = new CompletableFuture<>();
+			try {
+				holdLoopAfterATurn(talk.dialling, free);
+				talk.dialling.socket().pipeline().get(SslHandler.class).engine().closeOutbound();
+				assertThat(talk.dialling.trySend(message(3, 1))).isTrue();
+				assertThat(talk.dialling.trySend(message(4, 1))).isFalse();
+			}
+			finally {
+				free.complete(true);
+			}
+			assertThat(talk.dialling.closed).succeedsWithin(NamedNode.TIMEOUT);
+		}
+	}
+
+	@Test
 	void pingsOfAProxyDoNotEndTheConversation() throws Exception {
 		try (Talk talk = talk(false).open(WINDOW)) {
 			ChannelHandlerContext context = talk.dialling.socket().pipeline().context(Http2ConnectionHandler.class);
