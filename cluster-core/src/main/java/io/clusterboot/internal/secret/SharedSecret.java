@@ -44,6 +44,8 @@ public final class SharedSecret {
 	 */
 	private static final int ITERATIONS = 600_000;
 
+	private static final int WARM_UP_ITERATIONS = 20_000;
+
 	/** The cluster name follows, so that a guess applies to one name only. */
 	private static final String SALT_PREFIX = "clusterboot-secret-v1:";
 
@@ -98,6 +100,19 @@ public final class SharedSecret {
 			return "the secret is enclosed in quotation marks. Remove them";
 		}
 		return (secret.length() < MIN_LENGTH) ? "the secret has fewer than " + MIN_LENGTH + " characters" : null;
+	}
+
+	/**
+	 * Has the JVM compile the derivation. Only the optimizing compiler uses the SHA
+	 * instructions of a processor, and later in a start its queue is long.
+	 */
+	public static void warmUp() {
+		try {
+			Pbkdf2.derive("warm-up", new byte[1], WARM_UP_ITERATIONS);
+		}
+		catch (GeneralSecurityException ex) {
+			throw unsupported(ex);
+		}
 	}
 
 	/** Derives the key pair, which takes a processor up to a second. */

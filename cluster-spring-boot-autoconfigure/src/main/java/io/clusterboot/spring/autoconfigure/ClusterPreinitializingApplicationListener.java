@@ -3,7 +3,9 @@ package io.clusterboot.spring.autoconfigure;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.EngineWarmUp;
+import io.clusterboot.internal.secret.SharedSecret;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.grpc.NameResolverRegistry;
 
@@ -17,7 +19,8 @@ import org.springframework.core.env.Environment;
 /**
  * {@link ApplicationListener} that loads the classes of the cluster on a background
  * thread while the application starts, so that the start does not wait for them. With
- * seed nodes, this includes the classes for joining. It runs once for each JVM.
+ * seed nodes, this includes the classes for joining. With a secret, it first has the
+ * derivation of keys compiled. It runs once for each JVM.
  * <p>
  * It does nothing on a single processor, in a native image, on Spring Boot 3, while the
  * build processes the application ahead of time, with {@code clusterboot.enabled=false},
@@ -37,16 +40,21 @@ final class ClusterPreinitializingApplicationListener
 
 	private final Runnable preloadJoin;
 
+	private final Runnable warmUpSecret;
+
 	private final AtomicBoolean hasRun;
 
 	ClusterPreinitializingApplicationListener() {
 		this(ClusterPreinitializingApplicationListener::preloadTransport,
-				ClusterPreinitializingApplicationListener::preloadJoin, started);
+				ClusterPreinitializingApplicationListener::preloadJoin,
+				ClusterPreinitializingApplicationListener::warmUpSecret, started);
 	}
 
-	ClusterPreinitializingApplicationListener(Runnable preloadTransport, Runnable preloadJoin, AtomicBoolean hasRun) {
+	ClusterPreinitializingApplicationListener(Runnable preloadTransport, Runnable preloadJoin, Runnable warmUpSecret,
+			AtomicBoolean hasRun) {
 		this.preloadTransport = preloadTransport;
 		this.preloadJoin = preloadJoin;
+		this.warmUpSecret = warmUpSecret;
 		this.hasRun = hasRun;
 	}
 
@@ -54,8 +62,14 @@ final class ClusterPreinitializingApplicationListener
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
 		Environment environment = event.getEnvironment();
 		if (isEnabled(environment) && isSupported() && this.hasRun.compareAndSet(false, true)) {
-			Thread thread = new Thread(hasSeedNodes(environment) ? this.preloadJoin : this.preloadTransport,
-					"cluster-preinitializer");
+			boolean hasSecret = environment.containsProperty(ConfiguredSecrets.SECRET);
+			Runnable preload = hasSeedNodes(environment) ? this.preloadJoin : this.preloadTransport;
+			Thread thread = new Thread(() -> {
+				if (hasSecret) {
+					this.warmUpSecret.run();
+				}
+				preload.run();
+			}, "cluster-preinitializer");
 			thread.setDaemon(true);
 			thread.start();
 		}
@@ -75,6 +89,15 @@ final class ClusterPreinitializingApplicationListener
 		return Runtime.getRuntime().availableProcessors() > 1 && !NativeDetector.inNativeImage()
 				&& !Boolean.getBoolean(IGNORE_PROPERTY) && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
 				&& SpringBootVersionFilter.isSupported(SpringBootVersion.getVersion());
+	}
+
+	private static void warmUpSecret() {
+		try {
+			SharedSecret.warmUp();
+		}
+		catch (IllegalStateException ex) {
+			Loggers.NETWORK.debug("The derivation of keys does not work, which will fail the start", ex);
+		}
 	}
 
 	private static void preloadTransport() {

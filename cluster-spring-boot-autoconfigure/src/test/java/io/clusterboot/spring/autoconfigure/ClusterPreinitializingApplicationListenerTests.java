@@ -26,10 +26,13 @@ class ClusterPreinitializingApplicationListenerTests {
 
 	private final CountDownLatch joinPreloaded = new CountDownLatch(1);
 
+	private final CountDownLatch secretWarmedUp = new CountDownLatch(1);
+
 	private final AtomicBoolean hasRun = new AtomicBoolean();
 
 	private final ClusterPreinitializingApplicationListener listener = new ClusterPreinitializingApplicationListener(
-			this.transportPreloaded::countDown, this.joinPreloaded::countDown, this.hasRun);
+			this.transportPreloaded::countDown, this.joinPreloaded::countDown, this.secretWarmedUp::countDown,
+			this.hasRun);
 
 	@Test
 	void preloadsClassesForJoiningWithSeedNodes() throws InterruptedException {
@@ -52,6 +55,15 @@ class ClusterPreinitializingApplicationListenerTests {
 		prepare(new MockEnvironment());
 		assertThat(this.transportPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.joinPreloaded.getCount()).isOne();
+		assertThat(this.secretWarmedUp.getCount()).isOne();
+	}
+
+	@Test
+	void warmsUpTheDerivationOfASecretFirst() throws InterruptedException {
+		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
+		prepare(new MockEnvironment().withProperty(ConfiguredSecrets.SECRET, "${not-resolved-yet}"));
+		assertThat(this.transportPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.secretWarmedUp.getCount()).isZero();
 	}
 
 	@Test
