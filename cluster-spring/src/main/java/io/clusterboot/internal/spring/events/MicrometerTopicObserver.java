@@ -24,10 +24,6 @@ public final class MicrometerTopicObserver implements TopicObserver {
 
 	private static final String PUBLISHER = "clusterboot.topic.publisher";
 
-	private static final PublishConvention PUBLISH = new PublishConvention();
-
-	private static final ReceiveConvention RECEIVE = new ReceiveConvention();
-
 	private final ObservationRegistry registry;
 
 	public MicrometerTopicObserver(ObservationRegistry registry) {
@@ -40,73 +36,52 @@ public final class MicrometerTopicObserver implements TopicObserver {
 	@Override
 	public Map<String, String> publishing(String topic, String type) {
 		TopicPublishContext context = new TopicPublishContext(topic, type);
-		Observation.start(null, PUBLISH, () -> context, this.registry).stop();
+		Convention convention = new Convention("clusterboot.topic.publish", topic + " publish",
+				KeyValues.of(NAME, topic), KeyValues.of(TYPE, type));
+		Observation.start(null, convention, () -> context, this.registry).stop();
 		Map<String, String> headers = context.getCarrier();
 		return (headers != null) ? headers : Map.of();
 	}
 
 	@Override
 	public void receiving(String topic, String type, NodeId publisher, Map<String, String> headers, Runnable delivery) {
+		Convention convention = new Convention("clusterboot.topic.receive", topic + " receive",
+				KeyValues.of(NAME, topic), KeyValues.of(PUBLISHER, publisher.address().toString(), TYPE, type));
 		Observation
-			.createNotStarted(null, RECEIVE, () -> new TopicReceiveContext(topic, type, publisher, headers),
+			.createNotStarted(null, convention, () -> new TopicReceiveContext(topic, type, publisher, headers),
 					this.registry)
 			.observe(delivery);
 	}
 
-	private static final class PublishConvention implements ObservationConvention<TopicPublishContext> {
+	/**
+	 * Has the values of one observation, which asks for them at its start and its end.
+	 */
+	private record Convention(String name, String contextualName, KeyValues low,
+			KeyValues high) implements ObservationConvention<Observation.Context> {
 
 		@Override
 		public boolean supportsContext(Observation.Context context) {
-			return context instanceof TopicPublishContext;
+			return true;
 		}
 
 		@Override
 		public String getName() {
-			return "clusterboot.topic.publish";
+			return this.name;
 		}
 
 		@Override
-		public String getContextualName(TopicPublishContext context) {
-			return context.getTopic() + " publish";
+		public String getContextualName(Observation.Context context) {
+			return this.contextualName;
 		}
 
 		@Override
-		public KeyValues getLowCardinalityKeyValues(TopicPublishContext context) {
-			return KeyValues.of(NAME, context.getTopic());
+		public KeyValues getLowCardinalityKeyValues(Observation.Context context) {
+			return this.low;
 		}
 
 		@Override
-		public KeyValues getHighCardinalityKeyValues(TopicPublishContext context) {
-			return KeyValues.of(TYPE, context.getType());
-		}
-
-	}
-
-	private static final class ReceiveConvention implements ObservationConvention<TopicReceiveContext> {
-
-		@Override
-		public boolean supportsContext(Observation.Context context) {
-			return context instanceof TopicReceiveContext;
-		}
-
-		@Override
-		public String getName() {
-			return "clusterboot.topic.receive";
-		}
-
-		@Override
-		public String getContextualName(TopicReceiveContext context) {
-			return context.getTopic() + " receive";
-		}
-
-		@Override
-		public KeyValues getLowCardinalityKeyValues(TopicReceiveContext context) {
-			return KeyValues.of(NAME, context.getTopic());
-		}
-
-		@Override
-		public KeyValues getHighCardinalityKeyValues(TopicReceiveContext context) {
-			return KeyValues.of(PUBLISHER, context.getPublisher().address().toString(), TYPE, context.getType());
+		public KeyValues getHighCardinalityKeyValues(Observation.Context context) {
+			return this.high;
 		}
 
 	}
