@@ -54,7 +54,7 @@ public class ReturnTypeAdapter {
 
 	/** Whether the caller waits for the answer. */
 	boolean isBlocking() {
-		return this instanceof BlockingAdapter || this instanceof OptionalAdapter;
+		return false;
 	}
 
 	/** Returns the type of what {@link #toAnswer} yields. */
@@ -79,10 +79,15 @@ public class ReturnTypeAdapter {
 	}
 
 	/** Blocks the caller until the answer arrives. */
-	private static final class BlockingAdapter extends ReturnTypeAdapter {
+	private static class BlockingAdapter extends ReturnTypeAdapter {
 
 		private BlockingAdapter(DeclaredType valueType) {
 			super(valueType);
+		}
+
+		@Override
+		boolean isBlocking() {
+			return true;
 		}
 
 		@Override
@@ -93,7 +98,7 @@ public class ReturnTypeAdapter {
 	}
 
 	/** An empty {@link Optional} travels as an empty answer. */
-	private static final class OptionalAdapter extends ReturnTypeAdapter {
+	private static final class OptionalAdapter extends BlockingAdapter {
 
 		private OptionalAdapter(DeclaredType valueType) {
 			super(valueType);
@@ -101,7 +106,7 @@ public class ReturnTypeAdapter {
 
 		@Override
 		public Object toReturnValue(Supplier<CompletableFuture<@Nullable Object>> call) {
-			return Optional.ofNullable(Answers.await(call.get()));
+			return Optional.ofNullable(super.toReturnValue(call));
 		}
 
 		@Override
