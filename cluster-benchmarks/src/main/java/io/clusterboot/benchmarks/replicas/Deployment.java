@@ -35,8 +35,11 @@ final class Deployment implements AutoCloseable {
 
 	private final Contender system;
 
-	Deployment(Contender system) {
+	private final boolean bare;
+
+	Deployment(Contender system, boolean bare) {
 		this.system = system;
+		this.bare = bare;
 	}
 
 	/** Starts the processes, and returns when they are ready for the first turn. */
@@ -76,15 +79,14 @@ final class Deployment implements AutoCloseable {
 
 	private List<String> properties(int port, String seed, int number) {
 		List<String> properties = new ArrayList<>(switch (this.system) {
-			case clusterboot,
-					baseline ->
-				List.of("--clusterboot.port=" + port, "--clusterboot.seed-nodes=" + seed,
-						"--clusterboot.security.secret=" + this.secret,
-						"--clusterboot.roles=" + ((number == Replica.HOST) ? ClusterBootBeans.ROLE : "other"));
+			case clusterboot, baseline -> List.of("--clusterboot.port=" + port, "--clusterboot.seed-nodes=" + seed,
+					"--clusterboot.roles=" + ((number == Replica.HOST) ? ClusterBootBeans.ROLE : "other"));
 			case redis -> List.of("--clusterboot.enabled=false", "--spring.autoconfigure.exclude=",
 					"--spring.data.redis.url=redis://" + seed);
 			case hazelcast -> List.of("--clusterboot.enabled=false", "--port=" + port, "--seed=" + seed);
 		});
+		properties.add(this.bare ? "--management.observations.enable.all=false"
+				: "--clusterboot.security.secret=" + this.secret);
 		if (this.system == Contender.clusterboot) {
 			properties.add("--clusterboot.bucket4j.enabled=true");
 		}

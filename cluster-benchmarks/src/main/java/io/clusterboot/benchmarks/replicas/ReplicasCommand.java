@@ -48,6 +48,9 @@ public final class ReplicasCommand extends BenchmarkCommand {
 	@Option(names = "--millis", description = "The duration of a turn.")
 	private int millis = 200;
 
+	@Option(names = "--bare", description = "Leaves out the secret and all observations, which Hazelcast lacks.")
+	private boolean bare;
+
 	@Option(names = "--java-option", description = "An option for each JVM, in which {name} becomes its name.")
 	private List<String> javaOptions = new ArrayList<>();
 
@@ -69,7 +72,7 @@ public final class ReplicasCommand extends BenchmarkCommand {
 		Path directory = Files.createTempDirectory("replicas");
 		try {
 			for (Contender system : chosen) {
-				Deployment deployment = new Deployment(system);
+				Deployment deployment = new Deployment(system, this.bare);
 				this.deployments.put(system, deployment);
 				deployment.start(classPath(system, directory), this.javaOptions, directory);
 			}

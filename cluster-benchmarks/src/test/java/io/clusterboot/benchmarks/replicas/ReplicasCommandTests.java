@@ -30,7 +30,8 @@ class ReplicasCommandTests {
 	@Tag("long")
 	@Tag("turn-entities")
 	void comparesEntitiesWithHazelcast() {
-		assertThat(execute("--system=clusterboot,hazelcast", "--measure=entity,entities")).as("%s", this.out).isZero();
+		assertThat(execute("--system=clusterboot,hazelcast", "--measure=entity,entities", "--bare")).as("%s", this.out)
+			.isZero();
 		assertThat(this.out.toString()).contains("| measure | Cluster Boot | Hazelcast | ratio |",
 				"| entity call, µs |");
 	}
