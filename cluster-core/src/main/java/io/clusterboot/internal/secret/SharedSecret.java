@@ -103,8 +103,8 @@ public final class SharedSecret {
 	}
 
 	/**
-	 * Has the JVM compile the derivation. Only the optimizing compiler uses the SHA
-	 * instructions of a processor, and later in a start its queue is long.
+	 * Runs a short derivation, so that the JVM compiles it. Only the optimizing compiler
+	 * uses the SHA instructions of a processor, and later in a start its queue is long.
 	 */
 	public static void warmUp() {
 		try {

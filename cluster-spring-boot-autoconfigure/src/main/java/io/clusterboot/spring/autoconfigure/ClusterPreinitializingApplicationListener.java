@@ -19,8 +19,8 @@ import org.springframework.core.env.Environment;
 /**
  * {@link ApplicationListener} that loads the classes of the cluster on a background
  * thread while the application starts, so that the start does not wait for them. With
- * seed nodes, this includes the classes for joining. With a secret, it first has the
- * derivation of keys compiled. It runs once for each JVM.
+ * seed nodes, this includes the classes for joining. With a secret, it first warms up the
+ * derivation of keys. It runs once for each JVM.
  * <p>
  * It does nothing on a single processor, in a native image, on Spring Boot 3, while the
  * build processes the application ahead of time, with {@code clusterboot.enabled=false},

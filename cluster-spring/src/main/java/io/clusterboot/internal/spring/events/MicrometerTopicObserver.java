@@ -54,7 +54,7 @@ public final class MicrometerTopicObserver implements TopicObserver {
 	}
 
 	/**
-	 * Has the values of one observation, which asks for them at its start and its end.
+	 * The values of one observation. Micrometer reads them at its start and its end.
 	 */
 	private record Convention(String name, String contextualName, KeyValues low,
 			KeyValues high) implements ObservationConvention<Observation.Context> {
