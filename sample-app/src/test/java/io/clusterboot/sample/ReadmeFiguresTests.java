@@ -22,7 +22,7 @@ class ReadmeFiguresTests {
 
 	private static final Path ROOT = Path.of("..");
 
-	private static final String TOPOLOGIES = "docs/reference/guarantee.md#by-topology";
+	private static final String TOPOLOGIES = "docs/concepts/guarantees.md#by-topology";
 
 	private static final String REDIS = "docs/measurements/benchmarks.md#against-redis";
 
