@@ -1,0 +1,98 @@
+// Tries the built site in Chromium, as a reader with a laptop or a phone does.
+import assert from 'node:assert/strict';
+import { execSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { after, afterEach, test } from 'node:test';
+import { chromium } from 'playwright-core';
+import { address, server } from './serve.js';
+
+const LAPTOP = { width: 1366, height: 768 };
+const PHONE = { width: 375, height: 667 };
+const PRIMARY_GROUP = /troubleshooting\.html#.*no-longer-in-the-primary-group/;
+
+/** What a reader types or pastes, and what one of the first three results must be. */
+const SEARCHES: [string, RegExp][] = [
+  ['ShedLock', /guides\/.*shedlock/],
+  ['fencing token', /concepts\/|#fencing-token/],
+  ['@OnOneMember', /(guides|reference)\/[^#]*(job|singleton)/],
+  ['clusterboot.cache.max-staleness', /properties\.html#.*max-staleness/],
+  ['No longer in the primary group', PRIMARY_GROUP],
+  ['2026-03-14T03:12:45.118Z  WARN 4711 --- [shop] [clusterboot-events] io.clusterboot.Cluster : No longer in the primary '
+    + 'group: 1 of 3 seed nodes is in this group. This node continues to serve, without a leader. 10.0.0.6:7946 refuses '
+    + 'connections, 10.0.0.7:7946 does not answer.', PRIMARY_GROUP],
+];
+
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? execSync('command -v chromium', { encoding: 'utf8' }).trim(),
+  args: ['--disable-gpu', '--disable-quic'],
+  timeout: 600_000,
+});
+const page = await browser.newPage({ baseURL: address, viewport: LAPTOP, reducedMotion: 'reduce' });
+page.setDefaultTimeout(300_000);
+
+const problems: string[] = [];
+page.on('pageerror', (error) => problems.push(`${page.url()}: ${error.message}`));
+page.on('console', (message) => message.type() === 'error' && problems.push(`${message.location().url}: ${message.text()}`));
+await page.route((url) => !url.href.startsWith(address), (route) => route.abort());
+
+afterEach(() => assert.deepEqual(problems.splice(0), [], 'There is an error, or a failed or foreign request'));
+after(async () => {
+  await browser.close();
+  server.close();
+});
+
+async function open(path: string): Promise<void> {
+  await page.goto(path);
+  await page.waitForFunction(() => '__vue_app__' in document.getElementById('app')!);
+}
+
+test('the home page opens the search', async () => {
+  await open('');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('searchbox').waitFor();
+});
+
+for (const [query, expected] of SEARCHES) {
+  test(`the search finds ${query}`, async () => {
+    await page.getByRole('searchbox').fill('');
+    await page.locator('a.result').first().waitFor({ state: 'detached' });
+    await page.keyboard.insertText(query);
+    await page.waitForSelector('a.result, .no-results');
+    const results = await page.locator('a.result').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+    assert.match(results.slice(0, 3).join('\n'), expected);
+  });
+}
+
+test('the link of an alert leads to its section', async () => {
+  await page.goto('docs/reference/troubleshooting.md#clustersplit', { waitUntil: 'commit' });
+  await page.waitForSelector('#clustersplit:target');
+});
+
+test('the top bar leads to the Javadoc, whose search finds a type', async () => {
+  await open('');
+  await page.getByRole('link', { name: 'Javadoc' }).first().click();
+  await page.waitForURL('api/index.html');
+  await page.locator('#search-input').pressSequentially('OnOneMember');
+  await page.locator('.ui-menu-item', { hasText: 'OnOneMember' }).first().click();
+  await page.waitForURL('api/io/clusterboot/spring/OnOneMember.html');
+});
+
+test('no page is wider than a phone', async () => {
+  await page.setViewportSize(PHONE);
+  await open('docs/README.html');
+  const wide: string[] = [];
+  const sources = readdirSync('target/pages', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
+  for (const source of ['index.md', ...sources.filter((file) => file !== 'index.md')]) {
+    // The router of the site shows a page in a fraction of the time that loading it takes.
+    const previous = await page.waitForSelector('.vp-doc > div');
+    await page.evaluate((href) => {
+      const link = document.body.appendChild(Object.assign(document.createElement('a'), { href }));
+      link.click();
+      link.remove();
+    }, address + source.replace(/\.md$/, '.html'));
+    await previous.waitForElementState('hidden');
+    await page.waitForFunction(() => [...document.images].every((image) => image.complete));
+    if (await page.evaluate(() => document.documentElement.scrollWidth) > PHONE.width) wide.push(source);
+  }
+  assert.deepEqual(wide, []);
+});
