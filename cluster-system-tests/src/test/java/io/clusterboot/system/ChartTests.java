@@ -32,8 +32,8 @@ class ChartTests {
 	private static final Path PAGE = Path.of("../docs/reference/kubernetes.md");
 
 	@Test
-	void commandsOfTheProductionPageGiveThePodsTheSecret() throws IOException {
-		String commands = Platform.block("Kubernetes", "shell");
+	void commandsOfTheGuideGiveThePodsTheSecret() throws IOException {
+		String commands = Platform.block(Platform.GUIDES.resolve("deploy-on-kubernetes.md"), "Install the chart", "shell");
 		MatchResult created = Pattern.compile("create secret generic (\\S+) --from-file=(\\w+)=")
 			.matcher(commands)
 			.results()

@@ -16,22 +16,41 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an application receives on a platform, read from {@code docs/production.md}.
+ * What an application receives on a platform, read from the guides for deploying.
  */
 enum Platform {
 
-	MACHINES, COMPOSE, DATABASE, ECS, CLOUD_FOUNDRY, NOMAD;
+	MACHINES("deploy-with-seed-nodes.md", "Machines"),
 
-	static final Path PAGE = Path.of("../docs/production.md");
+	COMPOSE("deploy-with-seed-nodes.md", "Compose"),
+
+	DATABASE("deploy-with-a-database.md", "Configure"),
+
+	ECS("deploy-on-platforms.md", "ECS"),
+
+	CLOUD_FOUNDRY("deploy-on-platforms.md", "Cloud Foundry"),
+
+	NOMAD("deploy-on-platforms.md", "Nomad");
+
+	static final Path GUIDES = Path.of("../docs/guides");
 
 	private static final int NOMAD_CLUSTER_PORT = 23456;
+
+	private final String guide;
+
+	private final String heading;
+
+	Platform(String guide, String heading) {
+		this.guide = guide;
+		this.heading = heading;
+	}
 
 	/** Returns the content of {@code application.yml}. */
 	String configuration() {
 		return switch (this) {
-			case MACHINES -> block("Machines", "yaml");
+			case MACHINES -> block("yaml");
 			case COMPOSE -> "";
-			case DATABASE, ECS, CLOUD_FOUNDRY, NOMAD -> block("Platforms with only a database", "yaml");
+			case DATABASE, ECS, CLOUD_FOUNDRY, NOMAD -> DATABASE.block("yaml");
 		};
 	}
 
@@ -40,13 +59,13 @@ enum Platform {
 		return switch (this) {
 			case MACHINES, DATABASE -> Map.of("CLUSTER_SECRET", secret);
 			case COMPOSE ->
-				variables(yaml("Compose").at("/services/shop-3/environment"), "${CLUSTER_SECRET:?}", secret);
+				variables(yaml().at("/services/shop-3/environment"), "${CLUSTER_SECRET:?}", secret);
 			case ECS -> Map.of(JsonMapper.shared()
-				.readTree(block("ECS", "json"))
+				.readTree(block("json"))
 				.requiredAt("/containerDefinitions/0/secrets/0/name")
 				.asString(), secret);
 			case CLOUD_FOUNDRY ->
-				variables(yaml("Cloud Foundry").at("/applications/0/env"), "((cluster-secret))", secret);
+				variables(yaml().at("/applications/0/env"), "((cluster-secret))", secret);
 			case NOMAD -> nomadVariables(secret, host);
 		};
 	}
@@ -62,7 +81,7 @@ enum Platform {
 	}
 
 	private static Map<String, String> nomadVariables(String secret, Host host) {
-		String job = block("Nomad", "hcl").replace("${NOMAD_IP_cluster}", host.address())
+		String job = NOMAD.block("hcl").replace("${NOMAD_IP_cluster}", host.address())
 			.replace("${NOMAD_HOST_PORT_cluster}", String.valueOf(NOMAD_CLUSTER_PORT))
 			.replace("${NOMAD_PORT_http}", "23457")
 			.replaceFirst("\"(\\w+)=\\{\\{.*", "$1 = \"" + Matcher.quoteReplacement(secret) + "\"");
@@ -74,15 +93,15 @@ enum Platform {
 		return variables;
 	}
 
-	static JsonNode yaml(String heading) {
-		return JsonMapper.shared().valueToTree(new Yaml().load(block(heading, "yaml")));
+	JsonNode yaml() {
+		return JsonMapper.shared().valueToTree(new Yaml().load(block("yaml")));
+	}
+
+	String block(String language) {
+		return block(GUIDES.resolve(this.guide), this.heading, language);
 	}
 
 	/** Returns the first block of code in a language below a heading. */
-	static String block(String heading, String language) {
-		return block(PAGE, heading, language);
-	}
-
 	static String block(Path page, String heading, String language) {
 		try {
 			Matcher block = Pattern.compile("(?s)# " + heading + "\n.*?```" + language + "\n(.*?)```")

@@ -30,7 +30,7 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs {@link Replica Replicas} with the configurations of {@code docs/production.md} and
+ * Runs {@link Replica Replicas} with the configurations of the guides for deploying and
  * no other property of the cluster, each on a host of its own.
  */
 @Tag("long")

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Binds the configurations of {@code docs/production.md}. {@link ProductionIT} runs them,
+ * Binds the configurations of the guides for deploying. {@link ProductionIT} runs them,
  * and {@link ChartTests} has the one for Kubernetes.
  */
 class ProductionPageTests {
@@ -37,7 +37,7 @@ class ProductionPageTests {
 	void seedNodesAreTheServicesOfTheComposeFile(Platform platform) throws IOException {
 		assertThat(bind(platform).cluster().seedNodes()).extracting(NodeAddress::host)
 			.hasSize(3)
-			.containsExactlyElementsOf(Platform.yaml("Compose").path("services").propertyNames());
+			.containsExactlyElementsOf(Platform.COMPOSE.yaml().path("services").propertyNames());
 	}
 
 	@ParameterizedTest
@@ -53,7 +53,7 @@ class ProductionPageTests {
 	void onCloudFoundryAnInstanceLeavesBeforeItIsKilledAndItsPortIsOpen() throws IOException {
 		ClusterProperties cluster = bind(Platform.CLOUD_FOUNDRY).cluster();
 		assertThat(cluster.shutdownDelay().plus(cluster.shutdownTimeout())).isLessThan(Duration.ofSeconds(10));
-		assertThat(Platform.block("Cloud Foundry", "shell")).contains("--port " + cluster.port() + "\n");
+		assertThat(Platform.CLOUD_FOUNDRY.block("shell")).contains("--port " + cluster.port() + "\n");
 	}
 
 	@Test
