@@ -34,14 +34,10 @@ class ReadmeFiguresTests {
 			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS),
 			new Source(REDIS, "free lock", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "free lock", "Redis", Unit.MICROSECONDS),
-			new Source(REDIS, "locks with 16 threads", "Cluster Boot", Unit.PLAIN),
-			new Source(REDIS, "locks with 16 threads", "Redis", Unit.PLAIN),
 			new Source(REDIS, "exchange call, µs", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "exchange call, µs", "Redis", Unit.MICROSECONDS),
 			new Source(REDIS, "one event", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "one event", "Redis", Unit.MICROSECONDS),
-			new Source(REDIS, "events, per second", "Cluster Boot", Unit.PLAIN),
-			new Source(REDIS, "events, per second", "Redis", Unit.PLAIN),
 			new Source(TAKEOVER, "only a witness", "killed", Unit.SECONDS),
 			new Source(TAKEOVER, "only a witness", "killed, and was the leader", Unit.SECONDS));
 

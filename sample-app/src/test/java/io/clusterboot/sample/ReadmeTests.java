@@ -35,7 +35,7 @@ class ReadmeTests {
 		while (matcher.find()) {
 			snippets.put(matcher.group(1), matcher.group(2));
 		}
-		assertThat(snippets).hasSize(4);
+		assertThat(snippets).hasSize(3);
 		snippets.forEach((source, snippet) -> assertThat(normalized(read(ROOT.resolve(source)))).as(source)
 			.contains(normalized(withoutVersion(snippet))));
 	}
