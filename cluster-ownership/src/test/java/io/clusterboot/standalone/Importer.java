@@ -3,7 +3,7 @@ package io.clusterboot.standalone;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 
-/** Example of the page about singletons and locks. */
+/** An example of {@code docs/reference/standalone.md}. */
 interface Importer {
 
 	void continueAfter(String checkpoint);
