@@ -5,7 +5,8 @@ import { copyLinkedFiles, repositoryLinks } from './links.js';
 import { gitHubMarkdown } from './markdown.js';
 import { nav, sidebar } from './menu.js';
 import { redirectRunbooks } from './runbooks.js';
-import { rowAnchors, search } from './search.js';
+import { search } from './search.js';
+import { tables } from './tables.js';
 
 export default defineConfig({
   title: 'Cluster Boot',
@@ -21,7 +22,7 @@ export default defineConfig({
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   markdown: {
     ...gitHubMarkdown,
-    config: (md) => md.use(gitHubMarkdown.config).use(repositoryLinks).use(rowAnchors),
+    config: (md) => md.use(gitHubMarkdown.config).use(repositoryLinks).use(tables),
   },
   themeConfig: { nav, sidebar, search, outline: [2, 3] },
   // failOnDeadLinks replaces this check, which knows neither anchors nor the Javadoc.

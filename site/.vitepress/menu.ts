@@ -4,11 +4,11 @@ import type { DefaultTheme } from 'vitepress';
 import { repository } from '../paths.js';
 
 const CONTENTS = '/docs/README.md';
+const OPEN_SECTIONS = 2;
 const OUTSIDE_MAIN_MENU = ['Internals', 'Measurements'];
 
 const sections = readFileSync(repository + CONTENTS, 'utf8').split(/^## /m).slice(1).map((section) => ({
   text: section.split('\n')[0]!.trim(),
-  collapsed: false,
   items: [...section.matchAll(/^- \[(.+?)\]\((.+?\.md)\)/gm)].map(([, title, path]) => ({
     text: title!.replaceAll('`', ''),
     link: posix.join('/docs', path!),
@@ -30,7 +30,8 @@ if (internals.length !== OUTSIDE_MAIN_MENU.length) {
 
 export const sidebar: DefaultTheme.Sidebar = {
   ...Object.fromEntries(internalPages.map((page) => [page, internals])),
-  '/': sections.filter((section) => !internals.includes(section)),
+  '/': sections.filter((section) => !internals.includes(section))
+    .map((section, index) => ({ ...section, collapsed: index >= OPEN_SECTIONS })),
 };
 
 export const nav: DefaultTheme.NavItem[] = [
