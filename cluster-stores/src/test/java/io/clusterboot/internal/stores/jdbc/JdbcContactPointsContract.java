@@ -14,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -351,25 +350,21 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	}
 
 	@Test
-	void theStatementsOfTheManualCreateTheSameTablesAndGrantEnough() throws IOException {
-		List<String> blocks = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
-			.matcher(Files.readString(Path.of("../docs/reference/contact-points.md")))
-			.results()
-			.map((block) -> block.group(1))
-			.toList();
+	void theStatementsForMigrationsCreateTheSameTablesAndGrantEnough() throws IOException {
 		Dialect dialect = this.connections.call(Session::dialect);
-		List<String> migration = statements(blocks.get((dialect != Dialect.MYSQL) ? 0 : 1));
+		List<String> migration = statements((dialect != Dialect.MYSQL) ? "postgresql.sql" : "mysql.sql");
 		assertThat(migration).containsExactlyElementsOf(
 				Stream.of(Table.values()).map((table) -> table.createStatement(dialect)).toList());
 		Connections limited = connections(limitedPool());
 		migration.forEach(jdbc()::execute);
-		statements(blocks.get(2)).forEach(jdbc()::execute);
+		statements("grants.sql").forEach(jdbc()::execute);
 		LeaseTable witness = new LeaseTable(limited);
 		node(limited).verify(witness);
 		assertThat(witness.supportsDeputies()).isTrue();
 	}
 
-	private static List<String> statements(String script) {
+	private static List<String> statements(String file) throws IOException {
+		String script = Files.readString(Path.of("../deploy/database", file));
 		return Stream.of(script.replaceAll("(?m)^--.*", "").strip().split(";"))
 			.map((statement) -> statement.strip().replaceAll("\\s+", " ").replace("( ", "(").replace(" )", ")"))
 			.toList();
