@@ -23,8 +23,11 @@ class TroubleshootingPageTests {
 
 	private static final Path PAGE = ROOT.resolve("docs/reference/troubleshooting.md");
 
-	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-spring",
-			"cluster-stores", "cluster-spring-boot-autoconfigure", "lighthouse");
+	private static final List<String> MODULES = List.of("cluster-core", "cluster-messaging", "cluster-ownership",
+			"cluster-spring", "cluster-stores", "cluster-spring-boot-autoconfigure", "lighthouse");
+
+	/** One of the log lines with which an item of a list begins, and its level. */
+	private static final Pattern LISTED_LINE = Pattern.compile("(?:^- |\\G(?!^), )(ERROR |INFO )?`([^`]+)`");
 
 	/** A statement that logs a warning or an error. */
 	private static final Pattern STATEMENT = Pattern
@@ -40,21 +43,25 @@ class TroubleshootingPageTests {
 		List<Pattern> listed = listedLines();
 		assertThat(loggedLines()).hasSizeGreaterThan(20)
 			.allSatisfy((line) -> assertThat(listed).as("not in %s: %s", PAGE, line)
-				.anyMatch((pattern) -> pattern.matcher(line).find()));
+				.anyMatch((pattern) -> pattern.matcher(line).lookingAt()));
 	}
 
-	/** Returns the first columns of the tables, in which "..." stands for any text. */
+	/**
+	 * Returns the warnings and errors of the page, in which "..." stands for any text.
+	 */
 	private static List<Pattern> listedLines() throws IOException {
-		List<Pattern> patterns = new ArrayList<>();
-		for (String row : Files.readAllLines(PAGE)) {
-			String column = row.startsWith("| ") ? row.substring(2, row.indexOf(" |")) : "";
-			Matcher line = Pattern.compile("`([^`]+)`").matcher(column);
-			while (column.matches(".*(WARN|ERROR).*") && line.find()) {
-				String[] parts = line.group(1).split(" ?\\.\\.\\. ?", -1);
-				patterns.add(Pattern.compile(String.join(".*", Stream.of(parts).map(Pattern::quote).toList())));
-			}
-		}
-		return patterns;
+		return Files.readAllLines(PAGE)
+			.stream()
+			.takeWhile((row) -> !row.equals("## Alerts"))
+			.flatMap((row) -> LISTED_LINE.matcher(row).results())
+			.filter((line) -> !"INFO ".equals(line.group(1)))
+			.map((line) -> toPattern(line.group(2)))
+			.toList();
+	}
+
+	private static Pattern toPattern(String line) {
+		String[] parts = line.split(" ?\\.\\.\\. ?", -1);
+		return Pattern.compile(String.join(".*", Stream.of(parts).map(Pattern::quote).toList()));
 	}
 
 	private static List<String> loggedLines() throws IOException {
