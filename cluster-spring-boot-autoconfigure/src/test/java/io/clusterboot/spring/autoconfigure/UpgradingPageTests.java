@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.clusterboot.spring.autoconfigure.messaging.ClusterRouterProperties;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class UpgradingPageTests {
 
-	private static final Path REFERENCE = Path.of("..", "docs", "reference");
+	private static final Path PAGE = Path.of("..", "docs", "reference", "upgrading.md");
 
 	private static final String ROUTER = "clusterboot.routers.<name>.";
 
@@ -31,10 +33,9 @@ class UpgradingPageTests {
 	@Test
 	void propertiesExist() throws IOException {
 		Set<String> properties = ConfigurationMetadata.read().keySet();
-		String routers = Files.readString(REFERENCE.resolve("routers.md"));
 		assertThat(presentNames("Properties", "clusterboot\\.[^`=]+")).hasSizeGreaterThan(5).allSatisfy((name) -> {
 			if (name.startsWith(ROUTER)) {
-				assertThat(routers).contains("| `" + name.substring(ROUTER.length()) + "` |");
+				assertRouterHas(name.substring(ROUTER.length()));
 			}
 			else {
 				assertThat(properties).contains(name.replace(".<role>", ""));
@@ -42,16 +43,28 @@ class UpgradingPageTests {
 		});
 	}
 
-	/** Returns the names in the second column of the table of a section. */
+	/** The metadata does not describe the values of a map. */
+	private static void assertRouterHas(String property) {
+		Class<?> type = ClusterRouterProperties.Router.class;
+		for (String element : property.split("\\.", -1)) {
+			type = Stream.of(type.getRecordComponents())
+				.filter((component) -> component.getName().equalsIgnoreCase(element.replace("-", "")))
+				.findFirst()
+				.orElseThrow(() -> new AssertionError("A router has no property " + property))
+				.getType();
+		}
+	}
+
+	/** Returns the names after the colon of each item in the list of a section. */
 	private static List<String> presentNames(String heading, String name) throws IOException {
 		Pattern pattern = Pattern.compile("`(" + name + ")[`=]");
-		return Files.readAllLines(REFERENCE.resolve("upgrading.md"))
+		return Files.readAllLines(PAGE)
 			.stream()
 			.dropWhile((line) -> !line.equals("### " + heading))
 			.skip(1)
 			.takeWhile((line) -> !line.startsWith("#"))
-			.filter((line) -> line.startsWith("| "))
-			.flatMap((row) -> pattern.matcher(row.split("\\|", -1)[2]).results())
+			.filter((line) -> line.startsWith("- "))
+			.flatMap((item) -> pattern.matcher(item.split(": ", 2)[1]).results())
 			.map((match) -> match.group(1))
 			.toList();
 	}
