@@ -2,6 +2,7 @@ package com.example.shop;
 
 import java.time.Duration;
 
+import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.test.AutoConfigureTestCluster;
@@ -23,19 +24,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 @AutoConfigureTestCluster(members = 3)
 class FailoverTests {
 
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
 	@Autowired
 	private TestCluster cluster;
 
 	@Test
 	void aLockPassesOnAfterACrash() throws InterruptedException {
 		TestMember holder = this.cluster.others().get(0);
-		ClusterLock first = holder.getBean(ClusterLocks.class).acquire("order-17", Duration.ofSeconds(30));
 		ClusterLocks locks = this.cluster.self().getBean(ClusterLocks.class);
-		assertThat(locks.tryAcquire("order-17", Duration.ZERO)).isNull();
-
-		this.cluster.crash(holder);
-		try (ClusterLock next = locks.acquire("order-17", Duration.ofSeconds(30))) {
-			assertThat(next.token()).isGreaterThan(first.token());
+		try (AsyncClusterLock first = holder.getBean(ClusterLocks.class).acquireAsync("order-17", TIMEOUT).join()) {
+			assertThat(locks.tryAcquire("order-17", Duration.ZERO)).isNull();
+			this.cluster.crash(holder);
+			try (ClusterLock next = locks.acquire("order-17", TIMEOUT)) {
+				assertThat(next.token()).isGreaterThan(first.token());
+			}
 		}
 	}
 

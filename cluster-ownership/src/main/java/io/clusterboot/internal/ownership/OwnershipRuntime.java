@@ -402,6 +402,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 			this.finished = true;
 			this.listeners.values().forEach(ClaimListener::onStopped);
 		});
+		this.released.complete(null);
 	}
 
 	/** Runs inside the lock, so that messages and listeners keep their order. */

@@ -20,6 +20,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.buckets.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.ActiveEntities;
@@ -133,7 +134,8 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 
 	/**
 	 * Ends a member as if its process had crashed: it does not leave the cluster, and its
-	 * port refuses connections. Its beans are then closed.
+	 * port refuses connections. Its jobs and the threads that hold its locks are
+	 * interrupted, and its beans are then closed.
 	 * @param member any member but that of the test
 	 */
 	public void crash(TestMember member) {
@@ -141,6 +143,7 @@ public final class TestCluster implements AssertProvider<TestClusterAssert> {
 		resume(member);
 		member.getBean(ActiveEntities.class).onCrash();
 		runtime(member).close();
+		member.context().getBeanProvider(OwnershipServices.class).ifAvailable(OwnershipServices::close);
 		stop(member);
 	}
 

@@ -2,8 +2,14 @@ package io.clusterboot.spring.test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.ClusterState;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.Ownership;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +64,31 @@ class AutoConfigureTestClusterTests {
 		this.cluster.restart(leader);
 		this.cluster.awaitUp();
 		assertThat(this.cluster).hasMembersUp(3);
+	}
+
+	@Test
+	@Tag("slow")
+	void workOfACrashedMemberEndsBeforeTheNextHolderStarts() throws Exception {
+		TestMember member = this.cluster.others()
+			.stream()
+			.filter((other) -> other != this.cluster.leader())
+			.findAny()
+			.orElseThrow();
+		CountDownLatch held = new CountDownLatch(1);
+		FutureTask<Long> work = new FutureTask<>(() -> {
+			try (ClusterLock lock = member.getBean(ClusterLocks.class).acquire("stock", Duration.ofSeconds(30))) {
+				held.countDown();
+				new CountDownLatch(1).await();
+				return lock.token();
+			}
+		});
+		new Thread(work).start();
+		assertThat(held.await(60, TimeUnit.SECONDS)).isTrue();
+		CompletableFuture<Boolean> hadEnded = this.cluster.self()
+			.getBean(ClusterLocks.class)
+			.withLock("stock", Duration.ofSeconds(30), (lock) -> CompletableFuture.completedFuture(work.isDone()));
+		this.cluster.crash(member);
+		assertThat(hadEnded.get()).as("the work of the crashed member had ended").isTrue();
 	}
 
 	@Test
