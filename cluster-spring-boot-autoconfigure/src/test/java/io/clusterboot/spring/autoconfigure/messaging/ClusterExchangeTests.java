@@ -1,12 +1,14 @@
 package io.clusterboot.spring.autoconfigure.messaging;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -30,6 +32,7 @@ import org.springframework.samples.clinic.Reception;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link ClusterExchange @ClusterExchange} services and their clients.
@@ -79,6 +82,27 @@ class ClusterExchangeTests {
 			assertThat(one.getBean(Prices.class).find("ACME")).map(Quote::symbol).contains("ACME");
 			assertThat(one.getBean(Prices.class).find("none")).isEmpty();
 		});
+	}
+
+	@Test
+	void anIdempotentCallThroughARouterIsRepeatedIfItsMemberIsLost() {
+		ApplicationContextRunner runner = TwoNodes.runner()
+			.withPropertyValues("clusterboot.routers.stock.strategy=round-robin")
+			.withUserConfiguration(StockClient.class);
+		CompletableFuture<Void> asked = new CompletableFuture<>();
+		Stock answering = () -> CompletableFuture.completedFuture(7);
+		Stock silent = () -> {
+			asked.complete(null);
+			return new CompletableFuture<>();
+		};
+		TwoNodes.run(runner.withBean(Stock.class, () -> answering), runner.withBean(Stock.class, () -> silent),
+				(one, two) -> {
+					Stock stock = one.getBean(Stock.class);
+					List<CompletableFuture<Integer>> calls = new ArrayList<>();
+					await().until(() -> calls.add(stock.count()) && asked.isDone());
+					two.getBean(ClusterRuntime.class).close();
+					assertThat(calls).allSatisfy((call) -> assertThat(call).succeedsWithin(TIMEOUT).isEqualTo(7));
+				});
 	}
 
 	@Test
@@ -265,6 +289,19 @@ class ClusterExchangeTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportClusterServices({ Prices.class, Other.Prices.class })
 	static class SameNames {
+
+	}
+
+	@ClusterExchange(router = "stock", idempotent = true, timeout = "10s")
+	interface Stock {
+
+		CompletableFuture<Integer> count();
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportClusterServices(Stock.class)
+	static class StockClient {
 
 	}
 

@@ -86,7 +86,8 @@ public final class ClusterClientFactory implements DisposableBean {
 					+ " does not exist. Either set clusterboot.routers." + name
 					+ ".strategy, or use the attribute 'strategy' in place of 'router'");
 		}
-		return configured;
+		return (exchange.idempotent() && configured.retries() == 0) ? configured.toBuilder().retries(RETRIES).build()
+				: configured;
 	}
 
 	private synchronized Router createRouter(RouterSettings settings, MessageSender sender) {
