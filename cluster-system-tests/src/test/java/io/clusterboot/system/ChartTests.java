@@ -33,7 +33,8 @@ class ChartTests {
 
 	@Test
 	void commandsOfTheGuideGiveThePodsTheSecret() throws IOException {
-		String commands = Platform.block(Platform.GUIDES.resolve("deploy-on-kubernetes.md"), "Install the chart", "shell");
+		String commands = Platform.block(Platform.GUIDES.resolve("deploy-on-kubernetes.md"), "Install the chart",
+				"shell");
 		MatchResult created = Pattern.compile("create secret generic (\\S+) --from-file=(\\w+)=")
 			.matcher(commands)
 			.results()

@@ -58,14 +58,12 @@ enum Platform {
 	Map<String, String> environment(String secret, Host host) {
 		return switch (this) {
 			case MACHINES, DATABASE -> Map.of("CLUSTER_SECRET", secret);
-			case COMPOSE ->
-				variables(yaml().at("/services/shop-3/environment"), "${CLUSTER_SECRET:?}", secret);
+			case COMPOSE -> variables(yaml().at("/services/shop-3/environment"), "${CLUSTER_SECRET:?}", secret);
 			case ECS -> Map.of(JsonMapper.shared()
 				.readTree(block("json"))
 				.requiredAt("/containerDefinitions/0/secrets/0/name")
 				.asString(), secret);
-			case CLOUD_FOUNDRY ->
-				variables(yaml().at("/applications/0/env"), "((cluster-secret))", secret);
+			case CLOUD_FOUNDRY -> variables(yaml().at("/applications/0/env"), "((cluster-secret))", secret);
 			case NOMAD -> nomadVariables(secret, host);
 		};
 	}
@@ -81,7 +79,8 @@ enum Platform {
 	}
 
 	private static Map<String, String> nomadVariables(String secret, Host host) {
-		String job = NOMAD.block("hcl").replace("${NOMAD_IP_cluster}", host.address())
+		String job = NOMAD.block("hcl")
+			.replace("${NOMAD_IP_cluster}", host.address())
 			.replace("${NOMAD_HOST_PORT_cluster}", String.valueOf(NOMAD_CLUSTER_PORT))
 			.replace("${NOMAD_PORT_http}", "23457")
 			.replaceFirst("\"(\\w+)=\\{\\{.*", "$1 = \"" + Matcher.quoteReplacement(secret) + "\"");
