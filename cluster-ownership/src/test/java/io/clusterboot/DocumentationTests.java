@@ -31,7 +31,7 @@ class DocumentationTests {
 		.compile("`((?:state|overlay|detection|agreement|downing|joining|gossip|protocol|election|node|transport"
 				+ "|transport\\.grpc|runtime|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
-	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:|#)([^)#\\s]+)(?:#([^)]*))?\\)");
+	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)]*))?\\)");
 
 	/** A heading with a date, or an item of a list that begins with one. */
 	private static final Pattern DATED = Pattern.compile("^(#+ .*|\\s*[-*] \\**)\\b20\\d\\d-[01]\\d\\b");
@@ -53,7 +53,7 @@ class DocumentationTests {
 	@MethodSource("pages")
 	void linksLeadToExistingFilesAndHeadings(Path page) throws IOException {
 		for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
-			Path target = page.resolveSibling(link.group(1)).normalize();
+			Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
 			assertThat(target).as("%s in %s", link.group(), page).exists();
 			if (link.group(2) != null) {
 				assertThat(headings(target)).as("%s in %s", link.group(), page).contains(link.group(2));
