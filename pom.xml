@@ -276,11 +276,6 @@
 					<version>3.1.4</version>
 				</plugin>
 				<plugin>
-					<groupId>org.apache.maven.plugins</groupId>
-					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
-				</plugin>
-				<plugin>
 					<groupId>io.github.ascopes</groupId>
 					<artifactId>protobuf-maven-plugin</artifactId>
 					<!-- The newest line that runs on Maven 3.8. -->
@@ -507,6 +502,33 @@
 										<arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
 									</compilerArgs>
 								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- Adds to the profile of this name in cluster-bom. -->
+			<id>release</id>
+			<build>
+				<plugins>
+					<plugin>
+						<!-- A published POM stands alone: it has each version and the address, and no parent and no dependencies of tests. -->
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>flatten-maven-plugin</artifactId>
+						<version>1.7.3</version>
+						<configuration>
+							<flattenMode>ossrh</flattenMode>
+							<outputDirectory>${project.build.directory}</outputDirectory>
+						</configuration>
+						<executions>
+							<execution>
+								<id>flatten</id>
+								<phase>process-resources</phase>
+								<goals>
+									<goal>flatten</goal>
+								</goals>
 							</execution>
 						</executions>
 					</plugin>

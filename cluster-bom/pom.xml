@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
 	<modelVersion>4.0.0</modelVersion>
 
 	<!-- Has no parent, because an application that imports this file also imports what it inherits. -->
@@ -103,7 +103,7 @@
 
 	<profiles>
 		<profile>
-			<!-- What a public repository requires; see docs/internals/releasing.md. It is here because this module is published too, and all others inherit it. -->
+			<!-- What Maven Central requires, for .ci/bundle. It is here because this module is published too, and all others inherit it. -->
 			<id>release</id>
 			<build>
 				<plugins>
@@ -192,14 +192,9 @@
 						</executions>
 					</plugin>
 					<plugin>
-						<!-- Uploads to a staging area, in which a person checks and publishes the release. -->
-						<groupId>org.sonatype.central</groupId>
-						<artifactId>central-publishing-maven-plugin</artifactId>
-						<version>0.9.0</version>
-						<extensions>true</extensions>
-						<configuration>
-							<publishingServerId>central</publishingServerId>
-						</configuration>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-deploy-plugin</artifactId>
+						<version>3.1.4</version>
 					</plugin>
 				</plugins>
 			</build>

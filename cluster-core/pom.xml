@@ -107,15 +107,6 @@
 	</dependencies>
 
 	<build>
-		<testResources>
-			<testResource>
-				<directory>src/test/resources</directory>
-			</testResource>
-			<testResource>
-				<!-- The jar of the test helpers is published too. -->
-				<directory>${project.build.directory}/legal</directory>
-			</testResource>
-		</testResources>
 		<plugins>
 			<plugin>
 				<!-- Other modules use helpers of these tests. -->
