@@ -110,8 +110,8 @@ class PropertiesPageTests {
 			case "clusterboot.dashboard" -> "[Dashboard](dashboard.md)";
 			case "clusterboot.discovery" -> "[Discovery](discovery.md)";
 			case "clusterboot.entities" -> "[Entities](entities.md#limits)";
-			case "clusterboot.integration" -> "[Singletons and locks](jobs.md)";
-			case "clusterboot.downing", "clusterboot.quorum" -> "[Split brain](quorum.md)";
+			case "clusterboot.integration" -> "[Jobs](jobs.md)";
+			case "clusterboot.downing", "clusterboot.quorum" -> "[Quorum](quorum.md)";
 			case "clusterboot.failure-detector" -> "[Failure detection](membership.md#failure-detection)";
 			case "clusterboot.messaging" -> "[Messaging](messaging.md)";
 			case "clusterboot.security", "clusterboot.ssl" -> "[Security](security.md)";
