@@ -10,6 +10,8 @@ export const gitHubMarkdown = {
   attrs: { disable: true },
   config(md: MarkdownRenderer): void {
     md.disable('emoji');
+    // Vue drops a line break between two links or names.
+    md.renderer.rules.softbreak = () => ' ';
     md.renderer.rules.html_block = md.renderer.rules.html_inline = (tokens, index) => {
       const html = tokens[index]!.content.replace(COMMENT, '');
       return HTML_OF_GITHUB.test(html) ? html : md.utils.escapeHtml(html);
