@@ -8,7 +8,7 @@ import { address, server } from './serve.js';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 375, height: 667 };
-const PRIMARY_GROUP = /troubleshooting\.html#.*no-longer-in-the-primary-group/;
+const PRIMARY_GROUP = /troubleshooting\.html#entry-.*no-longer-in-the-primary-group/;
 
 /** What a reader types or pastes, and what one of the first three results must be. */
 const SEARCHES: [string, RegExp][] = [

@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitepress';
 import { base, dist } from '../paths.js';
 import { failOnDeadLinks } from './dead-links.js';
+import { entryAnchors } from './entries.js';
 import { copyLinkedFiles, repositoryLinks } from './links.js';
 import { gitHubMarkdown } from './markdown.js';
 import { nav, sidebar } from './menu.js';
@@ -22,7 +23,7 @@ export default defineConfig({
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   markdown: {
     ...gitHubMarkdown,
-    config: (md) => md.use(gitHubMarkdown.config).use(repositoryLinks).use(tables),
+    config: (md) => md.use(gitHubMarkdown.config).use(repositoryLinks).use(entryAnchors).use(tables),
   },
   themeConfig: { nav, sidebar, search, outline: [2, 3] },
   // failOnDeadLinks replaces this check, which knows neither anchors nor the Javadoc.

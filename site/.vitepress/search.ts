@@ -1,18 +1,11 @@
 import type { DefaultTheme } from 'vitepress';
-
-const ROW = /<tr id="(.+?)">\s*<td.*?>(.*?)<\/td>(.*?)<\/tr>/gs;
+import { entriesAsSections } from './entries.js';
 
 // The functions of miniSearch are sent to the browser as text, so they can use nothing else of this file.
 export const search: DefaultTheme.Config['search'] = {
   provider: 'local',
   options: {
-    // VitePress indexes what follows a heading. A row with an anchor becomes a result of its own in this way.
-    _render(source, env, md) {
-      const html = md.render(source, env);
-      const rows = [...html.matchAll(ROW)].map(([, id, title, text]) =>
-        `<h2>${title!.replace(/<.*?>/g, '')}<a href="#${id}"></a></h2>${text}`);
-      return html.replace(ROW, '') + rows.join('\n');
-    },
+    _render: (source, env, md) => entriesAsSections(md.render(source, env)),
     miniSearch: {
       options: {
         // Pairs of words rank a phrase above its scattered words. In a pasted log line, the numbers mean nothing, and
@@ -26,9 +19,9 @@ export const search: DefaultTheme.Config['search'] = {
       searchOptions: {
         prefix: (term, index, terms) => index === terms.length - 1 && term.length > 1,
         fuzzy: (term) => (term.length > 5 && !term.includes(' ') ? 1 : false),
-        // Guides come first. A row counts only for a phrase, or its short text would win for each of its words.
+        // Guides come first. An entry counts only for a phrase, or its short text would win for each of its words.
         boostDocument(id: string, term) {
-          if (id.includes('#row-')) return term.includes(' ') ? 2 : 0.2;
+          if (id.includes('#entry-')) return term.includes(' ') ? 2 : 0.2;
           if (/\/(internals|measurements)\/|CHANGELOG|upgrading/.test(id)) return 0.4;
           return /\/(guides|concepts)\//.test(id) ? 1.5 : 1;
         },

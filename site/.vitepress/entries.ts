@@ -1,0 +1,28 @@
+import GithubSlugger from 'github-slugger';
+import type { MarkdownEnv, MarkdownRenderer } from 'vitepress';
+
+// An entry describes one log line in a list, or one property in a table. Each is a result of its own in the search.
+const LOG_LINE = /^([A-Z]+ )?`.*?`(?=: )/;
+const PROPERTY = /^`clusterboot\..*/;
+const ENTRY = /<(li|tr) id="(.+?)">(.*?(?:<\/code>: |<\/td>))(.*?)<\/\1>/gs;
+
+/** Gives each entry an anchor. */
+export function entryAnchors(md: MarkdownRenderer): void {
+  md.core.ruler.push('entry_anchors', ({ tokens, env }) => {
+    const slugger = new GithubSlugger();
+    const listsLogLines = (env as MarkdownEnv).relativePath === 'docs/reference/troubleshooting.md';
+    tokens.forEach((token, index) => {
+      const text = tokens[index + 2]?.content ?? '';
+      const title = (token.type === 'tr_open' && PROPERTY.exec(text))
+        || (token.type === 'list_item_open' && listsLogLines && LOG_LINE.exec(text));
+      if (title) token.attrSet('id', slugger.slug(`entry ${title[0]}`));
+    });
+  });
+}
+
+/** Moves each entry to a section of its own at the end, because VitePress indexes sections. */
+export function entriesAsSections(html: string): string {
+  const sections = [...html.matchAll(ENTRY)].map(([, , id, title, text]) =>
+    `<h2>${title!.replace(/<.*?>|\n|: $/g, '')}<a href="#${id}"></a></h2>${text}`);
+  return html.replace(ENTRY, '') + sections.join('\n');
+}
