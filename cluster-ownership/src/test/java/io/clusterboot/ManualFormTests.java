@@ -1,0 +1,100 @@
+package io.clusterboot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the manual stays short, and that each kind of page keeps its form. Words are
+ * counted as by {@code wc -w}.
+ */
+class ManualFormTests {
+
+	private static final Path DOCS = Path.of("..", "docs");
+
+	private static final Pattern WORD = Pattern.compile("\\S+");
+
+	private static final Pattern SECTION = Pattern.compile("(?m)^## (.*)$");
+
+	private static final Pattern UNTESTED_JAVA = Pattern.compile("(?<!-->\n)```java\n.*");
+
+	@Test
+	void manualIsShort() throws IOException {
+		assertThat(words(pages(DOCS))).isLessThanOrEqualTo(60_000);
+	}
+
+	@Test
+	void wayToAJobIsShort() throws IOException {
+		assertThat(words(List.of(DOCS.resolveSibling("README.md"), DOCS.resolve("getting-started.md"),
+				DOCS.resolve("guides/run-a-job-once.md"))))
+			.isLessThanOrEqualTo(2_500);
+	}
+
+	@ParameterizedTest
+	@MethodSource("guides")
+	void guideIsShortWarnsAtMostOnceAndLeadsOn(Path guide) throws IOException {
+		boolean migration = guide.getFileName().toString().startsWith("leaving-");
+		assertThat(words(List.of(guide))).isLessThanOrEqualTo(migration ? 750 : 500);
+		assertThat(Files.readAllLines(guide)).filteredOn((line) -> line.startsWith("> [!")).hasSizeLessThan(2);
+		assertThat(sections(guide)).endsWith("Next");
+	}
+
+	@ParameterizedTest
+	@MethodSource("features")
+	void pageOfAFeatureEndsWithItsLimits(Path page) throws IOException {
+		assertThat(sections(page)).contains("The promise").endsWith("Limits");
+	}
+
+	@ParameterizedTest
+	@MethodSource("pagesForUsers")
+	void eachExampleInJavaNamesItsSource(Path page) throws IOException {
+		assertThat(UNTESTED_JAVA.matcher(Files.readString(page)).results().map(MatchResult::group))
+			.as("examples without <!-- tested: path --> in %s", page)
+			.isEmpty();
+	}
+
+	private static List<Path> guides() throws IOException {
+		return pages(DOCS.resolve("guides"));
+	}
+
+	private static List<Path> features() throws IOException {
+		List<String> lookUp = List.of("clusterctl.md", "dashboard.md", "endpoint.md", "monitoring.md", "properties.md",
+				"troubleshooting.md", "upgrading.md", "versions.md");
+		return pages(DOCS.resolve("reference")).stream()
+			.filter((page) -> !lookUp.contains(page.getFileName().toString()))
+			.toList();
+	}
+
+	private static List<Path> pagesForUsers() throws IOException {
+		return pages(DOCS).stream().filter((page) -> !page.startsWith(DOCS.resolve("internals"))).toList();
+	}
+
+	private static List<Path> pages(Path directory) throws IOException {
+		try (Stream<Path> files = Files.walk(directory)) {
+			return files.filter((file) -> file.toString().endsWith(".md")).toList();
+		}
+	}
+
+	private static List<String> sections(Path page) throws IOException {
+		return SECTION.matcher(Files.readString(page)).results().map((heading) -> heading.group(1)).toList();
+	}
+
+	private static long words(List<Path> pages) throws IOException {
+		long words = 0;
+		for (Path page : pages) {
+			words += WORD.matcher(Files.readString(page)).results().count();
+		}
+		return words;
+	}
+
+}
