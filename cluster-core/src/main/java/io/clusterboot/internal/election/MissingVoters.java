@@ -128,6 +128,11 @@ public final class MissingVoters {
 				&& !this.membership.hasSeenForwardedPort();
 	}
 
+	/** Whether no seed node without a vote can be in another group. */
+	public boolean haveAllExpiredEnded() {
+		return expired().stream().map(Voter::address).allMatch(this::hasEnded);
+	}
+
 	/** Describes the missing seed nodes that have no vote. */
 	public List<Voter> expired() {
 		Collection<NodeAddress> voters = this.membership.group().allVoters();

@@ -188,7 +188,9 @@ final class Leadership {
 		SortedSet<NodeId> unreachable = this.lastVerdict.unreachable();
 		MemberTable members = this.membership.tables().members();
 		if (!this.membership.self.equals(members.group().leader())) {
-			this.first = members.group().isNew();
+			// Seed nodes whose votes have expired may have had a leader, unless they do
+			// not run.
+			this.first = members.group().hasHadNoLeader() && this.missingVoters.haveAllExpiredEnded();
 		}
 		boolean agreedUntilNow = this.agreement.holds();
 		boolean candidate = this.election.isCandidate();

@@ -77,11 +77,19 @@ public record GroupState(long version, @Nullable NodeId leader, VoterSet voters,
 	}
 
 	/**
-	 * Returns whether the group has never had a leader.
-	 * @return true from its formation until the election of its first leader
+	 * Returns whether the group is as it was formed.
+	 * @return true until the election of its first leader, or a change of its voters
 	 */
 	public boolean isNew() {
 		return this.version <= 1 && this.leader == null;
+	}
+
+	/**
+	 * Returns whether the group has never had a leader, even if its voters have changed.
+	 * @return true until the election of its first leader
+	 */
+	public boolean hasHadNoLeader() {
+		return this.version < TOKENS && this.leader == null;
 	}
 
 	/**

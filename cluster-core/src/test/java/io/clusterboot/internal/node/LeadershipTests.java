@@ -52,6 +52,20 @@ class LeadershipTests {
 	}
 
 	@Test
+	void aNewGroupThatTakesOverIsNotTheFirstAsTheMissingVotersMayHaveLed() {
+		GroupState led = Some.group(1, 1, 2, 3);
+		VotedMember member = new VotedMember(SETTINGS, new GroupState(1, null, led.voters(), null, led.settings()),
+				Some.member(1, MemberStatus.JOINING))
+			.votedBy();
+		member.settle(0);
+		member.leadership.takeOver();
+		member.settle(LISTEN);
+		member.settle(LISTEN + 1);
+		assertThat(member.leadership.leads()).isTrue();
+		assertThat(member.leadership.isFirst()).isFalse();
+	}
+
+	@Test
 	void aTermBeginsWhenAMajorityHasSeenItAndEndsWithTheVotes() {
 		VotedMember member = established().votedBy(2);
 		member.act(0);

@@ -202,6 +202,16 @@ class ClusterLocksAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void aSingleReplicaOnALaptopGetsItsLockDuringTheStart() throws IOException {
+		int port = freePort();
+		start(NOTHING, (context) -> run(context, "job"), "--clusterboot.port=" + port,
+				"--clusterboot.formation-timeout=2s", "--clusterboot.seed-nodes=localhost:%d,localhost:%d,localhost:%d"
+					.formatted(port, freePort(), freePort()));
+		assertThat(this.runs).containsExactly("job");
+	}
+
+	@Test
 	void theTimesOfShedLockCountFromTheEndOfTheWait() {
 		ApplicationContext member = start(NOTHING, (context) -> {
 			SimpleLock lock = context.getBean(LockProvider.class)
