@@ -102,7 +102,7 @@ final class Key {
 		if (this.waiting.stream()
 			.noneMatch((claim) -> target == null || claim.session.member.address().equals(target))) {
 			return ((target != null) ? target + " does not have" : "No other member has") + " the singleton '"
-					+ this.id.name + "'";
+					+ this.id.name + "'. A member on standby has none";
 		}
 		this.recalled = true;
 		this.target = target;

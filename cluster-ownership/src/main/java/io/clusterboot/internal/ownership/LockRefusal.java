@@ -36,7 +36,7 @@ enum LockRefusal {
 
 	UNPROVEN(Reason.NO_LEADER, Level.WARN,
 			"this member has waited for its first leader, which does not know whether the lock had another "
-					+ "holder meanwhile. A job that needs the lock may be skipped on all members"),
+					+ "holder meanwhile. To wait for the lock in any case, use a timeout that outlasts the start"),
 
 	NOT_JOINED(Reason.NOT_JOINED, Level.WARN, "this node has not joined a cluster within %s s"),
 
