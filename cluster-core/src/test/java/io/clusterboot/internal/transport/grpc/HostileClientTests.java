@@ -140,18 +140,19 @@ class HostileClientTests {
 	@Test
 	@Tag("slow")
 	void aFrameThatIsTooLargeClosesTheStreamWithAStatus() throws Exception {
-		ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", this.peer.address().port())
-			.usePlaintext()
-			.build();
-		try {
-			for (int i = 0; i < 3; i++) {
+		for (int i = 0; i < 3; i++) {
+			// The rest of the frame may later end its connection, so each has its own.
+			ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", this.peer.address().port())
+				.usePlaintext()
+				.build();
+			try {
 				Status status = linkAndSend(channel, new byte[10 * Limits.FRAME_BYTES]).get(10, TimeUnit.SECONDS);
 				assertThat(status.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
 				assertThat(status.getDescription()).contains("exceeds");
 			}
-		}
-		finally {
-			channel.shutdownNow();
+			finally {
+				channel.shutdownNow();
+			}
 		}
 		assertThat(this.lines.list).hasSize(1);
 		assertThat(this.lines.list.get(0).getFormattedMessage()).contains("exceeds");
