@@ -13,14 +13,20 @@ import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.discovery.ClusterDiscoveryAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStore;
 import io.clusterboot.spring.autoconfigure.jdbc.JdbcLeaseStoreAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aot.AotDetector;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -78,6 +84,17 @@ class RunTimeBeansTests {
 				assertThat(context.getBean(ClusterSettings.class).contactPoints()).isEmpty();
 				assertThat(output).containsOnlyOnce("has fixed: ").contains("clusterboot.kubernetes.lease=false");
 			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "messaging", "discovery", "integration" })
+	void warnsOfAFeatureThatIsTurnedOffTooLate(String feature, CapturedOutput output) {
+		String property = "clusterboot." + feature + ".enabled=false";
+		atRunTime("clusterboot.port=0", property).withPropertyValues("clusterboot.port=0")
+			.withConfiguration(AutoConfigurations.of(ClusterMessagingAutoConfiguration.class,
+					ClusterOwnershipAutoConfiguration.class, ClusterDiscoveryAutoConfiguration.class,
+					ClusterIntegrationAutoConfiguration.class))
+			.run((context) -> assertThat(output).containsOnlyOnce("has fixed: ").contains(property));
 	}
 
 	@Test

@@ -8,6 +8,9 @@ import io.clusterboot.internal.runtime.ContactPointRegistry;
 import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.discovery.ClusterDiscoveryAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -27,7 +30,9 @@ final class RunTimeBeans implements BeanFactoryPostProcessor {
 	private static final Map<String, Class<?>> FIXED = Map.of("clusterboot.enabled", ClusterAutoConfiguration.class,
 			"clusterboot.contact-points.enabled", ContactPointAutoConfiguration.class,
 			"clusterboot.contact-points.jdbc", ContactPointRegistry.class, "clusterboot.kubernetes.lease",
-			KubernetesLeaseStore.class);
+			KubernetesLeaseStore.class, "clusterboot.messaging.enabled", ClusterMessagingAutoConfiguration.class,
+			"clusterboot.discovery.enabled", ClusterDiscoveryAutoConfiguration.class, "clusterboot.integration.enabled",
+			ClusterIntegrationAutoConfiguration.class);
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
