@@ -35,8 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests the steps and the examples of the README: three replicas with its configuration,
- * but on free ports.
+ * Tests the examples of the README with three replicas on free ports.
  */
 class ShopClusterTests {
 

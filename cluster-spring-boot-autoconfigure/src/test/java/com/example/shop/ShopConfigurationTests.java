@@ -9,7 +9,7 @@ import org.springframework.mock.env.MockEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the profiles in the configuration of the README.
+ * Tests the profiles for a laptop and for the two properties of the README.
  */
 class ShopConfigurationTests {
 
