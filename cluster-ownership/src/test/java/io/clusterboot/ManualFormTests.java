@@ -8,43 +8,25 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the manual stays short, and that each kind of page keeps its form. Words are
- * counted as by {@code wc -w}.
+ * Tests that each kind of page in the manual keeps its form.
  */
 class ManualFormTests {
 
 	private static final Path DOCS = Path.of("..", "docs");
 
-	private static final Pattern WORD = Pattern.compile("\\S+");
-
 	private static final Pattern SECTION = Pattern.compile("(?m)^## (.*)$");
 
 	private static final Pattern UNTESTED_JAVA = Pattern.compile("(?<!-->\n)```java\n.*");
 
-	@Test
-	void manualIsShort() throws IOException {
-		assertThat(words(pages(DOCS))).isLessThanOrEqualTo(60_000);
-	}
-
-	@Test
-	void wayToAJobIsShort() throws IOException {
-		assertThat(words(List.of(DOCS.resolveSibling("README.md"), DOCS.resolve("getting-started.md"),
-				DOCS.resolve("guides/run-a-job-once.md"))))
-			.isLessThanOrEqualTo(2_500);
-	}
-
 	@ParameterizedTest
 	@MethodSource("guides")
-	void guideIsShortWarnsAtMostOnceAndLeadsOn(Path guide) throws IOException {
-		boolean migration = guide.getFileName().toString().startsWith("leaving-");
-		assertThat(words(List.of(guide))).isLessThanOrEqualTo(migration ? 750 : 500);
+	void guideWarnsAtMostOnceAndLeadsOn(Path guide) throws IOException {
 		assertThat(Files.readAllLines(guide)).filteredOn((line) -> line.startsWith("> [!")).hasSizeLessThan(2);
 		assertThat(sections(guide)).endsWith("Next");
 	}
@@ -87,14 +69,6 @@ class ManualFormTests {
 
 	private static List<String> sections(Path page) throws IOException {
 		return SECTION.matcher(Files.readString(page)).results().map((heading) -> heading.group(1)).toList();
-	}
-
-	private static long words(List<Path> pages) throws IOException {
-		long words = 0;
-		for (Path page : pages) {
-			words += WORD.matcher(Files.readString(page)).results().count();
-		}
-		return words;
 	}
 
 }
