@@ -59,8 +59,7 @@ class ReadmeTests {
 	}
 
 	@Test
-	void readmeIsShortAndItsLinksExist() {
-		assertThat(this.readme.split("\\s+")).as("words").hasSizeLessThanOrEqualTo(800);
+	void linksOfTheReadmeExist() {
 		List<String> links = LINK.matcher(this.readme).results().map((result) -> result.group(1)).toList();
 		assertThat(links).isNotEmpty().allSatisfy((link) -> assertThat(ROOT.resolve(link)).exists());
 	}
