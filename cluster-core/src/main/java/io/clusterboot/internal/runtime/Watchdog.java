@@ -2,8 +2,10 @@ package io.clusterboot.internal.runtime;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -17,15 +19,19 @@ import org.slf4j.event.Level;
 
 /**
  * Finds the dead threads of a node, and passes its running work to {@link LongWork}. It
- * polls the lists that jobs, locks and entities keep anyway, so work needs no timer.
+ * polls the lists that jobs, locks and entities keep anyway, so work needs no timer. A
+ * feature adds its list when it is first used. Until then, only the threads are checked,
+ * and less often.
  */
 public final class Watchdog implements AutoCloseable {
 
 	private static final long INTERVAL_NANOS = 250_000_000;
 
+	private static final long THREADS_ONLY_INTERVAL_NANOS = 1_000_000_000;
+
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
 
-	private final List<Supplier<Stream<? extends WatchedWork>>> sources = new CopyOnWriteArrayList<>();
+	private final Set<Supplier<Stream<? extends WatchedWork>>> sources = new CopyOnWriteArraySet<>();
 
 	private final List<Runnable> actions = new CopyOnWriteArrayList<>();
 
@@ -62,10 +68,14 @@ public final class Watchdog implements AutoCloseable {
 		this.listener = listener;
 	}
 
+	/** Checks a list of work from now on. Idempotent, and cheap if it is known. */
 	public void watchWork(Supplier<Stream<? extends WatchedWork>> running) {
-		this.sources.add(running);
+		if (this.sources.add(running)) {
+			LockSupport.unpark(this.thread);
+		}
 	}
 
+	/** Runs an action after each check of the work. */
 	public void afterEachCheck(Runnable action) {
 		this.actions.add(action);
 	}
@@ -83,7 +93,8 @@ public final class Watchdog implements AutoCloseable {
 	}
 
 	List<Problem> problems() {
-		return Stream.concat(this.deadThreads.stream(), this.workProblems.stream()).toList();
+		return this.deadThreads.isEmpty() ? this.workProblems
+				: Stream.concat(this.deadThreads.stream(), this.workProblems.stream()).toList();
 	}
 
 	/** Allocates nothing outside of the try block, so that it outlasts a full heap. */
@@ -92,7 +103,7 @@ public final class Watchdog implements AutoCloseable {
 		boolean last = false;
 		while (!last) {
 			Thread.interrupted();
-			LockSupport.parkNanos(INTERVAL_NANOS);
+			LockSupport.parkNanos(this.sources.isEmpty() ? THREADS_ONLY_INTERVAL_NANOS : INTERVAL_NANOS);
 			// the failure of a thread may be why the node has stopped
 			last = this.closed;
 			try {
@@ -112,7 +123,7 @@ public final class Watchdog implements AutoCloseable {
 	private void check(boolean last) {
 		try {
 			this.threads.forEach(this::checkThread);
-			if (!last) {
+			if (!last && !this.sources.isEmpty()) {
 				this.workProblems = this.longWork.check(
 						this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList(), this.settings,
 						this.checks++ * INTERVAL_NANOS);

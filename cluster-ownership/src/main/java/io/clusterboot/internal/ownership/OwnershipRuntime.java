@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
@@ -90,6 +91,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final DelayNotices delays;
 
+	private final Supplier<Stream<? extends WatchedWork>> running = this::work;
+
 	/** Handles each type of message, and returns the answer, if it has one. */
 	private final Map<String, MessageHandler> routes = new HashMap<>();
 
@@ -111,7 +114,6 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
 		this.alarm = new Alarm(cluster::now, this::tick, Watchdog.of(cluster));
-		Watchdog.of(cluster).watchWork(this::work);
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
@@ -198,6 +200,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	/** Claims a key with the last checkpoint that this process has recorded for it. */
 	long claim(ClaimKind kind, String key, Checkpoint inherited, ClaimListener listener) {
+		Watchdog.of(this.cluster).watchWork(this.running);
 		return inSession((now) -> {
 			if (this.finished) {
 				listener.onStopped();

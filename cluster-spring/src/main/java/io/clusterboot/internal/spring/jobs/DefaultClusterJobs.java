@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.Capability;
@@ -49,6 +50,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	private final Set<WatchedWork> watchedRuns = ConcurrentHashMap.newKeySet();
 
+	private final AtomicBoolean watched = new AtomicBoolean();
+
 	private final long startedAt = System.currentTimeMillis();
 
 	/**
@@ -63,8 +66,6 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
 		this.failover = new JobFailover(this.board, ownership);
 		this.application = application;
-		Watchdog.of(cluster).watchWork(this.watchedRuns::stream);
-		Watchdog.of(cluster).afterEachCheck(this.failover::checkWaits);
 	}
 
 	@Override
@@ -223,6 +224,10 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public void watchWaits(SingletonJobs singleton) {
 		this.failover.watchWaits(singleton);
+		if (this.watched.compareAndSet(false, true)) {
+			Watchdog.of(this.cluster).afterEachCheck(this.failover::checkWaits);
+			Watchdog.of(this.cluster).watchWork(this.watchedRuns::stream);
+		}
 	}
 
 	@Override

@@ -21,6 +21,9 @@ public final class LivenessReporter implements Consumer<List<Problem>> {
 
 	private final @Nullable ApplicationAvailability availability;
 
+	/** Whether this reporter has ever broken the state. */
+	private boolean broken;
+
 	public LivenessReporter(ConfigurableApplicationContext context) {
 		this.context = context;
 		this.availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
@@ -28,6 +31,9 @@ public final class LivenessReporter implements Consumer<List<Problem>> {
 
 	@Override
 	public void accept(List<Problem> problems) {
+		if (problems.isEmpty() && !this.broken) {
+			return;
+		}
 		AvailabilityChangeEvent<LivenessState> last = (this.availability != null)
 				? this.availability.getLastChangeEvent(LivenessState.class) : null;
 		// the state is broken anyway until the application has started
@@ -36,6 +42,7 @@ public final class LivenessReporter implements Consumer<List<Problem>> {
 		}
 		boolean fatal = problems.stream().anyMatch((problem) -> problem.type().fatal());
 		if (fatal && last.getState() == LivenessState.CORRECT) {
+			this.broken = true;
 			AvailabilityChangeEvent.publish(this.context, this, LivenessState.BROKEN);
 		}
 		else if (!fatal && last.getState() == LivenessState.BROKEN && equals(last.getSource())) {
