@@ -63,7 +63,7 @@ public final class LoadReporter implements AutoCloseable {
 		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 		OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 		return new LoadSampler(() -> used(memory.getHeapMemoryUsage()), system::getProcessCpuLoad, system::getCpuLoad,
-				queueDelay);
+				queueDelay, system::getProcessCpuTime);
 	}
 
 	private static double used(MemoryUsage heap) {

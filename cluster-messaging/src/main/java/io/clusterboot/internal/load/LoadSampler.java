@@ -1,6 +1,7 @@
 package io.clusterboot.internal.load;
 
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 import io.clusterboot.MemberLoad;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,17 @@ final class LoadSampler {
 	/** A member receives up to 20 reports a second. */
 	private static final long PAUSE_PER_MEMBER_MS = 50;
 
+	/**
+	 * In a container, the JDK reads several files for the load of the processors. That
+	 * costs an idle node about as much as its protocol. So it is read again only when the
+	 * process has computed for this time, or after {@link #LONGEST_CPU_PAUSE_MS}.
+	 */
+	private static final long CPU_TIME_STEP_NANOS = 200_000_000;
+
+	private static final long LONGEST_CPU_PAUSE_MS = 10_000;
+
+	private final LongSupplier cpuTime;
+
 	private final Signal heap;
 
 	private final Signal processCpu;
@@ -34,7 +46,17 @@ final class LoadSampler {
 
 	private long reportedAt;
 
-	LoadSampler(DoubleSupplier heap, DoubleSupplier processCpu, DoubleSupplier systemCpu, DoubleSupplier queueDelay) {
+	private long cpuDueAt = Long.MIN_VALUE;
+
+	private long cpuTimeAtReading;
+
+	/**
+	 * Creates a sampler.
+	 * @param cpuTime the processor time of this process in ns; -1 if it is unknown
+	 */
+	LoadSampler(DoubleSupplier heap, DoubleSupplier processCpu, DoubleSupplier systemCpu, DoubleSupplier queueDelay,
+			LongSupplier cpuTime) {
+		this.cpuTime = cpuTime;
 		this.heap = new Signal(heap, new Smoothing(HALF_LIFE_MS));
 		this.processCpu = new Signal(processCpu, new Smoothing(HALF_LIFE_MS));
 		this.systemCpu = new Signal(systemCpu, new Smoothing(HALF_LIFE_MS));
@@ -42,7 +64,14 @@ final class LoadSampler {
 	}
 
 	MemberLoad sample(long now) {
-		return MemberLoad.of(this.heap.sample(now), this.processCpu.sample(now), this.systemCpu.sample(now),
+		long used = this.cpuTime.getAsLong();
+		if (used < 0 || now >= this.cpuDueAt || used - this.cpuTimeAtReading >= CPU_TIME_STEP_NANOS) {
+			this.cpuDueAt = now + LONGEST_CPU_PAUSE_MS;
+			this.cpuTimeAtReading = used;
+			this.processCpu.sample(now);
+			this.systemCpu.sample(now);
+		}
+		return MemberLoad.of(this.heap.sample(now), this.processCpu.average().value(), this.systemCpu.average().value(),
 				this.queueDelay.sample(now));
 	}
 

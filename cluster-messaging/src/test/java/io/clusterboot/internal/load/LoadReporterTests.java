@@ -34,7 +34,7 @@ class LoadReporterTests {
 	private double heap = 0.5;
 
 	private LoadReporter reporter() {
-		return new LoadReporter(this.node, () -> new LoadSampler(() -> this.heap, () -> 0, () -> 0, () -> 0));
+		return new LoadReporter(this.node, () -> new LoadSampler(() -> this.heap, () -> 0, () -> 0, () -> 0, () -> 0));
 	}
 
 	@Test
@@ -82,7 +82,7 @@ class LoadReporterTests {
 		AtomicInteger samplers = new AtomicInteger();
 		try (LoadReporter reporter = new LoadReporter(this.node, () -> {
 			samplers.incrementAndGet();
-			return new LoadSampler(() -> 0, () -> 0, () -> 0, () -> 0);
+			return new LoadSampler(() -> 0, () -> 0, () -> 0, () -> 0, () -> 0);
 		})) {
 			assertThat(samplers).hasValue(0);
 			reporter.sample(1000);

@@ -18,8 +18,10 @@ class LoadSamplerTests {
 
 	private double delay = 100;
 
+	private long cpuNanos = -1;
+
 	private final LoadSampler load = new LoadSampler(() -> this.heap, () -> this.process, () -> this.system,
-			() -> this.delay);
+			() -> this.delay, () -> this.cpuNanos);
 
 	@Test
 	void samplesHeapProcessSystemAndQueueDelay() {
@@ -34,6 +36,32 @@ class LoadSamplerTests {
 		this.system = 0.7;
 		this.delay = 300;
 		assertThat(this.load.sample(12_000)).isEqualTo(new MemberLoad(750, 100, 500, 200));
+	}
+
+	@Test
+	void anIdleProcessReadsTheProcessorsEveryTenSecondsAndAllElseEachTime() {
+		this.cpuNanos = 0;
+		this.load.sample(0);
+		this.system = 1;
+		this.delay = 100_000;
+		this.cpuNanos = 199_000_000;
+		MemberLoad early = this.load.sample(9999);
+		assertThat(early.systemCpuPermille()).isEqualTo(300);
+		assertThat(early.queueDelayMicros()).isGreaterThan(40_000);
+		assertThat(this.load.sample(10_000).systemCpuPermille()).isGreaterThan(600);
+	}
+
+	@Test
+	void aProcessThatBecomesBusyReadsTheProcessorsWithEachSample() {
+		this.cpuNanos = 0;
+		int before = this.load.sample(0).processCpuPermille();
+		this.process = 1;
+		for (long now = 1000; now <= 5000; now += 1000) {
+			this.cpuNanos += 200_000_000;
+			int after = this.load.sample(now).processCpuPermille();
+			assertThat(after).isGreaterThan(before);
+			before = after;
+		}
 	}
 
 	@Test
