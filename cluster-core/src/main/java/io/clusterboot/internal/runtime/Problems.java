@@ -1,5 +1,6 @@
 package io.clusterboot.internal.runtime;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -25,7 +26,11 @@ public final class Problems {
 	}
 
 	public List<Problem> current() {
-		return this.sources.stream().flatMap((source) -> source.get().stream()).toList();
+		List<Problem> problems = new ArrayList<>();
+		for (Supplier<List<Problem>> source : this.sources) {
+			problems.addAll(source.get());
+		}
+		return List.copyOf(problems);
 	}
 
 }

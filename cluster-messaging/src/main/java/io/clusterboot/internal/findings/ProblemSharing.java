@@ -74,6 +74,9 @@ public final class ProblemSharing implements AutoCloseable {
 
 	/** One thread calls it once a second. */
 	public void tick() {
+		if (this.reports.isEmpty() && !this.hadProblems && this.problems.current().isEmpty()) {
+			return;
+		}
 		this.reports.replaceAll((member, report) -> new Report(report.problems(), report.ticks() + 1));
 		this.reports.values().removeIf((report) -> report.ticks() >= EXPIRY_TICKS);
 		String text = Finding.format(describe(this.problems).stream().limit(MAX_SENT).toList());
