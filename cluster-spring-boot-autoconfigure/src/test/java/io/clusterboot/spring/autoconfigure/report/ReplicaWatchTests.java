@@ -35,6 +35,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.web.servlet.client.RestTestClient;
@@ -98,6 +99,16 @@ class ReplicaWatchTests {
 		assertThat(log).doesNotContain("replica: job:");
 	}
 
+	@Test
+	void logsTheCachesOfABeanThatIsCreatedAfterTheFirstReport(CapturedOutput log) {
+		ConfigurableApplicationContext first = start(LazyShop.class, "clusterboot.replica-report.accepted=cache:tpyo");
+		start(Plain.class);
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("so far: [cache:tpyo]"));
+		assertThat(log).doesNotContain("Local to each replica");
+		first.getBean(ConcurrentMapCacheManager.class);
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+	}
+
 	private static long watchingThreads() {
 		return Thread.getAllStackTraces()
 			.keySet()
@@ -121,6 +132,16 @@ class ReplicaWatchTests {
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 			ClusterCacheAutoConfiguration.class, ReplicaReportAutoConfiguration.class })
 	static class Plain {
+
+	}
+
+	static class LazyShop extends Plain {
+
+		@Bean
+		@Lazy
+		ConcurrentMapCacheManager caches() {
+			return new ConcurrentMapCacheManager("prices");
+		}
 
 	}
 

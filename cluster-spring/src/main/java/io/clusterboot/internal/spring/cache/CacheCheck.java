@@ -105,8 +105,12 @@ public final class CacheCheck implements ReplicaCheck {
 				|| application.existing(CacheAspectSupport.class).isEmpty()) {
 			return List.of();
 		}
-		return application.types()
-			.flatMap((type) -> this.methods.computeIfAbsent(type, CachingMethod::of).stream())
+		return application
+			.once(this,
+					() -> application.types()
+						.flatMap((type) -> this.methods.computeIfAbsent(type, CachingMethod::of).stream())
+						.toList())
+			.stream()
 			.map(CachingMethod::operation)
 			.filter((operation) -> operation.getCacheResolver().isEmpty()
 					&& isDynamic(managers.get(operation.getCacheManager())))

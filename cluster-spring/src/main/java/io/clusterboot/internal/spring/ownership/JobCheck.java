@@ -15,8 +15,8 @@ public final class JobCheck implements ReplicaCheck {
 
 	@Override
 	public List<LocalItem> find(Inspection application) {
-		boolean locking = application.types()
-			.anyMatch((type) -> type.getName().startsWith("net.javacrumbs.shedlock.spring."));
+		boolean locking = application.once(this, () -> application.types()
+			.anyMatch((type) -> type.getName().startsWith("net.javacrumbs.shedlock.spring.")));
 		List<LocalItem> items = new ArrayList<>();
 		application.existing(ScheduledAnnotationBeanPostProcessor.class).forEach((name, processor) -> {
 			if (!(processor instanceof GuardedSchedulingPostProcessor guards)) {

@@ -1,9 +1,11 @@
 package io.clusterboot.internal.spring.report;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,9 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A look at the beans of an application that creates none of them. Types are given by
- * name, as their libraries are optional.
+ * name, as their libraries are optional. It reads the beans once, and remembers what it
+ * has derived from their classes, so it serves while it {@link #isCurrent is current}.
+ * Not thread-safe.
  */
 public final class Inspection {
 
@@ -27,9 +31,40 @@ public final class Inspection {
 
 	private final SingletonSupplier<Map<String, Class<?>>> types = SingletonSupplier.of(this::findTypes);
 
+	private final Map<Object, Object> derived = new HashMap<>();
+
+	private final int definitions;
+
+	/** Without those in creation, which the factory counts already. */
+	private final long singletons;
+
 	Inspection(ConfigurableListableBeanFactory beans, List<String> accepted) {
 		this.beans = beans;
 		this.accepted = accepted;
+		this.definitions = beans.getBeanDefinitionCount();
+		this.singletons = Stream.of(beans.getSingletonNames()).filter(beans::containsSingleton).count();
+	}
+
+	/** Returns whether the application still has the beans that were read. */
+	boolean isCurrent() {
+		return this.beans.getBeanDefinitionCount() == this.definitions
+				&& this.beans.getSingletonCount() == this.singletons;
+	}
+
+	/**
+	 * Computes a value once.
+	 * @param key identifies the computation
+	 * @param computation may depend only on the definitions and the classes of beans
+	 */
+	@SuppressWarnings("unchecked")
+	public <T> T once(Object key, Supplier<T> computation) {
+		// not computeIfAbsent, as one computation may use another
+		T value = (T) this.derived.get(key);
+		if (value == null) {
+			value = computation.get();
+			this.derived.put(key, value);
+		}
+		return value;
 	}
 
 	/** Returns whether a class is part of Spring, whose tasks and caches are its own. */
@@ -69,8 +104,13 @@ public final class Inspection {
 
 	/** Returns the names of the beans of a type, whether or not they exist yet. */
 	List<String> namesOf(String type) {
-		Map<String, Class<?>> all = this.types.obtain();
-		return all.entrySet().stream().filter((bean) -> isA(bean.getValue(), type)).map(Map.Entry::getKey).toList();
+		return once(type,
+				() -> this.types.obtain()
+					.entrySet()
+					.stream()
+					.filter((bean) -> isA(bean.getValue(), type))
+					.map(Map.Entry::getKey)
+					.toList());
 	}
 
 	boolean has(String type) {
@@ -80,7 +120,12 @@ public final class Inspection {
 	/** Returns the singletons of a type that exist, by their names. */
 	public <T> Map<String, T> existing(Class<T> type) {
 		Map<String, T> found = new LinkedHashMap<>();
-		for (String name : this.types.obtain().keySet()) {
+		for (String name : once(type,
+				() -> this.types.obtain()
+					.keySet()
+					.stream()
+					.filter((any) -> type.isInstance(singleton(any)))
+					.toList())) {
 			Object bean = singleton(name);
 			if (type.isInstance(bean)) {
 				found.put(name, type.cast(bean));

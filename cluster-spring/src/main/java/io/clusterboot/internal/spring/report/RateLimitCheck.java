@@ -25,7 +25,7 @@ public final class RateLimitCheck implements ReplicaCheck {
 		Stream<String> registered = application.has("io.github.resilience4j.ratelimiter.RateLimiterRegistry")
 				? Resilience4j.limiters(application) : Stream.empty();
 		// The view that Spring Cloud Gateway takes hides the type of its ProxyManager
-		boolean localView = !application.has(PROXIES + "ProxyManager")
+		boolean localView = application.has(PROXIES + "AsyncProxyManager") && !application.has(PROXIES + "ProxyManager")
 				&& ClassUtils.isPresent(CAFFEINE, application.beans().getBeanClassLoader());
 		Stream<String> views = localView ? application.namesOf(PROXIES + "AsyncProxyManager").stream() : Stream.empty();
 		return Stream.concat(Stream.concat(beans, views), registered)

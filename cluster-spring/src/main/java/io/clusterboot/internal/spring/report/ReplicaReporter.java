@@ -33,7 +33,14 @@ public final class ReplicaReporter {
 
 	/** Creates the report. It may block, and a check that fails becomes an item. */
 	public ReplicaReport report() {
-		Inspection application = new Inspection(this.beans, this.accepted);
+		return report(inspect());
+	}
+
+	Inspection inspect() {
+		return new Inspection(this.beans, this.accepted);
+	}
+
+	ReplicaReport report(Inspection application) {
 		Set<String> accepted = new TreeSet<>();
 		Map<List<String>, Set<String>> idsByText = new LinkedHashMap<>();
 		for (ReplicaCheck check : this.checks.obtain()) {

@@ -120,11 +120,15 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private void logRepeatedly() {
 		Set<String> logged = new HashSet<>();
+		Inspection application = null;
 		try {
 			for (long delayMs = FIRST_DELAY_MS; logged.size() < MAX_LOGGED; delayMs = Math.min(2 * delayMs,
 					LONGEST_DELAY_MS)) {
 				Thread.sleep(delayMs);
-				ReplicaReport report = this.reporter.report();
+				if (application == null || !application.isCurrent()) {
+					application = this.reporter.inspect();
+				}
+				ReplicaReport report = this.reporter.report(application);
 				if (delayMs == FIRST_DELAY_MS && !report.unmatched().isEmpty()) {
 					Loggers.MEMBERSHIP.warn(
 							"Accepted ids match nothing in the replica report so far: {}. "

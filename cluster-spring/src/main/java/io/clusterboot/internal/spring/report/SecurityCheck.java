@@ -55,7 +55,8 @@ public final class SecurityCheck implements ReplicaCheck {
 	@Override
 	public List<LocalItem> find(Inspection application) {
 		List<Set<String>> chains = chainsOf(application);
-		List<Set<String>> beans = application.types().map(SecurityCheck::namesOf).toList();
+		List<Set<String>> beans = application.once(this,
+				() -> application.types().map(SecurityCheck::namesOf).filter((names) -> !names.isEmpty()).toList());
 		return STORES.stream().filter((store) -> isLocal(store, beans, chains)).map(Store::toItem).toList();
 	}
 

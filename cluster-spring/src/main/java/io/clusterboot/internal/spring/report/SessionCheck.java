@@ -68,6 +68,10 @@ public final class SessionCheck implements ReplicaCheck {
 		if (SecurityCheck.hasLoginWithSession(application)) {
 			return Optional.of("Spring Security keeps logins there");
 		}
+		return application.once(this, () -> findUser(application));
+	}
+
+	private Optional<String> findUser(Inspection application) {
 		return Stream.of(application.beans().getBeanDefinitionNames())
 			.filter((name) -> "session".equals(application.beans().getBeanDefinition(name).getScope()))
 			.findFirst()

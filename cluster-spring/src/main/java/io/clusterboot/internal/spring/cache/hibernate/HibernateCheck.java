@@ -11,7 +11,7 @@ public final class HibernateCheck implements ReplicaCheck {
 
 	@Override
 	public List<LocalItem> find(Inspection application) {
-		if (!HibernatePostProcessor.isPresent("org.hibernate.SessionFactory")) {
+		if (!application.once(this, () -> HibernatePostProcessor.isPresent("org.hibernate.SessionFactory"))) {
 			return List.of();
 		}
 		String enable = "Set `" + HibernatePostProcessor.PROPERTY + "=true`";
