@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,20 +23,16 @@ class ReadmeTests {
 	private static final Pattern SNIPPET = Pattern.compile("<!-- tested: (\\S+) -->\n```\\w+\n(.*?)```",
 			Pattern.DOTALL);
 
+	private static final Pattern CODE = Pattern.compile("```(java|xml|yaml)\n");
+
 	private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)\\)");
 
 	private final String readme = read(ROOT.resolve("README.md"));
 
 	@Test
 	void examplesOfTheReadmeAreInTheSources() {
-		Map<String, String> snippets = new TreeMap<>();
-		Matcher matcher = SNIPPET.matcher(this.readme);
-		while (matcher.find()) {
-			snippets.put(matcher.group(1), matcher.group(2));
-		}
-		assertThat(snippets).hasSize(3);
-		snippets.forEach((source, snippet) -> assertThat(normalized(read(ROOT.resolve(source)))).as(source)
-			.contains(normalized(withoutVersion(snippet))));
+		assertThat(SNIPPET.matcher(this.readme).results()).hasSameSizeAs(CODE.matcher(this.readme).results().toList())
+			.allSatisfy(ReadmeTests::assertIsInItsSource);
 	}
 
 	@Test
@@ -45,8 +40,7 @@ class ReadmeTests {
 		try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
 			pages.filter((page) -> page.toString().endsWith(".md"))
 				.flatMap((page) -> SNIPPET.matcher(read(page)).results())
-				.forEach((snippet) -> assertThat(normalized(read(ROOT.resolve(snippet.group(1))))).as(snippet.group(1))
-					.contains(normalized(snippet.group(2))));
+				.forEach(ReadmeTests::assertIsInItsSource);
 		}
 	}
 
@@ -64,9 +58,9 @@ class ReadmeTests {
 		assertThat(links).isNotEmpty().allSatisfy((link) -> assertThat(ROOT.resolve(link)).exists());
 	}
 
-	// In the sample, the version comes from the parent POM.
-	private static String withoutVersion(String snippet) {
-		return snippet.replaceAll("\t<version>.*</version>\n", "");
+	private static void assertIsInItsSource(MatchResult snippet) {
+		assertThat(normalized(read(ROOT.resolve(snippet.group(1))))).as(snippet.group(1))
+			.contains(normalized(snippet.group(2)));
 	}
 
 	private static String normalized(String text) {
