@@ -60,6 +60,12 @@ class GuidesTests {
 	}
 
 	@Test
+	void eachReplicaLogsEachMember(CapturedOutput log) {
+		await().atMost(SOON)
+			.until(() -> log.getAll().lines().filter((line) -> line.endsWith(" is now UP")).count() >= 3 * 3);
+	}
+
+	@Test
 	void eachRunOfAJobHappensOnce(CapturedOutput log) {
 		await().atMost(SOON).until(() -> get(0, "/actuator/cluster/jobs/invoices").contains("\"succeeded\""));
 		assertThat(log.getAll().lines().map((line) -> line.split("Sending the invoices up to ", -1)))
