@@ -12,6 +12,8 @@ const PRIMARY_GROUP = /troubleshooting\.html#entry-.*no-longer-in-the-primary-gr
 
 /** What a reader types or pastes, and what one of the first three results must be. */
 const SEARCHES: [string, RegExp][] = [
+  ['role leader', /membership\.html#role-leaders/],
+  ['Akka', /guides\/coming-from-akka/],
   ['ShedLock', /guides\/.*shedlock/],
   ['fencing token', /concepts\/|#fencing-token/],
   ['@OnOneMember', /(guides|reference)\/[^#]*(job|singleton)/],

@@ -11,7 +11,7 @@ import { tables } from './tables.js';
 
 export default defineConfig({
   title: 'Cluster Boot',
-  description: 'Jobs, locks and caches for the replicas of a Spring Boot application, without an additional server',
+  description: 'A peer-to-peer cluster of Spring Boot applications, with members, leaders, routers, jobs and locks',
   base,
   srcDir: 'target/pages',
   outDir: dist,

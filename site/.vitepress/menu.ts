@@ -4,7 +4,7 @@ import type { DefaultTheme } from 'vitepress';
 import { repository } from '../paths.js';
 
 const CONTENTS = '/docs/README.md';
-const OPEN_SECTIONS = 2;
+const OPEN_SECTIONS = 3;
 const OUTSIDE_MAIN_MENU = ['Internals', 'Measurements'];
 
 const sections = readFileSync(repository + CONTENTS, 'utf8').split(/^## /m).slice(1).map((section) => ({
