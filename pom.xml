@@ -328,6 +328,7 @@
 			</activation>
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>
 			<properties>
@@ -340,6 +341,7 @@
 			<modules>
 				<module>cluster-system-tests/kotlin-application</module>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>
 			<properties>
@@ -359,6 +361,7 @@
 			</activation>
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>
 			<properties>

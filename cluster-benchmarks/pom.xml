@@ -15,12 +15,21 @@
 		<bucket4j-lettuce.version>8.19.0</bucket4j-lettuce.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
 		<jmh.version>1.37</jmh.version>
+		<pekko.version>1.7.0</pekko.version>
 	</properties>
 
 	<dependencies>
 		<dependency>
 			<groupId>io.clusterboot</groupId>
 			<artifactId>cluster-spring-boot-starter</artifactId>
+		</dependency>
+		<!-- For compilation only. ScaleCube runs with the libraries that this module copies. -->
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-benchmarks-scalecube</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>provided</scope>
 		</dependency>
 		<dependency>
 			<groupId>com.bucket4j</groupId>
@@ -32,6 +41,10 @@
 			<version>${bucket4j-lettuce.version}</version>
 		</dependency>
 		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>caffeine</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>com.hazelcast</groupId>
 			<artifactId>hazelcast</artifactId>
 			<version>${hazelcast.version}</version>
@@ -39,6 +52,11 @@
 		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.pekko</groupId>
+			<artifactId>pekko-cluster_2.13</artifactId>
+			<version>${pekko.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.hdrhistogram</groupId>
@@ -53,6 +71,10 @@
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-context-support</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

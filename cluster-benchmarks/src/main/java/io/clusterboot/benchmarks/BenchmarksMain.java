@@ -1,5 +1,6 @@
 package io.clusterboot.benchmarks;
 
+import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
@@ -9,7 +10,8 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, ReplicasCommand.class })
+		mixinStandardHelpOptions = true,
+		subcommands = { ApplicationStartCommand.class, MembershipCommand.class, ReplicasCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

@@ -30,6 +30,8 @@ public final class ReportingProcess implements AutoCloseable {
 
 	private final BufferedWriter input;
 
+	private boolean closed;
+
 	/** Starts a process, whose name appears in exceptions. */
 	public ReportingProcess(String name, ProcessBuilder builder) throws IOException {
 		this.name = name;
@@ -65,6 +67,10 @@ public final class ReportingProcess implements AutoCloseable {
 	/** Ends the standard input of the process, and kills it if it does not end. */
 	@Override
 	public void close() {
+		if (this.closed) {
+			return;
+		}
+		this.closed = true;
 		try {
 			this.input.close();
 			// Unread output could fill the pipe and block the process.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.clusterboot.benchmarks.local.Baseline;
 import io.clusterboot.benchmarks.local.BenchmarkCommand;
 import io.clusterboot.benchmarks.statistics.PairedRatio;
 import org.jspecify.annotations.Nullable;

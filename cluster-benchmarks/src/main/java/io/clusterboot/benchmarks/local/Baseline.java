@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.replicas;
+package io.clusterboot.benchmarks.local;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * Combines the application of this build with the modules of another one.
  */
-final class Baseline {
+public final class Baseline {
 
 	private Baseline() {
 	}
@@ -23,7 +23,7 @@ final class Baseline {
 	 * @return the copy
 	 * @throws IOException if the other build lacks a module
 	 */
-	static Path link(Path jar, Path checkout, Path directory) throws IOException {
+	public static Path link(Path jar, Path checkout, Path directory) throws IOException {
 		Path links = Files.createDirectory(directory.resolve("lib"));
 		try (DirectoryStream<Path> libraries = Files.newDirectoryStream(jar.toAbsolutePath().resolveSibling("lib"))) {
 			for (Path library : libraries) {
