@@ -27,7 +27,7 @@ import org.springframework.util.Assert;
  * The beans of an application with Cluster Boot. All replicas have the same ones.
  */
 @Configuration(proxyBeanMethods = false)
-@Import({ ClusterBootBeans.CatalogService.class, ClusterBootBeans.CounterEntity.class })
+@Import({ ClusterBootBeans.CatalogService.class, ClusterBootBeans.CounterEntity.class, CacheBeans.class })
 @ImportClusterServices(ClusterBootBeans.Catalog.class)
 class ClusterBootBeans {
 

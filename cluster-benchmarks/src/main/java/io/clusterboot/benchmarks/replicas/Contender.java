@@ -5,7 +5,8 @@ package io.clusterboot.benchmarks.replicas;
  */
 enum Contender {
 
-	clusterboot("Cluster Boot"), redis("Redis"), hazelcast("Hazelcast"), baseline("baseline");
+	clusterboot("Cluster Boot"), redis("Redis"), hazelcast("Hazelcast"), pekko("Pekko"), caffeine("plain cache"),
+	baseline("baseline");
 
 	private final String label;
 
@@ -20,9 +21,12 @@ enum Contender {
 	boolean takes(Measure measure) {
 		return switch (this) {
 			case clusterboot -> true;
-			case redis -> measure != Measure.entities && measure != Measure.messages;
+			case redis -> measure != Measure.entities && measure != Measure.messages && measure != Measure.hit;
 			case hazelcast -> measure == Measure.entity || measure == Measure.entities;
-			case baseline -> measure != Measure.limit && measure != Measure.limits && measure != Measure.busy;
+			case pekko -> measure == Measure.call || measure == Measure.calls || measure == Measure.messages;
+			case caffeine -> measure == Measure.hit;
+			case baseline -> measure != Measure.limit && measure != Measure.limits && measure != Measure.busy
+					&& measure != Measure.hit;
 		};
 	}
 

@@ -47,7 +47,11 @@ final class Deployment implements AutoCloseable {
 		if (this.system == Contender.redis) {
 			startRedis();
 		}
-		int first = (this.system == Contender.hazelcast) ? Replica.HOST : Replica.FIRST;
+		int first = switch (this.system) {
+			case clusterboot, baseline, redis, pekko -> Replica.FIRST;
+			case hazelcast -> Replica.HOST;
+			case caffeine -> Replica.CALLER;
+		};
 		for (int number = first; number <= Replica.CALLER; number++) {
 			String name = this.system + "-" + List.of("first", "host", "caller").get(number);
 			List<String> command = new ArrayList<>(JAVA);
@@ -84,11 +88,15 @@ final class Deployment implements AutoCloseable {
 			case redis -> List.of("--clusterboot.enabled=false", "--spring.autoconfigure.exclude=",
 					"--spring.data.redis.url=redis://" + seed);
 			case hazelcast -> List.of("--clusterboot.enabled=false", "--port=" + port, "--seed=" + seed);
+			case pekko -> List.of("--clusterboot.enabled=false", "--port=" + port,
+					"--seed-port=" + this.ports.get(Replica.FIRST), "--host-port=" + this.ports.get(Replica.HOST));
+			case caffeine -> List.of("--clusterboot.enabled=false");
 		});
 		properties.add(this.bare ? "--management.observations.enable.all=false"
 				: "--clusterboot.security.secret=" + this.secret);
 		if (this.system == Contender.clusterboot) {
 			properties.add("--clusterboot.bucket4j.enabled=true");
+			properties.add("--clusterboot.cache.names=" + CacheBeans.CACHE);
 		}
 		return properties;
 	}

@@ -13,7 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.github.bucket4j.Bucket;
@@ -105,6 +107,23 @@ final class Loads {
 			Assert.state(!turn.counts() || before - busy.getAvailableTokens() == figure.operations(),
 					"A bucket has not charged one token for each request");
 			return figure;
+		});
+	}
+
+	/**
+	 * Adds a cached method that returns its argument. A hit is too short for the clock,
+	 * so one pass over all keys is timed.
+	 */
+	void addHits(UnaryOperator<String> find, LongSupplier misses) {
+		List<String> keys = IntStream.range(0, KEYS).mapToObj((key) -> "article-" + key).toList();
+		IntConsumer pass = (thread) -> keys
+			.forEach((key) -> Assert.state(key.equals(find.apply(key)), "A cache has returned a wrong value"));
+		this.loads.put(Measure.hit, (turn) -> {
+			pass.accept(0);
+			long before = misses.getAsLong();
+			Figure passes = Repetition.time(turn, pass);
+			Assert.state(!turn.counts() || misses.getAsLong() == before, "A cache has lost entries during a turn");
+			return new Figure(Math.round(passes.value() / (double) KEYS), passes.operations() * KEYS);
 		});
 	}
 

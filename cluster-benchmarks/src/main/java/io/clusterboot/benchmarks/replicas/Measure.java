@@ -19,7 +19,9 @@ enum Measure {
 
 	limit("rate limit, µs"), limits("rate limits with 16 threads, per second"),
 
-	busy("one busy rate limit with 16 threads, per second");
+	busy("one busy rate limit with 16 threads, per second"),
+
+	hit("cache hit, ns");
 
 	private final String label;
 

@@ -41,6 +41,8 @@ record Replica(int number, Scoreboard scoreboard) {
 			case clusterboot, baseline -> ClusterBootBeans.class;
 			case redis -> RedisBeans.class;
 			case hazelcast -> HazelcastBeans.class;
+			case pekko -> PekkoBeans.class;
+			case caffeine -> CacheBeans.class;
 		};
 		Loads loads = new Loads(replica.scoreboard());
 		Members.application(beans).registerShutdownHook(false).initializers((GenericApplicationContext context) -> {

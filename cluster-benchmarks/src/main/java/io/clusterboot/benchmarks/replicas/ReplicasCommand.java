@@ -2,6 +2,7 @@ package io.clusterboot.benchmarks.replicas;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares systems that all stay up and take short turns in random order, because the
  * speed of a machine changes within seconds.
  */
 @Command(name = "replicas", mixinStandardHelpOptions = true, showDefaultValues = true,
-		description = "Measures replicas of a Spring Boot application, next to Redis, Hazelcast and another build.")
+		description = "Measures replicas of a Spring Boot application, next to other systems and another build.")
 public final class ReplicasCommand extends BenchmarkCommand {
 
 	@Option(names = "--measure", split = ",", description = "The measures.")
@@ -58,6 +61,27 @@ public final class ReplicasCommand extends BenchmarkCommand {
 	private final Map<Contender, Deployment> deployments = new TreeMap<>();
 
 	ReplicasCommand() {
+	}
+
+	/**
+	 * Returns one table of raw results in Markdown.
+	 * @param lines the raw results
+	 * @param part the name of a peer, or {@code cpu} for the processor times
+	 * @return the table
+	 */
+	public static String table(List<JsonNode> lines, String part) {
+		List<Line> turns = lines.stream().map((line) -> JsonMapper.shared().treeToValue(line, Line.class)).toList();
+		Results results = new Results();
+		turns.forEach((turn) -> results.add(turn.measure(), turn.system(), turn.figure(), turn.cpuNanos()));
+		List<Contender> systems = turns.stream().map(Line::system).distinct().sorted().toList();
+		StringWriter table = new StringWriter();
+		if (part.equals("cpu")) {
+			results.printCpu(systems, new PrintWriter(table));
+		}
+		else {
+			results.printPeer(systems, Contender.valueOf(part), new PrintWriter(table));
+		}
+		return table.toString().replace(System.lineSeparator(), "\n");
 	}
 
 	@Override
@@ -113,7 +137,9 @@ public final class ReplicasCommand extends BenchmarkCommand {
 						long cpuBefore = next.getValue().cpuNanos();
 						Figure figure = next.getValue().take(turn);
 						if (turn.counts()) {
-							results.add(measure, next.getKey(), figure, next.getValue().cpuNanos() - cpuBefore);
+							long cpuNanos = next.getValue().cpuNanos() - cpuBefore;
+							results.add(measure, next.getKey(), figure, cpuNanos);
+							record(new Line(round, measure, next.getKey(), figure, cpuNanos));
 						}
 						figures.put(next.getKey(), measure.format(figure.value()));
 					}
@@ -131,6 +157,11 @@ public final class ReplicasCommand extends BenchmarkCommand {
 		List<T> list = new ArrayList<>(elements);
 		Collections.shuffle(list);
 		return list;
+	}
+
+	/** A turn that counts, as a line of the raw results. */
+	record Line(int round, Measure measure, Contender system, Figure figure, long cpuNanos) {
+
 	}
 
 }

@@ -27,14 +27,21 @@ final class Results {
 
 	/** Prints a table for each peer of the first system, and one of processor times. */
 	void print(List<Contender> systems, PrintWriter out) {
+		systems.subList(1, systems.size()).forEach((peer) -> printPeer(systems, peer, out));
+		printCpu(systems, out);
+	}
+
+	void printPeer(List<Contender> systems, Contender peer, PrintWriter out) {
 		Contender own = systems.get(0);
-		for (Contender peer : systems.subList(1, systems.size())) {
-			List<Column> columns = new ArrayList<>(List.of(median(own), median(peer), ratio("ratio", own, peer)));
-			if (systems.indexOf(Contender.baseline) > 0 && peer != Contender.baseline) {
-				columns.add(ratio("ratio of the baseline", Contender.baseline, peer));
-			}
-			print("measure", this.samples.keySet().stream().filter(peer::takes).toList(), Measure::label, columns, out);
+		List<Column> columns = new ArrayList<>(List.of(median(own), median(peer), ratio("ratio", own, peer)));
+		if (systems.indexOf(Contender.baseline) > 0 && peer != Contender.baseline) {
+			columns.add(ratio("ratio of the baseline", Contender.baseline, peer));
 		}
+		print("measure", this.samples.keySet().stream().filter(peer::takes).filter(own::takes).toList(), Measure::label,
+				columns, out);
+	}
+
+	void printCpu(List<Contender> systems, PrintWriter out) {
 		print("processor time for each operation, µs", this.samples.keySet(), (measure) -> "`" + measure + "`",
 				systems.stream().map(this::cpu).toList(), out);
 	}
@@ -46,7 +53,10 @@ final class Results {
 
 	private Column ratio(String title, Contender system, Contender peer) {
 		return new Column(title, system, (measure) -> {
-			PairedRatio ratio = PairedRatio.of(values(measure, system), values(measure, peer));
+			// a run that ended early may lack the last turn of one system
+			List<Long> own = values(measure, system);
+			List<Long> others = values(measure, peer);
+			PairedRatio ratio = PairedRatio.of(own.subList(0, Math.min(own.size(), others.size())), others);
 			return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.mean(), ratio.low(), ratio.high());
 		});
 	}
