@@ -2,6 +2,7 @@ package io.clusterboot.benchmarks;
 
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
+import io.clusterboot.benchmarks.report.ReportCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -10,8 +11,8 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true,
-		subcommands = { ApplicationStartCommand.class, MembershipCommand.class, ReplicasCommand.class })
+		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, MembershipCommand.class,
+				ReplicasCommand.class, ReportCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {
