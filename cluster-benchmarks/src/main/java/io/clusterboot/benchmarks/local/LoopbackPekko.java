@@ -22,9 +22,9 @@ public final class LoopbackPekko {
 		return ActorSystem.create(NAME, ConfigFactory.parseString(settings + """
 				pekko.actor.provider = cluster
 				pekko.remote.artery.canonical { hostname = "%s", port = %d }
-				pekko.remote.artery.bind.bind-timeout = 2 min
-				pekko.logger-startup-timeout = 2 min
-				pekko.actor.creation-timeout = 2 min
+				pekko.remote.artery.bind.bind-timeout = 120s
+				pekko.logger-startup-timeout = 120s
+				pekko.actor.creation-timeout = 120s
 				pekko.cluster.seed-nodes = ["%s"]
 				pekko.cluster.jmx.multi-mbeans-in-same-jvm = on
 				pekko.loglevel = ERROR
