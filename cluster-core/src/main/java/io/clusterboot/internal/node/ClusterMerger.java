@@ -43,8 +43,9 @@ final class ClusterMerger {
 	private static final long SEARCH_PAUSE_MS = 10_000;
 
 	/**
-	 * While all members agree, only one search in six dials a member: a new connection
-	 * costs as much as the probes of several seconds.
+	 * While all members agree, only one search in six dials a member, or in a larger
+	 * cluster one in as many as it has members. A handshake of TLS costs more than the
+	 * probes of many seconds, and one dial of any member finds the other group.
 	 */
 	private static final int CALM_SEARCHES_PER_DIAL = 6;
 
@@ -130,7 +131,8 @@ final class ClusterMerger {
 			this.searchAt = now + SEARCH_PAUSE_MS - SEARCH_PAUSE_MS / 10
 					+ this.membership.random.nextLong(SEARCH_PAUSE_MS / 5);
 			this.membership.checkFingerprint();
-			if (!this.decisions.isCalm() || this.membership.random.nextInt(CALM_SEARCHES_PER_DIAL) == 0) {
+			if (!this.decisions.isCalm() || this.membership.random
+				.nextInt(Math.max(CALM_SEARCHES_PER_DIAL, this.membership.live().size())) == 0) {
 				dialAnyMember(now);
 			}
 			this.meetings.values()

@@ -212,19 +212,26 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 
 	@Test
 	void inACalmClusterAMemberThatIsNoNeighbourIsDialledAboutOnceAMinute() {
-		assertThat(dials(true, 600)).isBetween(60, 140);
+		assertThat(dials(5, true, 600)).isBetween(60, 140);
+	}
+
+	@Test
+	void inALargeCalmClusterAllMembersTogetherDialAboutEveryTenSeconds() {
+		assertThat(30 * dials(30, true, 3000)).isBetween(2100, 3900);
 	}
 
 	@Test
 	void whileTheClusterIsNotCalmAMemberIsDialledEveryTenSeconds() {
-		assertThat(dials(false, 100)).isEqualTo(100);
+		assertThat(dials(5, false, 100)).isEqualTo(100);
+		assertThat(dials(30, false, 100)).isEqualTo(100);
 	}
 
 	/**
 	 * The number of members that are dialled in the given number of ten-second periods.
 	 */
-	private int dials(boolean calm, int periods) {
+	private int dials(int members, boolean calm, int periods) {
 		start(Some.group(1, 1, 2, 3), OnForeignCluster.MERGE);
+		this.membership.update(Some.up(members).live());
 		this.calm = calm;
 		int dials = 0;
 		for (int i = 0; i < periods; i++) {
