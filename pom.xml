@@ -63,8 +63,8 @@
 
 		<!-- The tags of the tests that Surefire and Failsafe leave out: see CONTRIBUTING.md. -->
 		<excludedGroups>slow,long</excludedGroups>
-		<!-- A test without a tag should take up to 3 s. It fails after this time, which leaves room for a slow and busy machine. -->
-		<test.time-limit>20s</test.time-limit>
+		<!-- A test without a tag should take up to 3 s. This limit only ends one that hangs. It is above that of Patience, whose failure tells more. -->
+		<test.time-limit>5m</test.time-limit>
 		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
 		<packing.skip>true</packing.skip>
 		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. -->

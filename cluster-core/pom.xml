@@ -104,12 +104,17 @@
 			<artifactId>junit-jupiter</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
 		<plugins>
 			<plugin>
-				<!-- Other modules use helpers of these tests. -->
+				<!-- Other modules use helpers of these tests. Each module that runs Netty needs them for LeakGuard. -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
 				<executions>
@@ -117,11 +122,6 @@
 						<goals>
 							<goal>test-jar</goal>
 						</goals>
-						<configuration>
-							<excludes>
-								<exclude>junit-platform.properties</exclude>
-							</excludes>
-						</configuration>
 					</execution>
 				</executions>
 			</plugin>
@@ -145,6 +145,12 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<systemPropertyVariables>
+						<!-- A logback-test.xml would also apply to the modules that use these test classes. -->
+						<logback.configurationFile>${project.basedir}/src/test/resources/quiet-logback.xml</logback.configurationFile>
+					</systemPropertyVariables>
+				</configuration>
 				<executions>
 					<execution>
 						<id>default-test</id>

@@ -61,6 +61,12 @@
 			<artifactId>jackson-databind</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -71,7 +77,7 @@
 				<configuration>
 					<systemPropertyVariables>
 						<!-- A file on the class path would also apply to the modules that use these test classes. -->
-						<logback.configurationFile>${project.basedir}/../cluster-core/src/test/resources/logback-test.xml</logback.configurationFile>
+						<logback.configurationFile>${project.basedir}/../cluster-core/src/test/resources/quiet-logback.xml</logback.configurationFile>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>

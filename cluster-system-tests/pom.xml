@@ -110,6 +110,12 @@
 			<artifactId>spring-boot-starter-websocket</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>cluster-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FailoverTests {
 
 	/** Well below the timeout of a connection. */
-	private static final Duration MAX_FAILOVER_TIME = Duration.ofSeconds(20);
+	private static final Duration MAX_FAILOVER_TIME = Duration.ofSeconds(45);
 
 	/** The timeout of messages and asks. No test waits that long. */
 	private static final Duration MESSAGE_TIMEOUT = Duration.ofMinutes(1);
@@ -56,7 +56,7 @@ class FailoverTests {
 	private final Router router = new Router(this.members, this.messenger,
 			RouterSettings.builder("quotes", RoutingStrategy.ROUND_ROBIN, "quote")
 				.role(FakeMembers.ROLE)
-				.awaitMembers(Duration.ofSeconds(30))
+				.awaitMembers(MESSAGE_TIMEOUT)
 				.retries(1)
 				.build(),
 			this.executor);

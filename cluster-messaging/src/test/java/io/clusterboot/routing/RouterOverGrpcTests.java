@@ -17,6 +17,7 @@ import io.clusterboot.internal.messaging.Nodes;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.routing.Router.AskRequest;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RouterOverGrpcTests {
 
-	private static final Duration SOON = Duration.ofSeconds(20);
+	private static final Duration SOON = Patience.LIMIT;
 
 	private final ExecutorService executor = Executors.newFixedThreadPool(2);
 
@@ -133,7 +134,7 @@ class RouterOverGrpcTests {
 	void messagesWaitForTheFirstMember() {
 		RouterSettings settings = RouterSettings.builder("early", RoutingStrategy.ROUND_ROBIN, "early")
 			.locality(Locality.REMOTE)
-			.awaitMembers(SOON)
+			.awaitMembers(Duration.ofMinutes(1))
 			.build();
 		try (Nodes nodes = new Nodes(1); Router router = router(nodes, settings)) {
 			Set<Object> handled = ConcurrentHashMap.newKeySet();

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link AsyncClusterLock} with real nodes.
  */
-@Timeout(60)
+@Timeout(2 * Patience.SECONDS)
 class AsyncClusterLockTests {
 
 	private static final Duration LONG = Duration.ofSeconds(30);
@@ -43,7 +44,7 @@ class AsyncClusterLockTests {
 		AtomicInteger inside = new AtomicInteger();
 		List<CompletableFuture<Integer>> all = new ArrayList<>();
 		for (int i = 0; i < 5; i++) {
-			all.add(this.locks.withLock("invoice", LONG, (lock) -> {
+			all.add(this.locks.withLock("invoice", Patience.LIMIT, (lock) -> {
 				inside.incrementAndGet();
 				return CompletableFuture.supplyAsync(inside::getAndDecrement,
 						CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS));
@@ -54,7 +55,7 @@ class AsyncClusterLockTests {
 
 	@Test
 	void anyThreadClosesTheLock() throws Exception {
-		AsyncClusterLock lock = this.locks.acquireAsync("invoice", LONG).get();
+		AsyncClusterLock lock = this.locks.acquireAsync("invoice", Patience.LIMIT).get();
 		assertThat(lock.isHeld()).isTrue();
 		assertThat(((DefaultClusterLocks) this.locks).held()).isOne();
 		assertThat(this.locks.tryAcquire("invoice", Duration.ZERO)).isNull();
@@ -67,9 +68,9 @@ class AsyncClusterLockTests {
 
 	@Test
 	void aCallbackMayBlockOnAnotherLock() throws Exception {
-		AsyncClusterLock first = this.locks.acquireAsync("invoice", LONG).get();
-		CompletableFuture<String> thread = this.locks.acquireAsync("invoice", LONG).thenApply((lock) -> {
-			this.locks.acquireAsync("other", LONG).join().close();
+		AsyncClusterLock first = this.locks.acquireAsync("invoice", Patience.LIMIT).get();
+		CompletableFuture<String> thread = this.locks.acquireAsync("invoice", Patience.LIMIT).thenApply((lock) -> {
+			this.locks.acquireAsync("other", Patience.LIMIT).join().close();
 			lock.close();
 			return Thread.currentThread().getName();
 		});
@@ -80,25 +81,25 @@ class AsyncClusterLockTests {
 
 	@Test
 	void anAttemptFailsWithItsReason() throws Exception {
-		AsyncClusterLock lock = this.locks.acquireAsync("invoice", LONG).get();
+		AsyncClusterLock lock = this.locks.acquireAsync("invoice", Patience.LIMIT).get();
 		assertRefused(this.locks.acquireAsync("invoice", Duration.ZERO), Reason.HELD);
 		assertRefused(this.locks.acquireAsync("invoice", Duration.ofMillis(100)), Reason.HELD);
 		CompletableFuture<AsyncClusterLock> waiting = this.locks.acquireAsync("invoice", Duration.ofDays(1));
 		CompletableFuture<Void> lost = lock.whenLost();
 		this.node.close();
 		assertRefused(waiting, Reason.STOPPED);
-		assertRefused(this.locks.acquireAsync("other", LONG), Reason.STOPPED);
-		assertThat(lost).succeedsWithin(LONG);
+		assertRefused(this.locks.acquireAsync("other", Patience.LIMIT), Reason.STOPPED);
+		assertThat(lost).succeedsWithin(Patience.LIMIT);
 		assertThat(lock.isHeld()).isFalse();
 	}
 
 	@Test
 	void anAttemptThatItsCallerEndsLeavesTheQueue() throws Exception {
-		AsyncClusterLock lock = this.locks.acquireAsync("invoice", LONG).get();
+		AsyncClusterLock lock = this.locks.acquireAsync("invoice", Patience.LIMIT).get();
 		DefaultClusterLocks counting = (DefaultClusterLocks) this.locks;
-		this.locks.acquireAsync("invoice", LONG).cancel(true);
-		this.locks.acquireAsync("invoice", LONG).completeExceptionally(new TimeoutException());
-		this.locks.withLock("invoice", LONG, (held) -> new CompletableFuture<>()).cancel(true);
+		this.locks.acquireAsync("invoice", Patience.LIMIT).cancel(true);
+		this.locks.acquireAsync("invoice", Patience.LIMIT).completeExceptionally(new TimeoutException());
+		this.locks.withLock("invoice", Patience.LIMIT, (held) -> new CompletableFuture<>()).cancel(true);
 		assertThat(counting.attempts()).as("attempts that have ended").isEqualTo(4);
 		lock.close();
 		assertFree();
@@ -108,12 +109,12 @@ class AsyncClusterLockTests {
 	void aCancellationAtAnyMomentLeavesTheLockFree() throws Exception {
 		assertFree();
 		for (int i = 0; i < 500; i++) {
-			CompletableFuture<AsyncClusterLock> attempt = this.locks.acquireAsync("invoice", LONG);
+			CompletableFuture<AsyncClusterLock> attempt = this.locks.acquireAsync("invoice", Patience.LIMIT);
 			LockSupport.parkNanos(i * 1000L);
 			if (!attempt.cancel(true)) {
 				attempt.get().close();
 			}
-			CompletableFuture<String> work = this.locks.withLock("invoice", LONG,
+			CompletableFuture<String> work = this.locks.withLock("invoice", Patience.LIMIT,
 					(lock) -> CompletableFuture.completedFuture("done"));
 			LockSupport.parkNanos(i * 1000L);
 			work.cancel(true);
@@ -125,7 +126,7 @@ class AsyncClusterLockTests {
 	void workThatHasBegunKeepsTheLockAfterACancellation() throws Exception {
 		CompletableFuture<AsyncClusterLock> begun = new CompletableFuture<>();
 		CompletableFuture<String> work = new CompletableFuture<>();
-		CompletableFuture<String> result = this.locks.withLock("invoice", LONG, (lock) -> {
+		CompletableFuture<String> result = this.locks.withLock("invoice", Patience.LIMIT, (lock) -> {
 			begun.complete(lock);
 			return work;
 		});
@@ -139,17 +140,19 @@ class AsyncClusterLockTests {
 	@Test
 	void workThatThrowsReleasesTheLock() throws Exception {
 		List<AsyncClusterLock> handles = new ArrayList<>();
-		CompletableFuture<String> result = this.locks.withLock("invoice", LONG, (lock) -> {
+		CompletableFuture<String> result = this.locks.withLock("invoice", Patience.LIMIT, (lock) -> {
 			handles.add(lock);
 			throw new ArithmeticException();
 		});
-		assertThat(result).failsWithin(LONG).withThrowableThat().withCauseInstanceOf(ArithmeticException.class);
+		assertThat(result).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withCauseInstanceOf(ArithmeticException.class);
 		assertThat(handles).singleElement().matches((lock) -> !lock.isHeld());
 	}
 
 	@Test
 	void aDroppedHandleIsReleased() throws Exception {
-		CompletableFuture<Void> lost = this.locks.acquireAsync("invoice", LONG).get().whenLost();
+		CompletableFuture<Void> lost = this.locks.acquireAsync("invoice", Patience.LIMIT).get().whenLost();
 		TestNodes.await("the handle is collected", () -> {
 			System.gc();
 			return lost.isDone();
@@ -170,12 +173,12 @@ class AsyncClusterLockTests {
 	}
 
 	private void assertFree() throws InterruptedException {
-		this.locks.acquire("invoice", Duration.ofSeconds(5)).close();
+		this.locks.acquire("invoice", Patience.LIMIT).close();
 		TestNodes.await("no lock counts as held", () -> ((DefaultClusterLocks) this.locks).held() == 0);
 	}
 
 	private static void assertRefused(CompletableFuture<AsyncClusterLock> attempt, Reason reason) {
-		assertThat(attempt).failsWithin(LONG)
+		assertThat(attempt).failsWithin(Patience.LIMIT)
 			.withThrowableThat()
 			.havingCause()
 			.isInstanceOfSatisfying(LockNotAcquiredException.class,

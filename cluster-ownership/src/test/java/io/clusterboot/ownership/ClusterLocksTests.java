@@ -15,6 +15,7 @@ import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.ownership.LockName;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,16 +41,16 @@ class ClusterLocksTests {
 	void oneThreadOfTheClusterHoldsALock() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start();
-		try (ClusterLock lock = first.locks().tryAcquire("invoice", LONG)) {
+		try (ClusterLock lock = first.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 			assertThat(lock.isHeld()).isTrue();
 			assertThat(second.locks().tryAcquire("invoice", Duration.ZERO)).isNull();
 			assertThat(second.locks().tryAcquire("invoice", Duration.ofMillis(50))).isNull();
-			try (ClusterLock other = second.locks().tryAcquire("other", LONG)) {
+			try (ClusterLock other = second.locks().tryAcquire("other", Patience.LIMIT)) {
 				assertThat(other).isNotNull();
 			}
 		}
-		try (ClusterLock lock = second.locks().tryAcquire("invoice", LONG)) {
+		try (ClusterLock lock = second.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 		}
 	}
@@ -57,16 +58,16 @@ class ClusterLocksTests {
 	@Test
 	void aThreadThatHoldsALockCanAcquireItAgain() throws Exception {
 		ClusterNode node = this.nodes.start();
-		ClusterLock outer = node.locks().tryAcquire("invoice", LONG);
-		ClusterLock inner = node.locks().tryAcquire("invoice", LONG);
+		ClusterLock outer = node.locks().tryAcquire("invoice", Patience.LIMIT);
+		ClusterLock inner = node.locks().tryAcquire("invoice", Patience.LIMIT);
 		assertThat(inner).isNotNull();
 		assertThat(outer).isNotNull();
 		assertThat(inner.token()).isEqualTo(outer.token());
 		inner.close();
 		inner.close();
-		assertThat(CompletableFuture.supplyAsync(() -> isFree(node)).get(30, TimeUnit.SECONDS)).isFalse();
+		assertThat(CompletableFuture.supplyAsync(() -> isFree(node)).get(Patience.SECONDS, TimeUnit.SECONDS)).isFalse();
 		outer.close();
-		assertThat(CompletableFuture.supplyAsync(() -> isFree(node)).get(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(CompletableFuture.supplyAsync(() -> isFree(node)).get(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 	}
 
 	private static boolean isFree(ClusterNode node) {
@@ -81,12 +82,12 @@ class ClusterLocksTests {
 	@Test
 	void aWaitingThreadCanBeInterrupted() throws Exception {
 		ClusterNode node = this.nodes.start();
-		try (ClusterLock lock = node.locks().tryAcquire("invoice", LONG)) {
+		try (ClusterLock lock = node.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 			CompletableFuture<Throwable> outcome = new CompletableFuture<>();
 			Thread waiting = new Thread(() -> {
 				try {
-					node.locks().tryAcquire("invoice", LONG);
+					node.locks().tryAcquire("invoice", Patience.LIMIT);
 					outcome.complete(null);
 				}
 				catch (InterruptedException ex) {
@@ -96,7 +97,7 @@ class ClusterLocksTests {
 			waiting.start();
 			TestNodes.await("the thread waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
 			waiting.interrupt();
-			assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
+			assertThat(outcome.get(Patience.SECONDS, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
 		}
 		assertThat(isFree(node)).isTrue();
 	}
@@ -139,15 +140,15 @@ class ClusterLocksTests {
 	void aMemberLeavesWhileOneOfItsThreadsWaitsForALock() throws Exception {
 		ClusterNode first = this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
-		try (ClusterLock lock = first.locks().tryAcquire("invoice", LONG)) {
+		try (ClusterLock lock = first.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 			FutureTask<ClusterLock> attempt = new FutureTask<>(
 					() -> second.locks().tryAcquire("invoice", Duration.ofMinutes(5)));
 			Thread waiting = new Thread(attempt);
 			waiting.start();
 			TestNodes.await("the thread waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
-			CompletableFuture.runAsync(second::close).get(30, TimeUnit.SECONDS);
-			assertThat(attempt).succeedsWithin(LONG).isNull();
+			CompletableFuture.runAsync(second::close).get(Patience.SECONDS, TimeUnit.SECONDS);
+			assertThat(attempt).succeedsWithin(Patience.LIMIT).isNull();
 			assertThat(second.locks().tryAcquire("other", Duration.ofMinutes(5))).isNull();
 		}
 		assertThat(isFree(first)).isTrue();
@@ -157,13 +158,13 @@ class ClusterLocksTests {
 	void aMemberLeavesWithALockThatItKeepsAfterItsWork() throws Exception {
 		this.nodes.start();
 		ClusterNode second = this.nodes.start(Duration.ofMinutes(5));
-		LockClaim lock = ((DefaultClusterLocks) second.locks()).tryClaim(LockName.ofKey("invoice"), LONG,
+		LockClaim lock = ((DefaultClusterLocks) second.locks()).tryClaim(LockName.ofKey("invoice"), Patience.LIMIT,
 				Duration.ZERO);
 		assertThat(lock).isNotNull();
 		CompletableFuture<Void> left = CompletableFuture.runAsync(second::close);
 		assertThat(left).as("work runs under the lock").isNotDone();
 		lock.keep();
-		left.get(30, TimeUnit.SECONDS);
+		left.get(Patience.SECONDS, TimeUnit.SECONDS);
 	}
 
 	@Test
@@ -185,14 +186,14 @@ class ClusterLocksTests {
 		ClusterNode node = this.nodes.start(Duration.ofMillis(100));
 		Future<Boolean> held = holdUntilInterrupted(node);
 		node.close();
-		assertThat(held).succeedsWithin(LONG).isEqualTo(false);
+		assertThat(held).succeedsWithin(Patience.LIMIT).isEqualTo(false);
 	}
 
 	/** Returns whether the lock is still held after the interruption. */
 	private static Future<Boolean> holdUntilInterrupted(ClusterNode node) throws InterruptedException {
 		CountDownLatch acquired = new CountDownLatch(1);
 		FutureTask<Boolean> work = new FutureTask<>(() -> {
-			try (ClusterLock lock = node.locks().tryAcquire("invoice", LONG)) {
+			try (ClusterLock lock = node.locks().tryAcquire("invoice", Patience.LIMIT)) {
 				assertThat(lock).isNotNull();
 				acquired.countDown();
 				assertThatExceptionOfType(InterruptedException.class).isThrownBy(new CountDownLatch(1)::await);
@@ -200,7 +201,7 @@ class ClusterLocksTests {
 			}
 		});
 		new Thread(work).start();
-		assertThat(acquired.await(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(acquired.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		return work;
 	}
 
@@ -220,8 +221,8 @@ class ClusterLocksTests {
 	void anyThreadFreesTheLockOfAThreadThatHasEnded() throws Exception {
 		ClusterNode node = this.nodes.start();
 		FutureTask<ClusterLock> twice = new FutureTask<>(() -> {
-			node.locks().acquire("invoice", LONG);
-			return node.locks().acquire("invoice", LONG);
+			node.locks().acquire("invoice", Patience.LIMIT);
+			return node.locks().acquire("invoice", Patience.LIMIT);
 		});
 		Thread holder = new Thread(twice);
 		holder.start();
@@ -235,7 +236,7 @@ class ClusterLocksTests {
 	@Test
 	void anyThreadFreesTheLockOfAThreadThatIsAboutToEnd() throws Exception {
 		ClusterNode node = this.nodes.start();
-		FutureTask<ClusterLock> acquired = new FutureTask<>(() -> node.locks().acquire("invoice", LONG));
+		FutureTask<ClusterLock> acquired = new FutureTask<>(() -> node.locks().acquire("invoice", Patience.LIMIT));
 		Thread closing = Thread.currentThread();
 		new Thread(() -> {
 			acquired.run();
@@ -251,7 +252,7 @@ class ClusterLocksTests {
 	void aShortAttemptGetsAFreeLock() throws Exception {
 		this.nodes.start();
 		ClusterLocks locks = this.nodes.start().locks();
-		locks.acquire("first", LONG).close();
+		locks.acquire("first", Patience.LIMIT).close();
 		for (Duration timeout : List.of(Duration.ofNanos(1), Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE),
 				Duration.ofSeconds(Long.MAX_VALUE))) {
 			try (ClusterLock lock = locks.tryAcquire("invoice", timeout)) {
@@ -263,10 +264,10 @@ class ClusterLocksTests {
 	@Test
 	void onlyTheThreadThatAcquiredALockReleasesIt() throws Exception {
 		ClusterNode node = this.nodes.start();
-		try (ClusterLock lock = node.locks().tryAcquire("invoice", LONG)) {
+		try (ClusterLock lock = node.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 			assertThatExceptionOfType(Exception.class)
-				.isThrownBy(() -> CompletableFuture.runAsync(lock::close).get(30, TimeUnit.SECONDS))
+				.isThrownBy(() -> CompletableFuture.runAsync(lock::close).get(Patience.SECONDS, TimeUnit.SECONDS))
 				.withCauseInstanceOf(IllegalMonitorStateException.class);
 		}
 	}

@@ -13,6 +13,7 @@ import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class LockReasonsTests {
 	@Test
 	void anotherHolderAndTheEndOfTheNodeAreReasons() throws Exception {
 		ClusterNode node = this.nodes.start();
-		AsyncClusterLock lock = node.locks().acquireAsync("a\nb", LONG).get();
+		AsyncClusterLock lock = node.locks().acquireAsync("a\nb", Patience.LIMIT).get();
 		assertRefused(node, Reason.HELD, "it has another holder. When this attempt began, "
 				+ node.cluster().self().address() + " had held it for ");
 		lock.close();
@@ -101,9 +102,9 @@ class LockReasonsTests {
 		ClusterNode leader = this.nodes.start(Duration.ZERO);
 		ClusterNode other = this.nodes.start(Duration.ZERO);
 		DefaultOwnership ownership = (DefaultOwnership) other.ownership();
-		try (AsyncClusterLock lock = leader.locks().acquireAsync("stock", LONG).get()) {
+		try (AsyncClusterLock lock = leader.locks().acquireAsync("stock", Patience.LIMIT).get()) {
 			List<CompletableFuture<AsyncClusterLock>> attempts = Stream
-				.generate(() -> other.locks().acquireAsync("stock", LONG))
+				.generate(() -> other.locks().acquireAsync("stock", Patience.LIMIT))
 				.limit(1000)
 				.toList();
 			TestNodes.await("all wait", () -> ownership.lock("stock").join().waiting() == 1000);
@@ -118,6 +119,7 @@ class LockReasonsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMemberThatDeclaresItselfDownLosesItsLocksAtOnce() throws Exception {
 		this.nodes.start(Duration.ZERO);
 		ClusterNode node = this.nodes.start(Duration.ZERO);

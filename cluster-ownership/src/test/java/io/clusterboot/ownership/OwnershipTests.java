@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +97,7 @@ class OwnershipTests {
 		node.close();
 		assertThat(claim.isOwner()).isFalse();
 		assertThat(next()).isEqualTo("first revoked");
-		assertThat(CompletableFuture.runAsync(claim::close)).succeedsWithin(Duration.ofSeconds(30));
+		assertThat(CompletableFuture.runAsync(claim::close)).succeedsWithin(Patience.LIMIT);
 	}
 
 	@Test
@@ -118,7 +119,7 @@ class OwnershipTests {
 		assertThat(next()).isEqualTo("first granted");
 		NodeAddress target = second.cluster().self().address();
 		assertThatExceptionOfType(Exception.class)
-			.isThrownBy(() -> first.ownership().move("report", target).get(10, TimeUnit.SECONDS))
+			.isThrownBy(() -> first.ownership().move("report", target).get(Patience.SECONDS, TimeUnit.SECONDS))
 			.withMessageContaining(target + " does not have the singleton 'report'");
 		second.ownership().claim("report", owner("second"));
 		TestNodes.await("the second member is a candidate",
@@ -156,10 +157,10 @@ class OwnershipTests {
 		ClusterNode second = this.nodes.start();
 		second.ownership().claim("report", owner("second"));
 		assertThat(next()).isEqualTo("second granted");
-		try (ClusterLock lock = first.locks().tryAcquire("invoice", Duration.ofSeconds(10))) {
+		try (ClusterLock lock = first.locks().tryAcquire("invoice", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 			for (ClusterNode node : List.of(first, second)) {
-				List<OwnedKey> owners = node.ownership().owners().get(10, TimeUnit.SECONDS);
+				List<OwnedKey> owners = node.ownership().owners().get(Patience.SECONDS, TimeUnit.SECONDS);
 				assertThat(owners).extracting(OwnedKey::key).containsExactly("invoice", "report");
 				assertThat(owners).extracting(OwnedKey::owner)
 					.containsExactly(first.cluster().self().address(), second.cluster().self().address());
@@ -177,7 +178,7 @@ class OwnershipTests {
 	}
 
 	private String next() throws InterruptedException {
-		String step = this.steps.poll(30, TimeUnit.SECONDS);
+		String step = this.steps.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(step).as("the next step").isNotNull();
 		return step;
 	}

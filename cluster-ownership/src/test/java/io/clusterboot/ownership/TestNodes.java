@@ -6,13 +6,13 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 
 /**
  * Real nodes of one cluster in this process. The first one is the seed node and the
@@ -25,11 +25,11 @@ final class TestNodes implements AutoCloseable {
 	private final List<ClusterNode> nodes = new ArrayList<>();
 
 	ClusterNode start() {
-		return start(Duration.ofSeconds(10));
+		return start(Patience.settings());
 	}
 
 	ClusterNode start(Duration shutdownTimeout) {
-		return start(ClusterSettings.builder().shutdownTimeout(shutdownTimeout));
+		return start(Patience.settings().shutdownTimeout(shutdownTimeout));
 	}
 
 	ClusterNode start(ClusterSettings.Builder settings) {
@@ -64,10 +64,10 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	static void await(String what, BooleanSupplier condition) {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+		long deadline = System.nanoTime() + Patience.or(Duration.ofSeconds(30)).toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - deadline >= 0) {
-				throw new AssertionError("Not within 30 s: " + what);
+				throw new AssertionError("Not in time: " + what);
 			}
 			try {
 				Thread.sleep(5);

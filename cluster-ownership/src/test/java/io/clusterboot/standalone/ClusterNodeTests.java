@@ -1,6 +1,5 @@
 package io.clusterboot.standalone;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +21,7 @@ import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +50,10 @@ class ClusterNodeTests {
 						joined.complete(null);
 					}
 				});
-				joined.get(30, TimeUnit.SECONDS);
+				joined.get(Patience.SECONDS, TimeUnit.SECONDS);
 				CompletableFuture<String> answer = second.messenger()
-					.ask(first.cluster().self(), "greet", "Ann", Map.of(), String.class, Duration.ofSeconds(20));
-				assertThat(answer.get(30, TimeUnit.SECONDS)).isEqualTo("Hello Ann");
+					.ask(first.cluster().self(), "greet", "Ann", Map.of(), String.class, Patience.LIMIT);
+				assertThat(answer.get(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo("Hello Ann");
 			}
 			assertThat(first.cluster().state().members())
 				.noneMatch((member) -> !member.address().equals(seedNode) && member.status() == MemberStatus.UP);
@@ -85,12 +85,12 @@ class ClusterNodeTests {
 				}
 
 			});
-			granted.get(30, TimeUnit.SECONDS);
+			granted.get(Patience.SECONDS, TimeUnit.SECONDS);
 			first.messenger()
 				.ask(second.cluster().self(), DefaultOwnership.DRAIN_HANDLER, "", Map.of(), String.class,
-						Duration.ofSeconds(20))
-				.get(30, TimeUnit.SECONDS);
-			assertThat(leaving).succeedsWithin(Duration.ofSeconds(30));
+						Patience.LIMIT)
+				.get(Patience.SECONDS, TimeUnit.SECONDS);
+			assertThat(leaving).succeedsWithin(Patience.LIMIT);
 			assertThat(statusAtTheEndOfTheWork.getNow(null)).isIn(MemberStatus.JOINING, MemberStatus.UP);
 		}
 	}
@@ -132,7 +132,7 @@ class ClusterNodeTests {
 
 	@Test
 	void anUnfitSecretOrOneInAdditionToCertificatesIsRefused() {
-		ClusterNode.Builder builder = ClusterNode.builder(ClusterSettings.builder().address(ANY_PORT).build());
+		ClusterNode.Builder builder = ClusterNode.builder(Patience.settings().address(ANY_PORT).build());
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> builder.secret(OLD_SECRET, "short"))
 			.withMessageContaining("acceptedSecrets: the secret has fewer than 32 characters");
 		builder.secret(OLD_SECRET).tls(new KeyManager[0], new TrustManager[0]);
@@ -141,7 +141,7 @@ class ClusterNodeTests {
 	}
 
 	private static void awaitState(ClusterNode node, Predicate<ClusterState> condition) throws InterruptedException {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+		long deadline = System.nanoTime() + Patience.LIMIT.toNanos();
 		while (!condition.test(node.cluster().state()) && System.nanoTime() < deadline) {
 			Thread.sleep(20);
 		}

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.ClusterTopics;
 import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicGapEvent;
@@ -26,7 +26,7 @@ class NodeTopicsTests {
 	@Test
 	void aNodeThatIsClosedRightAfterPublishingLosesNothing() throws InterruptedException {
 		try (ClusterNode subscriber = start(List.of())) {
-			assertThat(subscribe(subscriber.topics()).ready()).succeedsWithin(Duration.ofSeconds(20));
+			assertThat(subscribe(subscriber.topics()).ready()).succeedsWithin(Patience.LIMIT);
 			try (ClusterNode publisher = start(List.of(subscriber.cluster().self().address()))) {
 				await("joined", () -> publisher.cluster().state().leader() != null);
 				publisher.topics().topic("prices", String.class).publish("ACME");
@@ -41,14 +41,14 @@ class NodeTopicsTests {
 	private static void await(String what, BooleanSupplier condition) throws InterruptedException {
 		long start = System.nanoTime();
 		while (!condition.getAsBoolean()) {
-			assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(Duration.ofSeconds(20));
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(Patience.LIMIT);
 			Thread.sleep(5);
 		}
 	}
 
 	private static ClusterNode start(List<NodeAddress> seedNodes) {
 		return ClusterNode
-			.start(ClusterSettings.builder().address(new NodeAddress("127.0.0.1", 0)).seedNodes(seedNodes).build());
+			.start(Patience.settings().address(new NodeAddress("127.0.0.1", 0)).seedNodes(seedNodes).build());
 	}
 
 	private TopicSubscription subscribe(ClusterTopics topics) {

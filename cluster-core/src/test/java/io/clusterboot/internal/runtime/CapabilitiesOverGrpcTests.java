@@ -7,6 +7,7 @@ import io.clusterboot.Capability;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,9 +44,9 @@ class CapabilitiesOverGrpcTests {
 		Member member = this.cluster.node(0).state().member(full.self()).orElseThrow();
 		assertThat(member.metadata()).isEqualTo(FULL);
 		assertThat(member.supports(Capability.ANNOUNCEMENTS)).isFalse();
-		assertThat(full.putMetadata(Map.of("a", "short"))).succeedsWithin(Duration.ofSeconds(5));
+		assertThat(full.putMetadata(Map.of("a", "short"))).succeedsWithin(Patience.LIMIT);
 		awaitAllSupport(true);
-		assertThat(full.putMetadata(FULL)).succeedsWithin(Duration.ofSeconds(5));
+		assertThat(full.putMetadata(FULL)).succeedsWithin(Patience.LIMIT);
 		awaitAllSupport(false);
 		assertThat(this.cluster.node(0).state().member(full.self()).orElseThrow().metadata()).isEqualTo(FULL);
 	}

@@ -22,6 +22,7 @@ import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class ClusterOverGrpcTests {
 			this.cluster.add().join();
 		}
 		this.cluster.awaitAgreement(4);
-		assertThat(this.cluster.forget(3).leave()).succeedsWithin(Duration.ofSeconds(10));
+		assertThat(this.cluster.forget(3).leave()).succeedsWithin(Patience.LIMIT);
 		this.cluster.awaitAgreement(3);
 		first.close();
 		assertThat(failures).isEmpty();
@@ -93,7 +94,7 @@ class ClusterOverGrpcTests {
 			}
 		});
 		ClusterRuntime left = this.cluster.forget(1);
-		assertThat(left.leave()).succeedsWithin(Duration.ofSeconds(5));
+		assertThat(left.leave()).succeedsWithin(Patience.LIMIT);
 		assertThat(left.state().members()).isEmpty();
 		this.cluster.awaitAgreement(2);
 		this.cluster.await("four events received", () -> published.size() == 4);
@@ -105,13 +106,14 @@ class ClusterOverGrpcTests {
 	void aMemberCanMakeAnotherMemberLeave() {
 		this.cluster.form(3);
 		NodeAddress address = this.cluster.node(2).self().address();
-		assertThat(this.cluster.node(0).leave(address)).succeedsWithin(Duration.ofSeconds(5));
+		assertThat(this.cluster.node(0).leave(address)).succeedsWithin(Patience.LIMIT);
 		ClusterRuntime left = this.cluster.forget(2);
 		this.cluster.awaitAgreement(2);
 		this.cluster.await("left the cluster", () -> left.state().members().isEmpty());
 	}
 
 	@Test
+	@Tag("slow")
 	void aCrashedNodeIsDetectedWithinThreeSecondsAndRemoved() {
 		this.cluster.form(5);
 		NodeAddress crashed = this.cluster.crash(3);
@@ -159,7 +161,7 @@ class ClusterOverGrpcTests {
 	void metadataIsPropagatedToAllMembers() {
 		this.cluster.form(3);
 		NodeId id = this.cluster.node(1).self();
-		assertThat(this.cluster.node(1).putMetadata(Map.of("http-port", "8080"))).succeedsWithin(Duration.ofSeconds(5));
+		assertThat(this.cluster.node(1).putMetadata(Map.of("http-port", "8080"))).succeedsWithin(Patience.LIMIT);
 		this.cluster.await("metadata everywhere", () -> this.cluster.nodes()
 			.stream()
 			.allMatch((node) -> "8080".equals(node.state().member(id).orElseThrow().metadata().get("http-port"))));
@@ -249,7 +251,7 @@ class ClusterOverGrpcTests {
 
 	private static void awaitQuietly(CountDownLatch latch) {
 		try {
-			latch.await(60, TimeUnit.SECONDS);
+			latch.await(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -37,6 +37,7 @@ import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.OnRemoved;
 import io.clusterboot.settings.QuorumSettings;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ClusterRuntimeTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	@RegisterExtension
 	final LoggedLines lines = new LoggedLines(ClusterRuntimeTests.class);
@@ -227,7 +228,7 @@ class ClusterRuntimeTests {
 		this.runtime.join();
 		CompletableFuture<Integer> seen = this.runtime.down(new NodeAddress("other", 1))
 			.thenApply((done) -> this.runtime.state().members().size());
-		assertThat(seen.get(10, TimeUnit.SECONDS)).isEqualTo(5);
+		assertThat(seen.get(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(5);
 	}
 
 	@Test
@@ -258,7 +259,7 @@ class ClusterRuntimeTests {
 			.thenApply((done) -> Thread.currentThread().getName());
 		registered.countDown();
 		// the caller's thread, if the command had completed before thenApply was called
-		assertThat(thread.get(10, TimeUnit.SECONDS)).isIn("cluster-events-" + FakeTransport.PORT,
+		assertThat(thread.get(Patience.SECONDS, TimeUnit.SECONDS)).isIn("cluster-events-" + FakeTransport.PORT,
 				Thread.currentThread().getName());
 	}
 
@@ -277,13 +278,13 @@ class ClusterRuntimeTests {
 		this.runtime.join();
 		nextEngine();
 		awaitMembers(2);
-		this.runtime.leave().get(10, TimeUnit.SECONDS);
+		this.runtime.leave().get(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(this.runtime.state().clusterId()).isNull();
 		assertThat(end().cause()).isEqualTo(Output.Cause.REMOVED);
 		event(MembershipEndedEvent.class);
 		event(MemberRemovedEvent.class);
 		assertThat(this.engines).isEmpty();
-		this.runtime.leave().get(10, TimeUnit.SECONDS);
+		this.runtime.leave().get(Patience.SECONDS, TimeUnit.SECONDS);
 	}
 
 	@Test
@@ -300,12 +301,12 @@ class ClusterRuntimeTests {
 		this.runtime.join();
 		FakeEngine first = nextEngine();
 		awaitMembers(3);
+		long start = System.nanoTime();
 		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
 		FakeEngine second = nextEngine();
 		assertThat(second.previous).isEqualTo(FakeEngine.PREVIOUS);
 		assertThat(second.self().incarnation()).isGreaterThan(first.self().incarnation());
 		assertThat(second.firstNumber).isGreaterThan(first.firstNumber + 1_000_000_000);
-		long start = System.nanoTime();
 		second.next(Input.Start.class);
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
 		assertThat(this.runtime.state().self()).isEqualTo(second.self());
@@ -496,7 +497,7 @@ class ClusterRuntimeTests {
 
 	private static Output.AcquireLease leaseRequest(long number, String name) {
 		return new Output.AcquireLease(number, name, new NodeId(new NodeAddress("node", 1), 1), Duration.ofMinutes(2),
-				Duration.ofSeconds(10));
+				Patience.LIMIT);
 	}
 
 	private ClusterRuntime create() {
@@ -511,22 +512,22 @@ class ClusterRuntimeTests {
 	}
 
 	private FakeEngine nextEngine() throws InterruptedException {
-		FakeEngine engine = this.engines.poll(10, TimeUnit.SECONDS);
+		FakeEngine engine = this.engines.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(engine).isNotNull();
 		return engine;
 	}
 
 	private Output.Terminated end() throws InterruptedException {
-		Output.Terminated end = this.ends.poll(10, TimeUnit.SECONDS);
+		Output.Terminated end = this.ends.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(end).isNotNull();
 		return end;
 	}
 
 	private <T extends ClusterEvent> T event(Class<T> type) throws InterruptedException {
-		ClusterEvent event = this.events.poll(10, TimeUnit.SECONDS);
+		ClusterEvent event = this.events.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		while (!type.isInstance(event)) {
 			assertThat(event).as("no %s in time", type.getSimpleName()).isNotNull();
-			event = this.events.poll(10, TimeUnit.SECONDS);
+			event = this.events.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 		return type.cast(event);
 	}
@@ -541,7 +542,7 @@ class ClusterRuntimeTests {
 
 	private static void awaitQuietly(CountDownLatch latch) {
 		try {
-			latch.await(10, TimeUnit.SECONDS);
+			latch.await(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -26,6 +26,7 @@ import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -192,7 +193,7 @@ class DatabaseGateTests {
 			GroupSummary group = new GroupSummary(new ClusterId(1, 1), true, true, 1, this.id);
 			this.gate.perform(new Output.Call(1, other.id.address(),
 					new Request.Query(Greeting.of("shop", this.id), group), 1000));
-			return this.results.poll(10, TimeUnit.SECONDS);
+			return this.results.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 
 		private void send(Output.Network output) {

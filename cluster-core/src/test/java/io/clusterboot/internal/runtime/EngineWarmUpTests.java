@@ -17,6 +17,7 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EngineWarmUpTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final List<Observed> transports = new CopyOnWriteArrayList<>();
 

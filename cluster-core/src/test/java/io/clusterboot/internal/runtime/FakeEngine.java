@@ -22,6 +22,7 @@ import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +79,7 @@ final class FakeEngine implements Engine {
 	/** Waits for an input. */
 	<T extends Input> T next(Class<T> type) throws InterruptedException {
 		while (true) {
-			Input input = this.handled.poll(10, TimeUnit.SECONDS);
+			Input input = this.handled.poll(Patience.SECONDS, TimeUnit.SECONDS);
 			if (input == null) {
 				throw new AssertionError("No " + type.getSimpleName() + " within 10 s");
 			}

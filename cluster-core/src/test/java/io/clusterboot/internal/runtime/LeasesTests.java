@@ -14,7 +14,9 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.LeaseResult;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,10 +34,8 @@ class LeasesTests {
 	@Test
 	void theStoreReceivesNameOwnerAndValidityOnAThreadOfItsOwn() throws Exception {
 		BlockingQueue<String> asked = new LinkedBlockingQueue<>();
-		Input.LeaseAnswered answer = ask(
-				(name, owner, validity) -> asked
-					.add(name + " " + owner + " " + validity + " " + Thread.currentThread().getName()),
-				Duration.ofSeconds(10));
+		Input.LeaseAnswered answer = ask((name, owner, validity) -> asked
+			.add(name + " " + owner + " " + validity + " " + Thread.currentThread().getName()), Patience.LIMIT);
 		assertThat(answer.result()).isEqualTo(new LeaseResult.Held(1));
 		assertThat(asked).containsExactly("shop node:1#1 PT2M cluster-lease-7");
 	}
@@ -44,7 +44,7 @@ class LeasesTests {
 	void aLeaseIsNotAcquiredIfTheStoreThrowsAnException() throws Exception {
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
 			throw new IllegalStateException("no database");
-		}, Duration.ofSeconds(10));
+		}, Patience.LIMIT);
 		assertThat(failure(answer)).contains("no database");
 	}
 
@@ -52,11 +52,12 @@ class LeasesTests {
 	void aLeaseIsNotAcquiredIfTheStoreThrowsAnError() throws Exception {
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
 			throw new NoClassDefFoundError("driver");
-		}, Duration.ofSeconds(10));
+		}, Patience.LIMIT);
 		assertThat(failure(answer)).contains("driver");
 	}
 
 	@Test
+	@Tag("slow")
 	void aStoreThatDoesNotAnswerInTimeIsInterrupted() throws Exception {
 		CountDownLatch interrupted = new CountDownLatch(1);
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> {
@@ -75,7 +76,7 @@ class LeasesTests {
 
 	@Test
 	void aLeaseIsNotAcquiredWithoutAStore() throws Exception {
-		assertThat(failure(ask(null, Duration.ofSeconds(10)))).isEqualTo("there is no lease store");
+		assertThat(failure(ask(null, Patience.LIMIT))).isEqualTo("there is no lease store");
 	}
 
 	@Test
@@ -103,13 +104,13 @@ class LeasesTests {
 			}
 
 		}, this.answers::add);
-		leases.ask(request(1, Duration.ofSeconds(10)));
+		leases.ask(request(1, Patience.LIMIT));
 		assertAcquired();
 		leases.release(new Output.ReleaseLease("shop", OWNER));
-		leases.ask(request(2, Duration.ofSeconds(10)));
+		leases.ask(request(2, Patience.LIMIT));
 		assertAcquired();
 		mayRelease.countDown();
-		assertThat(released.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(released.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(memory.acquire("shop", new NodeId(new NodeAddress("other", 1), 1), Duration.ofMinutes(2))).isEmpty();
 		assertThat(memory.acquire("shop", OWNER, Duration.ofMinutes(2))).hasValue(2);
 	}
@@ -133,21 +134,21 @@ class LeasesTests {
 			}
 
 		}, this.answers::add);
-		leases.ask(request(1, Duration.ofSeconds(10)));
+		leases.ask(request(1, Patience.LIMIT));
 		assertAcquired();
 		leases.release(new Output.ReleaseLease("shop", OWNER));
-		leases.ask(request(2, Duration.ofSeconds(10)));
+		leases.ask(request(2, Patience.LIMIT));
 		assertAcquired();
-		leases.ask(request(3, Duration.ofSeconds(10)));
+		leases.ask(request(3, Patience.LIMIT));
 		assertAcquired();
 		assertThat(releases).as("a renewal releases nothing").hasValue(1);
 	}
 
 	@Test
 	void aStoreOfAnApplicationKeepsNoDeputies() throws Exception {
-		Output.ReadLease read = new Output.ReadLease(1, "shop", OWNER, Duration.ofSeconds(10));
+		Output.ReadLease read = new Output.ReadLease(1, "shop", OWNER, Patience.LIMIT);
 		new Leases(new InMemoryLeaseStore(), this.answers::add).ask(read);
-		assertThat(this.answers.poll(10, TimeUnit.SECONDS))
+		assertThat(this.answers.poll(Patience.SECONDS, TimeUnit.SECONDS))
 			.isEqualTo(new Input.LeaseAnswered(read, new LeaseResult.Unsupported()));
 	}
 
@@ -156,7 +157,8 @@ class LeasesTests {
 	}
 
 	private void assertAcquired() throws InterruptedException {
-		assertThat(this.answers.poll(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(Input.LeaseAnswered.class,
+		assertThat(this.answers.poll(Patience.SECONDS, TimeUnit.SECONDS)).isInstanceOfSatisfying(
+				Input.LeaseAnswered.class,
 				(answer) -> assertThat(answer.result()).isInstanceOf(LeaseResult.Held.class));
 	}
 
@@ -176,7 +178,7 @@ class LeasesTests {
 	private Input.LeaseAnswered ask(@Nullable Answer answer, Duration timeout) throws InterruptedException {
 		Output.AcquireLease leaseRequest = request(7, timeout);
 		new Leases((answer != null) ? new Store(answer) : null, this.answers::add).ask(leaseRequest);
-		Input answered = this.answers.poll(10, TimeUnit.SECONDS);
+		Input answered = this.answers.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(answered).isInstanceOf(Input.LeaseAnswered.class);
 		assertThat(((Input.LeaseAnswered) answered).request()).isEqualTo(leaseRequest);
 		return (Input.LeaseAnswered) answered;

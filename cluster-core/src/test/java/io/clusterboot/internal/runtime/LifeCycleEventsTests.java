@@ -8,6 +8,7 @@ import io.clusterboot.MemberEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.settings.DowningSettings;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,10 +59,10 @@ class LifeCycleEventsTests {
 		Queue<MemberStatus> atOther = statuses(0, 1);
 		Queue<MemberStatus> atItself = statuses(1, 1);
 		Queue<MemberStatus> ofLastMember = statuses(0, 0);
-		assertThat(this.cluster.node(1).leave()).succeedsWithin(TIMEOUT);
+		assertThat(this.cluster.node(1).leave()).succeedsWithin(Patience.LIMIT);
 		assertEndsWith(atOther, MemberStatus.LEAVING, MemberStatus.EXITING);
 		assertEndsWith(atItself, MemberStatus.LEAVING, MemberStatus.EXITING);
-		assertThat(this.cluster.node(0).leave()).succeedsWithin(TIMEOUT);
+		assertThat(this.cluster.node(0).leave()).succeedsWithin(Patience.LIMIT);
 		assertEndsWith(ofLastMember, MemberStatus.LEAVING, MemberStatus.EXITING);
 	}
 

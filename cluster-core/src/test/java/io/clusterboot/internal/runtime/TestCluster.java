@@ -17,6 +17,7 @@ import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,8 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * others.
  */
 final class TestCluster implements AutoCloseable {
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private final List<ClusterRuntime> all = new ArrayList<>();
 
@@ -59,7 +58,7 @@ final class TestCluster implements AutoCloseable {
 		Transport transport = new GrpcTransport(tls, (server) -> {
 		}, (channel) -> {
 		});
-		ClusterSettings.Builder builder = ClusterSettings.builder().address(address);
+		ClusterSettings.Builder builder = Patience.settings().address(address);
 		if (this.seed != null) {
 			builder.seedNodes(List.of(this.seed));
 		}
@@ -125,10 +124,11 @@ final class TestCluster implements AutoCloseable {
 
 	/** Waits until a condition is true. */
 	void await(String what, BooleanSupplier condition) {
-		long deadline = System.nanoTime() + TIMEOUT.toNanos();
+		Duration timeout = Patience.or(Duration.ofSeconds(30));
+		long deadline = System.nanoTime() + timeout.toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() > deadline) {
-				throw new AssertionError("Not " + what + " within " + TIMEOUT.toSeconds() + " s:\n" + describe());
+				throw new AssertionError("Not " + what + " within " + timeout.toSeconds() + " s:\n" + describe());
 			}
 			sleep();
 		}

@@ -17,6 +17,7 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -110,7 +111,7 @@ class LoadReporterTests {
 		this.node.join(1);
 		try (LoadReporter reporter = new LoadReporter(this.node, () -> 70_000)) {
 			reporter.start();
-			MemberLoad reported = this.node.reported.poll(20, TimeUnit.SECONDS);
+			MemberLoad reported = this.node.reported.poll(Patience.SECONDS, TimeUnit.SECONDS);
 			assertThat(reported).isNotNull();
 			assertThat(reported.heapPermille()).isBetween(1, 1000);
 			assertThat(reported.queueDelayMicros()).isEqualTo(70_000);

@@ -22,6 +22,7 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,8 +134,10 @@ class DroppedConnectionTests {
 		second.next();
 		second.send(log("waits"));
 		for (int i = 0; i < 20; i++) {
-			assertThat(nodes.node(1).messenger().ask(nodes.node(0).id(), "none", "x", Map.of(), String.class, SOON))
-				.failsWithin(SOON);
+			assertThat(nodes.node(1)
+				.messenger()
+				.ask(nodes.node(0).id(), "none", "x", Map.of(), String.class, Patience.LIMIT))
+				.failsWithin(Patience.LIMIT);
 		}
 		this.gate.countDown();
 		Envelope answer = second.next();
@@ -163,18 +166,18 @@ class DroppedConnectionTests {
 		 * heartbeats nor flow control
 		 */
 		private Pair(boolean current) throws IOException {
-			Nodes.Node receiver = this.nodes.add(MessagingSettings.DEFAULT,
+			Nodes.Node receiver = this.nodes.add(Nodes.patientSettings(),
 					(conversations) -> current ? conversations : new WithoutWindow(conversations));
 			this.proxy = new DroppingProxy(receiver.id().address());
 			DroppedConnectionTests.this.resources.addAll(List.of(this.nodes, this.proxy));
-			this.nodes.add(MessagingSettings.DEFAULT, (conversations) -> new Proxied(conversations, this));
+			this.nodes.add(Nodes.patientSettings(), (conversations) -> new Proxied(conversations, this));
 			this.nodes.awaitUp(2);
 			receiver.messenger().handle(HandlerRegistration.of("echo", IncomingMessage::payload, String.class));
 			receiver.messenger().handle(HandlerRegistration.of("blocks", (message) -> {
 				DroppedConnectionTests.this.gate.await();
 				return null;
 			}, String.class));
-			assertThat(ask("echo")).succeedsWithin(SOON);
+			assertThat(ask("echo")).succeedsWithin(Patience.LIMIT);
 		}
 
 		/**

@@ -12,6 +12,7 @@ import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,7 @@ class LeavingTests {
 			}
 			NodeId id = leaving.id();
 			leave(leaving);
-			CompletableFuture<Boolean> drained = leaving.messenger().drain(SOON);
+			CompletableFuture<Boolean> drained = leaving.messenger().drain(Patience.LIMIT);
 			// the counters are removed with the event, which follows the state
 			Nodes.await("removed by the messenger", () -> nodes.node(0).runtime().state().member(id).isEmpty()
 					&& nodes.node(0).messenger().traffic().stream().noneMatch((t) -> t.peer().equals(id)));
@@ -54,7 +55,7 @@ class LeavingTests {
 				.satisfies((failure) -> assertThat(failure.reason()).isIn(Reason.MEMBER_GONE, Reason.NO_SUCH_MEMBER));
 			assertThat(drained).isNotDone();
 			later.countDown();
-			assertThat(drained).succeedsWithin(SOON).isEqualTo(true);
+			assertThat(drained).succeedsWithin(Patience.LIMIT).isEqualTo(true);
 			assertThat(handled).hasValue(MANY / 4);
 			assertThat(nodes.node(0).messenger().undeliveredCount(Reason.MEMBER_GONE)).isZero();
 		}
@@ -71,9 +72,9 @@ class LeavingTests {
 				leaving.messenger().tell(nodes.node(0).id(), "slow", new byte[LARGE], Map.of());
 			}
 			leave(leaving);
-			CompletableFuture<Boolean> drained = leaving.messenger().drain(SOON);
+			CompletableFuture<Boolean> drained = leaving.messenger().drain(Patience.LIMIT);
 			later.countDown();
-			assertThat(drained).succeedsWithin(SOON).isEqualTo(true);
+			assertThat(drained).succeedsWithin(Patience.LIMIT).isEqualTo(true);
 			assertThat(handled).hasValue(MANY / 4);
 		}
 	}
@@ -91,18 +92,18 @@ class LeavingTests {
 			leaving.messenger().handle(HandlerRegistration.of("slow", answer, String.class));
 			other.messenger().handle(HandlerRegistration.of("slow", answer, String.class));
 			CompletableFuture<String> of = other.messenger()
-				.ask(leaving.id(), "slow", "of", Map.of(), String.class, SOON);
+				.ask(leaving.id(), "slow", "of", Map.of(), String.class, Patience.LIMIT);
 			CompletableFuture<String> to = leaving.messenger()
-				.ask(other.id(), "slow", "to", Map.of(), String.class, SOON);
+				.ask(other.id(), "slow", "to", Map.of(), String.class, Patience.LIMIT);
 			CompletableFuture<String> itself = leaving.messenger()
-				.ask(leaving.id(), "slow", "itself", Map.of(), String.class, SOON);
+				.ask(leaving.id(), "slow", "itself", Map.of(), String.class, Patience.LIMIT);
 			leave(leaving);
-			CompletableFuture<Boolean> drained = leaving.messenger().drain(SOON);
+			CompletableFuture<Boolean> drained = leaving.messenger().drain(Patience.LIMIT);
 			later.countDown();
-			assertThat(of).succeedsWithin(SOON).isEqualTo("of");
-			assertThat(to).succeedsWithin(SOON).isEqualTo("to");
-			assertThat(itself).succeedsWithin(SOON).isEqualTo("itself");
-			assertThat(drained).succeedsWithin(SOON).isEqualTo(true);
+			assertThat(of).succeedsWithin(Patience.LIMIT).isEqualTo("of");
+			assertThat(to).succeedsWithin(Patience.LIMIT).isEqualTo("to");
+			assertThat(itself).succeedsWithin(Patience.LIMIT).isEqualTo("itself");
+			assertThat(drained).succeedsWithin(Patience.LIMIT).isEqualTo(true);
 		}
 	}
 
@@ -116,7 +117,8 @@ class LeavingTests {
 			Nodes.await("the message is received",
 					() -> nodes.node(1).messenger().traffic().stream().anyMatch((t) -> t.received() == 1));
 			leave(nodes.node(1));
-			assertThat(nodes.node(1).messenger().drain(Duration.ofMillis(500))).succeedsWithin(SOON).isEqualTo(false);
+			assertThat(nodes.node(1).messenger().drain(Duration.ofMillis(500))).succeedsWithin(Patience.LIMIT)
+				.isEqualTo(false);
 			never.countDown();
 		}
 	}
@@ -152,9 +154,9 @@ class LeavingTests {
 				nodes.node(0).messenger().tell(nodes.node(0).id(), "slow", new byte[1], Map.of());
 			}
 			leave(nodes.node(0));
-			CompletableFuture<Boolean> drained = nodes.node(0).messenger().drain(SOON);
+			CompletableFuture<Boolean> drained = nodes.node(0).messenger().drain(Patience.LIMIT);
 			later.countDown();
-			assertThat(drained).succeedsWithin(SOON).isEqualTo(true);
+			assertThat(drained).succeedsWithin(Patience.LIMIT).isEqualTo(true);
 			assertThat(handled).hasValue(10);
 		}
 	}
@@ -193,7 +195,7 @@ class LeavingTests {
 
 	private static void leave(Nodes.Node node) throws Exception {
 		CompletableFuture<Void> left = node.runtime().leave();
-		assertThat(left).succeedsWithin(SOON);
+		assertThat(left).succeedsWithin(Patience.LIMIT);
 	}
 
 	private static HandlerRegistration counting(String name, CountDownLatch latch, AtomicInteger handled) {

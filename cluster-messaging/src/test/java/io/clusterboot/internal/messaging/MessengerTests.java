@@ -21,6 +21,7 @@ import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class MessengerTests {
 
-	private static final Duration SOON = Duration.ofSeconds(10);
+	private static final Duration SOON = Patience.LIMIT;
 
 	@Test
 	void messagesReachTheirHandlerInOrder() {
@@ -211,7 +212,7 @@ class MessengerTests {
 			.windowBytes(1024 * 1024)
 			.maxOutstandingAsks(100)
 			.askTimeout(SOON)
-			.connectTimeout(SOON)
+			.connectTimeout(Duration.ofMinutes(1))
 			.whenFull(MessagingSettings.WhenFull.FAIL)
 			.build();
 		byte[] large = new byte[2_000_000];
@@ -251,7 +252,7 @@ class MessengerTests {
 			.windowBytes(64 * 1024)
 			.maxOutstandingAsks(1000)
 			.askTimeout(SOON)
-			.connectTimeout(SOON)
+			.connectTimeout(Duration.ofMinutes(1))
 			.whenFull(MessagingSettings.WhenFull.FAIL)
 			.build();
 		try (Nodes nodes = new Nodes(2, small)) {
@@ -341,7 +342,7 @@ class MessengerTests {
 			.windowBytes(64 * 1024)
 			.maxOutstandingAsks(100)
 			.askTimeout(SOON)
-			.connectTimeout(SOON)
+			.connectTimeout(Duration.ofMinutes(1))
 			.whenFull(MessagingSettings.WhenFull.FAIL)
 			.build();
 		try (Nodes nodes = new Nodes(2, small)) {
@@ -425,7 +426,7 @@ class MessengerTests {
 			.windowBytes(64 * 1024)
 			.maxOutstandingAsks(100)
 			.askTimeout(timeout)
-			.connectTimeout(SOON)
+			.connectTimeout(Duration.ofMinutes(1))
 			.whenFull(MessagingSettings.WhenFull.BLOCK)
 			.build();
 	}

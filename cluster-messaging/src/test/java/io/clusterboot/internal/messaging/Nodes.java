@@ -18,6 +18,7 @@ import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.fail;
@@ -40,7 +41,7 @@ public final class Nodes implements AutoCloseable {
 	private final List<Node> nodes = new ArrayList<>();
 
 	public Nodes(int count) {
-		this(count, MessagingSettings.DEFAULT);
+		this(count, patientSettings());
 	}
 
 	public Nodes(int count, MessagingSettings settings) {
@@ -54,6 +55,14 @@ public final class Nodes implements AutoCloseable {
 			add();
 		}
 		awaitUp(count);
+	}
+
+	/** Returns the defaults, without short timeouts in a test without a tag. */
+	public static MessagingSettings patientSettings() {
+		return Patience.isNeeded() ? MessagingSettings.DEFAULT.toBuilder()
+			.askTimeout(Patience.LIMIT)
+			.connectTimeout(Duration.ofMinutes(1))
+			.build() : MessagingSettings.DEFAULT;
 	}
 
 	public Node add() {
@@ -71,10 +80,7 @@ public final class Nodes implements AutoCloseable {
 		}, (channel) -> {
 		}, settings.maxPayloadBytes());
 		List<NodeAddress> seeds = this.nodes.isEmpty() ? List.of() : List.of(this.nodes.get(0).id().address());
-		ClusterSettings cluster = ClusterSettings.builder()
-			.address(new NodeAddress("127.0.0.1", 0))
-			.seedNodes(seeds)
-			.build();
+		ClusterSettings cluster = Patience.settings().address(new NodeAddress("127.0.0.1", 0)).seedNodes(seeds).build();
 		ClusterRuntime runtime = new ClusterRuntime(cluster, transport);
 		Messenger messenger = new DefaultMessenger(runtime, decorator.apply(transport.conversations()), settings,
 				new Codecs(List.of()), this.executor);
@@ -99,10 +105,10 @@ public final class Nodes implements AutoCloseable {
 	}
 
 	public static void await(String what, BooleanSupplier condition) {
-		long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+		long deadline = System.nanoTime() + Patience.or(Duration.ofSeconds(20)).toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - deadline > 0) {
-				fail("Not within 20 s: " + what);
+				fail("Not in time: " + what);
 			}
 			Thread.onSpinWait();
 			try {

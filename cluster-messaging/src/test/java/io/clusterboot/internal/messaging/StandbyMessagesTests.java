@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.clusterboot.Capability;
 import io.clusterboot.Member;
 import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests which messages a member on standby handles. */
 class StandbyMessagesTests {
 
-	private static final Duration SOON = Duration.ofSeconds(10);
+	private static final Duration SOON = Patience.LIMIT;
 
 	@Test
 	void onlyTheAsksOfAnOlderBuildAreRejected() {

@@ -13,6 +13,7 @@ import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class TestPeer implements AutoCloseable {
 
-	private static final Duration SOON = Duration.ofSeconds(20);
+	private static final Duration SOON = Patience.LIMIT;
 
 	private final GrpcTransport transport;
 

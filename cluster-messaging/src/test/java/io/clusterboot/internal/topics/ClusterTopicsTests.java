@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,6 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
-import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
@@ -86,10 +86,10 @@ class ClusterTopicsTests {
 		Recorder<String> remote = subscribe(this.there.topic("prices", String.class));
 		List<String> messages = IntStream.range(0, 20_000).mapToObj((number) -> "price " + number).toList();
 		messages.forEach(prices::publish);
-		assertThat(this.here.finish()).succeedsWithin(PATIENT);
+		assertThat(this.here.finish()).succeedsWithin(Patience.LIMIT);
 		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> prices.publish("late"))
 			.matches((ex) -> ex.reason() == Reason.STOPPED && !ex.mayBeHandled());
-		assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(PATIENT);
+		assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(Patience.LIMIT);
 		Nodes.await("removed", () -> this.nodes.node(1).runtime().state().members().size() == 1);
 		this.there.topic("prices", String.class).publish("afterwards");
 		assertThat(local.take(messages.size())).isEqualTo(messages);
@@ -103,10 +103,10 @@ class ClusterTopicsTests {
 		Nodes.await("the other flag is known", () -> hasFlag(0, 1));
 		Topic<String> prices = this.here.topic("prices", String.class);
 		prices.publish("only");
-		assertThat(this.here.finish()).succeedsWithin(PATIENT);
-		assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(PATIENT);
+		assertThat(this.here.finish()).succeedsWithin(Patience.LIMIT);
+		assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(Patience.LIMIT);
 		assertThat(remote.take(1)).containsExactly("only");
-		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(PATIENT)
+		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(Patience.LIMIT)
 			.withThrowableThat()
 			.withMessageContaining("has left");
 	}
@@ -118,7 +118,7 @@ class ClusterTopicsTests {
 		prices.publish("ACME");
 		assertThat(local.take(1)).containsExactly("ACME");
 		awaitFlag();
-		assertThat(this.here.finish()).succeedsWithin(PATIENT);
+		assertThat(this.here.finish()).succeedsWithin(Patience.LIMIT);
 		assertThat(this.there.finish()).isCompleted();
 		assertThat(this.nodes.node(1).runtime().state().selfMember().orElseThrow().metadata()).isEmpty();
 		assertThat(this.nodes.node(1).messenger().traffic()).allMatch((traffic) -> traffic.received() == 0);
@@ -217,7 +217,7 @@ class ClusterTopicsTests {
 		assertThat(remote.take(1).get(0)).isInstanceOf(byte[].class);
 		Recorder<String> all = new Recorder<>();
 		IntStream.range(1, TopicLimits.TOPICS).forEach((i) -> this.there.topic("t" + i, String.class).subscribe(all));
-		assertThat(this.there.ready()).succeedsWithin(PATIENT);
+		assertThat(this.there.ready()).succeedsWithin(Patience.LIMIT);
 		IntStream.range(1, TopicLimits.TOPICS).forEach((i) -> this.here.topic("t" + i, String.class).publish("m" + i));
 		assertThat(all.take(TopicLimits.TOPICS - 1)).doesNotHaveDuplicates().hasOnlyElementsOfType(String.class);
 		assertThatIllegalStateException().isThrownBy(() -> this.here.topic("one too many", String.class))
@@ -230,7 +230,7 @@ class ClusterTopicsTests {
 		awaitFlag();
 		Recorder<String> closed = new Recorder<>();
 		try (TopicSubscription subscription = this.there.topic("prices", String.class).subscribe(closed)) {
-			assertThat(subscription.ready()).succeedsWithin(PATIENT);
+			assertThat(subscription.ready()).succeedsWithin(Patience.LIMIT);
 		}
 		prices.publish("missed");
 		Recorder<String> later = subscribe(this.there.topic("prices", String.class));
@@ -241,11 +241,12 @@ class ClusterTopicsTests {
 
 	@Test
 	void aNodeWithoutRoomForItsFlagFailsInsteadOfPublishingUnheard() {
-		assertThat(this.nodes.node(0).runtime().putMetadata(Map.of("full", "x".repeat(4080)))).succeedsWithin(PATIENT);
+		assertThat(this.nodes.node(0).runtime().putMetadata(Map.of("full", "x".repeat(4080))))
+			.succeedsWithin(Patience.LIMIT);
 		this.there.topic("prices", String.class);
 		Nodes.await("the other flag is known", () -> hasFlag(0, 1));
 		Topic<String> prices = this.here.topic("prices", String.class);
-		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(PATIENT)
+		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(Patience.LIMIT)
 			.withThrowableThat()
 			.withMessageContaining("Shorten the metadata");
 		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> prices.publish("ACME"));
@@ -263,7 +264,7 @@ class ClusterTopicsTests {
 		try (DefaultClusterTopics early = topicsOf(node)) {
 			early.topic("prices", String.class);
 			node.runtime().join();
-			assertThat(firstSeen).succeedsWithin(PATIENT)
+			assertThat(firstSeen).succeedsWithin(Patience.LIMIT)
 				.matches((member) -> member.metadata().containsKey(TopicProtocol.FLAG));
 		}
 		finally {
@@ -281,7 +282,7 @@ class ClusterTopicsTests {
 			early.topic("prices", String.class).subscribe(own);
 			early.reportLateReadiness();
 			node.runtime().join();
-			assertThat(early.ready()).succeedsWithin(PATIENT);
+			assertThat(early.ready()).succeedsWithin(Patience.LIMIT);
 			early.topic("prices", String.class).publish("first");
 			assertThat(library.take(1)).containsExactly(new TopicGapEvent("library", node.id()));
 			assertThat(own.take(1)).containsExactly("first");
@@ -295,12 +296,12 @@ class ClusterTopicsTests {
 		GrpcTransport transport = new GrpcTransport(null, (server) -> {
 		}, (channel) -> {
 		}, MessagingSettings.DEFAULT.maxPayloadBytes());
-		ClusterRuntime runtime = new ClusterRuntime(ClusterSettings.builder()
+		ClusterRuntime runtime = new ClusterRuntime(Patience.settings()
 			.address(new NodeAddress("127.0.0.1", 0))
 			.seedNodes(List.of(this.nodes.node(0).id().address()))
 			.build(), transport);
-		return new Nodes.Node(runtime, new DefaultMessenger(runtime, transport.conversations(),
-				MessagingSettings.DEFAULT, new Codecs(List.of()), this.executor));
+		return new Nodes.Node(runtime, new DefaultMessenger(runtime, transport.conversations(), Nodes.patientSettings(),
+				new Codecs(List.of()), this.executor));
 	}
 
 	private void awaitFlag() {
@@ -319,7 +320,7 @@ class ClusterTopicsTests {
 
 	private static <T> Recorder<T> subscribe(Topic<T> topic) {
 		Recorder<T> recorder = new Recorder<>();
-		assertThat(topic.subscribe(recorder).ready()).succeedsWithin(PATIENT);
+		assertThat(topic.subscribe(recorder).ready()).succeedsWithin(Patience.LIMIT);
 		return recorder;
 	}
 
@@ -340,7 +341,8 @@ class ClusterTopicsTests {
 		List<Object> take(int count) throws InterruptedException {
 			List<Object> taken = new ArrayList<>();
 			while (taken.size() < count) {
-				taken.add(Objects.requireNonNull(this.seen.poll(PATIENT.toSeconds(), TimeUnit.SECONDS), "in time"));
+				taken.add(Objects.requireNonNull(this.seen.poll(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS),
+						"in time"));
 			}
 			return taken;
 		}

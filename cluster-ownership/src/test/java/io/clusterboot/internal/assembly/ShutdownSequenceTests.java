@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static io.clusterboot.internal.assembly.ShutdownStage.LOCKS;
@@ -64,7 +65,7 @@ class ShutdownSequenceTests {
 
 	@Test
 	void stageEndsAtTheTimeoutWithoutCompletingItsStep() {
-		assertThat(sequence(Duration.ofMillis(1)).stop(WORK)).succeedsWithin(Duration.ofSeconds(20));
+		assertThat(sequence(Duration.ofMillis(1)).stop(WORK)).succeedsWithin(Patience.LIMIT);
 		assertThat(this.failures).singleElement().isInstanceOf(TimeoutException.class);
 		assertThat(this.work).isNotDone();
 	}
@@ -75,7 +76,7 @@ class ShutdownSequenceTests {
 		sequence.add(LOCKS, CompletableFuture::new, this.failures::add);
 		sequence.add(MESSAGES, CompletableFuture::new, this.failures::add);
 		CompletableFuture<Void> locks = sequence.stop(LOCKS);
-		assertThat(sequence.stop(MESSAGES)).succeedsWithin(Duration.ofSeconds(20));
+		assertThat(sequence.stop(MESSAGES)).succeedsWithin(Patience.LIMIT);
 		assertThat(locks).isNotDone();
 	}
 

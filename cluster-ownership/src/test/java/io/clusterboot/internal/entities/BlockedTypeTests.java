@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.internal.entities.EntityNodes.Node;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ class BlockedTypeTests {
 
 	@Test
 	void aTypeWithoutAHostLeavesRoomForAnotherToWait() {
-		this.nodes.settings = new EntitySettings(Duration.ofSeconds(15), new MailboxLimits(10, 10, 65_536, 1, 1));
+		this.nodes.settings = new EntitySettings(Patience.or(Duration.ofSeconds(15)),
+				new MailboxLimits(10, 10, 65_536, 1, 1));
 		Node caller = this.nodes.startCaller();
 		List<CompletableFuture<String>> unhosted = IntStream.range(0, 100)
 			.mapToObj((i) -> caller.send(OTHER, 10_000, CallChain.NONE, (probe) -> null))

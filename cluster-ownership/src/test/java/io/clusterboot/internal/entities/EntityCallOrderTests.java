@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.internal.entities.EntityNodes.Node;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests the order of calls with threads and messages. */
-@Timeout(60)
+@Timeout(2 * Patience.SECONDS)
 class EntityCallOrderTests {
 
 	private final EntityNodes nodes = new EntityNodes();
@@ -34,7 +35,8 @@ class EntityCallOrderTests {
 
 	@Test
 	void callsThatWaitForAHostKeepTheirOrderAroundThoseThatFail() {
-		this.nodes.settings = new EntitySettings(Duration.ofSeconds(30), new MailboxLimits(10, 10_000, 1 << 26, 4, 4));
+		this.nodes.settings = new EntitySettings(Patience.or(Duration.ofSeconds(30)),
+				new MailboxLimits(10, 10_000, 1 << 26, 4, 4));
 		Node caller = this.nodes.startCaller();
 		List<CompletableFuture<String>> calls = new ArrayList<>(send(caller, 0, 5000));
 		caller.entities
@@ -45,7 +47,7 @@ class EntityCallOrderTests {
 		this.nodes.startHost();
 		assertThat(caller.call("a", (probe) -> this.started.size())).isEqualTo("9990");
 		assertInOrder(calls);
-		assertThat(tooLarge).failsWithin(Duration.ofSeconds(10));
+		assertThat(tooLarge).failsWithin(Patience.LIMIT);
 	}
 
 	@Test

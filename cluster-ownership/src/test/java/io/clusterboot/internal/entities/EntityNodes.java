@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -29,6 +28,7 @@ import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.internal.messaging.Answers;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
@@ -37,7 +37,7 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
-import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,11 +57,11 @@ final class EntityNodes implements AutoCloseable {
 
 	private final AtomicLong scriptNumbers = new AtomicLong();
 
-	EntitySettings settings = EntitySettings.DEFAULT;
+	EntitySettings settings = new EntitySettings(Patience.or(EntitySettings.DEFAULT.timeout()), MailboxLimits.DEFAULT);
 
 	List<String> types = List.of(TYPE);
 
-	Duration shutdownTimeout = Duration.ofSeconds(10);
+	Duration shutdownTimeout = Patience.or(Duration.ofSeconds(10));
 
 	Node startCaller() {
 		Node node = new Node();
@@ -85,7 +85,7 @@ final class EntityNodes implements AutoCloseable {
 	}
 
 	static void await(BooleanSupplier condition) {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+		long deadline = System.nanoTime() + Patience.or(Duration.ofSeconds(40)).toNanos();
 		while (!condition.getAsBoolean()) {
 			assertThat(deadline - System.nanoTime()).as("time left for the condition").isPositive();
 			LockSupport.parkNanos(2_000_000);
@@ -182,7 +182,7 @@ final class EntityNodes implements AutoCloseable {
 			GrpcTransport transport = new GrpcTransport(null, (server) -> {
 			}, (channel) -> {
 			}, maxPayloadBytes);
-			this.cluster = new ClusterRuntime(ClusterSettings.builder()
+			this.cluster = new ClusterRuntime(Patience.settings()
 				.name("entities")
 				.address(new NodeAddress("127.0.0.1", 0))
 				.seedNodes(

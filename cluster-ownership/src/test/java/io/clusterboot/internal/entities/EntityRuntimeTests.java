@@ -25,6 +25,7 @@ import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests entities with threads, messages and locks. */
-@Timeout(60)
+@Timeout(2 * Patience.SECONDS)
 @SuppressWarnings("FutureReturnValueIgnored") // the host awaits the futures of scripts
 class EntityRuntimeTests {
 
@@ -63,8 +64,7 @@ class EntityRuntimeTests {
 		assertThat(this.nodes.events).hasSize(21).doesNotHaveDuplicates();
 		assertThat(hosts.get(0).ownership.ownership().owners().join()).as("shards are not listed as locks").isEmpty();
 		assertThat(
-				EntityRuntime.statisticsOf(hosts.get(1).cluster.self(), hosts.get(0).messenger, Duration.ofSeconds(5))
-					.join())
+				EntityRuntime.statisticsOf(hosts.get(1).cluster.self(), hosts.get(0).messenger, Patience.LIMIT).join())
 			.containsExactly(hosts.get(1).statistics());
 	}
 
@@ -106,10 +106,10 @@ class EntityRuntimeTests {
 	@Test
 	void aCallFailsAtOnceOnlyIfKeysCertainlyWaitForLonger() {
 		Node host = this.nodes.startHost();
-		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 60_000, true));
+		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 2L * Patience.MILLIS, true));
 		assertThatThrownBy(() -> host.call("a", (probe) -> ""))
 			.hasMessageContaining("was not called: the leases of former owners end in");
-		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 60_000, false));
+		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 2L * Patience.MILLIS, false));
 		assertThat(host.call("a", (probe) -> "uncertain")).isEqualTo("uncertain");
 		host.cluster.setKeyDelay(new KeyDelay(host.cluster.self(), host.cluster.now(), 0, 2000, true));
 		assertThat(host.call("a", (probe) -> "short")).isEqualTo("short");
@@ -291,7 +291,7 @@ class EntityRuntimeTests {
 				EntityRequest.newBuilder().setId("a").setDepth(-1).build())) {
 			EntityResponse response = host.messenger
 				.<EntityResponse>ask(host.cluster.self(), InternalHandlers.ENTITIES, request, Map.of(),
-						EntityResponse.class, Duration.ofSeconds(10))
+						EntityResponse.class, Patience.LIMIT)
 				.join();
 			assertThat(response.getUndelivered().getReason()).isEqualTo("MALFORMED");
 		}

@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ class CallbackThreadsTests {
 				end.join();
 			});
 		}
-		boolean allStarted = started.await(30, TimeUnit.SECONDS);
+		boolean allStarted = started.await(Patience.SECONDS, TimeUnit.SECONDS);
 		end.complete(null);
 		assertThat(allStarted).isTrue();
 	}
@@ -42,7 +43,7 @@ class CallbackThreadsTests {
 				done.countDown();
 			});
 		}
-		assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(done.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(threads).hasSizeLessThan(500);
 	}
 

@@ -22,6 +22,8 @@ import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.spring.Certificates;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,7 @@ class ClusterIntegrationTests {
 		.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class, SslAutoConfiguration.class,
 				ClusterAutoConfiguration.class))
 		.withBean(Recorder.class)
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
@@ -246,7 +249,7 @@ class ClusterIntegrationTests {
 	}
 
 	private static Duration timeout() {
-		return Duration.ofSeconds(30);
+		return Patience.or(Duration.ofSeconds(30));
 	}
 
 	/** Starts after the node has joined. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
@@ -16,6 +15,7 @@ import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -77,7 +77,7 @@ class ClusterMembershipLifecycleTests {
 		this.contextRunner.withBean("transport", ClusterTransportLifecycle.class, this::transport)
 			.withBean("web", SmartLifecycle.class,
 					() -> new Step("web", WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE))
-			.withBean("membership", StageLifecycle.class, () -> membership(Duration.ofSeconds(5)))
+			.withBean("membership", StageLifecycle.class, () -> membership(Patience.LIMIT))
 			.withBean(FakeCluster.class, () -> this.cluster)
 			.run((context) -> {
 				assertThat(this.steps).containsExactly("bind", "web started", "join");
@@ -105,7 +105,7 @@ class ClusterMembershipLifecycleTests {
 	void stopsWaitingAfterTheShutdownTimeout(CapturedOutput output) {
 		CompletableFuture<Void> never = new CompletableFuture<>();
 		this.cluster.leaveCompletesWith(never);
-		assertThat(stop(membership(Duration.ofMillis(50)))).succeedsWithin(Duration.ofSeconds(20));
+		assertThat(stop(membership(Duration.ofMillis(50)))).succeedsWithin(Patience.LIMIT);
 		assertThat(output).contains("Could not leave the cluster within 50 ms (clusterboot.shutdown-timeout)");
 		assertThat(never).as("the future of the cluster").isNotDone();
 	}
@@ -119,14 +119,14 @@ class ClusterMembershipLifecycleTests {
 	@Test
 	void completesTheShutdownIfLeavingFails(CapturedOutput output) {
 		this.cluster.leaveCompletesWith(CompletableFuture.failedFuture(new IllegalStateException("no network")));
-		assertThat(stop(membership(Duration.ofSeconds(5)))).isCompleted();
+		assertThat(stop(membership(Patience.LIMIT))).isCompleted();
 		assertThat(output).contains("Could not leave the cluster").contains("no network");
 	}
 
 	@Test
 	void completesTheShutdownIfTheClusterThrowsAnException() {
 		this.cluster.leaveCompletesWith(null);
-		assertThat(stop(membership(Duration.ofSeconds(5)))).isCompleted();
+		assertThat(stop(membership(Patience.LIMIT))).isCompleted();
 	}
 
 	@Test
@@ -147,7 +147,7 @@ class ClusterMembershipLifecycleTests {
 	@Test
 	void continuesWhileTheContextIsPaused() {
 		assertThat(transport().isPauseable()).isFalse();
-		assertThat(membership(Duration.ofSeconds(5)).isPauseable()).isFalse();
+		assertThat(membership(Patience.LIMIT).isPauseable()).isFalse();
 	}
 
 	@Test
@@ -163,7 +163,7 @@ class ClusterMembershipLifecycleTests {
 		assertThat(thread.isDaemon()).isFalse();
 		assertThat(lifecycle.isRunning()).isTrue();
 		lifecycle.stop();
-		thread.join(TimeUnit.SECONDS.toMillis(20));
+		thread.join(Patience.MILLIS);
 		assertThat(thread.isAlive()).isFalse();
 		assertThat(lifecycle.isRunning()).isFalse();
 	}

@@ -4,6 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -38,7 +39,7 @@ class ClusterPreinitializingApplicationListenerTests {
 	void preloadsClassesForJoiningWithSeedNodes() throws InterruptedException {
 		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
 		prepare(new MockEnvironment().withProperty("clusterboot.seed-nodes", "127.0.0.1:7946"));
-		assertThat(this.joinPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.joinPreloaded.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.transportPreloaded.getCount()).isOne();
 	}
 
@@ -46,14 +47,14 @@ class ClusterPreinitializingApplicationListenerTests {
 	void preloadsClassesForJoiningWithAListOfSeedNodes() throws InterruptedException {
 		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
 		prepare(new MockEnvironment().withProperty("clusterboot.seed-nodes[0]", "127.0.0.1:7946"));
-		assertThat(this.joinPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.joinPreloaded.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 	}
 
 	@Test
 	void preloadsOnlyTheTransportWithoutSeedNodes() throws InterruptedException {
 		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
 		prepare(new MockEnvironment());
-		assertThat(this.transportPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.transportPreloaded.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.joinPreloaded.getCount()).isOne();
 		assertThat(this.secretWarmedUp.getCount()).isOne();
 	}
@@ -62,7 +63,7 @@ class ClusterPreinitializingApplicationListenerTests {
 	void warmsUpTheDerivationOfASecretFirst() throws InterruptedException {
 		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
 		prepare(new MockEnvironment().withProperty(ConfiguredSecrets.SECRET, "${not-resolved-yet}"));
-		assertThat(this.transportPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.transportPreloaded.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.secretWarmedUp.getCount()).isZero();
 	}
 
@@ -70,7 +71,7 @@ class ClusterPreinitializingApplicationListenerTests {
 	void preloadsClassesOnlyOnce() throws InterruptedException {
 		assumeThat(Runtime.getRuntime().availableProcessors()).isGreaterThan(1);
 		prepare(new MockEnvironment());
-		assertThat(this.transportPreloaded.await(10, TimeUnit.SECONDS)).isTrue();
+		assertThat(this.transportPreloaded.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 		assertThat(this.hasRun).isTrue();
 		prepare(new MockEnvironment().withProperty("clusterboot.seed-nodes", "127.0.0.1:7946"));
 		assertThat(this.joinPreloaded.getCount()).isOne();

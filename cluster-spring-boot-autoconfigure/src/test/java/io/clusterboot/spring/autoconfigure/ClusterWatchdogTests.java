@@ -35,9 +35,11 @@ import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfigura
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,7 @@ class ClusterWatchdogTests {
 		.withBean(Blockade.class, () -> this.blockade);
 
 	@Test
+	@Tag("slow")
 	void aJobWithAFixedDelayIsReportedThenInterruptedAndThenFailsLiveness(CapturedOutput output) {
 		this.runner.withUserConfiguration(BlockedJob.class)
 			.withPropertyValues("clusterboot.watchdog.max-run-time=800ms")
@@ -104,7 +107,7 @@ class ClusterWatchdogTests {
 			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
 			.run((context) -> {
 				await(() -> job(context).state() == JobStatus.State.RUNNING);
-				try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", TIMEOUT)) {
+				try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", Patience.LIMIT)) {
 					context.getBean(OwnershipServices.class).close();
 					for (String work : List.of("job 'poll'", "the stop of singleton 'poll'")) {
 						await(() -> problems(context).contains("Work is stuck: " + work));
@@ -121,10 +124,10 @@ class ClusterWatchdogTests {
 	void aHolderThatOutlastsTheCommandDownIsStuck() {
 		this.runner.run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
-			try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", TIMEOUT)) {
+			try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", Patience.LIMIT)) {
 				assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> {
 					cluster.down(cluster.self().address()).join();
-					Thread.sleep(TIMEOUT.toMillis());
+					Thread.sleep(Patience.LIMIT.toMillis());
 				});
 				await(() -> problems(context).contains("Work is stuck: the holder of lock '" + lock.name()));
 			}
@@ -151,6 +154,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOverdueLockStaysUntilItIsClosed() {
 		this.runner.withPropertyValues("clusterboot.watchdog.max-hold-time=500ms").run((context) -> {
 			ClusterLocks locks = context.getBean(ClusterLocks.class);
@@ -176,6 +180,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void leadersThatCheckTheirLocksAreNotSlow() {
 		this.runner.withPropertyValues("clusterboot.watchdog.warn-after=700ms").run((context) -> {
 			DefaultClusterLocks locks = context.getBean(DefaultClusterLocks.class);
@@ -195,6 +200,7 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void shedLockIsSlowAfterHalfOfItsTimeAndIsNotInterrupted(CapturedOutput output) {
 		this.runner
 			.withPropertyValues("clusterboot.watchdog.max-hold-time=800ms", "clusterboot.watchdog.warn-after=700ms")
@@ -227,7 +233,7 @@ class ClusterWatchdogTests {
 				assertThat(output).contains("BlockedDoor.block", "without a thread");
 				assertThat(pending).isNotDone();
 				this.blockade.open.complete(null);
-				assertThat(CompletableFuture.allOf(blocked, pending)).succeedsWithin(TIMEOUT);
+				assertThat(CompletableFuture.allOf(blocked, pending)).succeedsWithin(Patience.LIMIT);
 				assertThat(this.blockade.interrupted).containsExactly(true);
 				awaitLiveness(context, LivenessState.CORRECT);
 			});
@@ -287,7 +293,7 @@ class ClusterWatchdogTests {
 	}
 
 	private static void await(Callable<Boolean> condition) {
-		Awaitility.await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT).until(condition);
+		Awaitility.await().pollInterval(Duration.ofMillis(10)).atMost(Patience.LIMIT).until(condition);
 	}
 
 	/** Ignores interrupts, like a deadlock. */

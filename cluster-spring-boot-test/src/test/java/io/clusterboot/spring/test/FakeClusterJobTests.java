@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.Cluster;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -28,7 +29,8 @@ class FakeClusterJobTests {
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class))
 			.withUserConfiguration(Job.class)
 			.withBean(Cluster.class, FakeCluster::new)
-			.run((context) -> assertThat(context.getBean(Job.class).ran.await(20, TimeUnit.SECONDS)).isTrue());
+			.run((context) -> assertThat(context.getBean(Job.class).ran.await(Patience.SECONDS, TimeUnit.SECONDS))
+				.isTrue());
 	}
 
 	@Configuration(proxyBeanMethods = false)

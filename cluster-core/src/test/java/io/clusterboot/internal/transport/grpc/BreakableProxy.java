@@ -10,6 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.testsupport.Patience;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -50,7 +52,7 @@ final class BreakableProxy implements AutoCloseable {
 
 	/** Waits until one side has ended all connections. */
 	void awaitEnd() throws InterruptedException {
-		assertThat(this.ended.await(10, TimeUnit.SECONDS)).as("a connection has ended").isTrue();
+		assertThat(this.ended.await(Patience.SECONDS, TimeUnit.SECONDS)).as("a connection has ended").isTrue();
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.transport.NodeMonitor;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,7 @@ class EventLoopLagMonitorTests {
 				Thread.currentThread().interrupt();
 			}
 		});
-		assertThat(this.lags.poll(20, TimeUnit.SECONDS)).isGreaterThan(200);
+		assertThat(this.lags.poll(Patience.SECONDS, TimeUnit.SECONDS)).isGreaterThan(200);
 	}
 
 }

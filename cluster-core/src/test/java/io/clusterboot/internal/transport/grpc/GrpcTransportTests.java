@@ -24,6 +24,7 @@ import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -115,12 +116,12 @@ class GrpcTransportTests {
 		Input.FrameReceived hello = this.second.next(Input.FrameReceived.class);
 		this.second.transport.handled(hello.link());
 		// A call on the same connection arrives after the frames would have arrived.
-		this.first.call(this.second.address(), this.first.join(), 5000);
+		this.first.call(this.second.address(), this.first.join(), Patience.MILLIS);
 		this.second.next(Input.CallReceived.class);
 		assertThat(this.second.unreadInputs()).isEmpty();
 		this.second.send(hello.link(), new Frame.Accepted(this.second.id));
 		this.second.next(Input.FrameReceived.class, (input) -> input.frame().equals(new Frame.GossipAck(16)));
-		this.first.call(this.second.address(), this.first.join(), 5000);
+		this.first.call(this.second.address(), this.first.join(), Patience.MILLIS);
 		this.second.next(Input.CallReceived.class);
 		assertThat(this.second.unreadInputs()).isEmpty();
 		for (int i = 17; i <= 100; i++) {
@@ -166,6 +167,7 @@ class GrpcTransportTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void diallingAClosedPortIsRefusedAtOnce() {
 		NodeAddress gone = this.second.address();
 		this.second.close();
@@ -248,7 +250,7 @@ class GrpcTransportTests {
 	@Test
 	void aCallIsAnswered() {
 		Request.Join join = this.first.join("web", "worker");
-		long call = this.first.call(this.second.address(), join, 5000);
+		long call = this.first.call(this.second.address(), join, Patience.MILLIS);
 		Input.CallReceived received = this.second.next(Input.CallReceived.class);
 		assertThat(received.request()).isEqualTo(join);
 		Response response = new Response.Welcome(new ClusterId(3, 4),
@@ -258,6 +260,7 @@ class GrpcTransportTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCallThatIsNotAnsweredInTimeFails() {
 		this.first.call(this.second.address(), this.first.join(), 300);
 		Input.CallReceived received = this.second.next(Input.CallReceived.class);
@@ -294,7 +297,7 @@ class GrpcTransportTests {
 	void aLinkAndACallShareAConnection() throws Exception {
 		try (BreakableProxy proxy = new BreakableProxy(this.second.address().port())) {
 			NodeAddress address = new NodeAddress("127.0.0.1", proxy.port());
-			this.first.call(address, this.first.join(), 5000);
+			this.first.call(address, this.first.join(), Patience.MILLIS);
 			Input.CallReceived call = this.second.next(Input.CallReceived.class);
 			this.second.transport.perform(new Output.Reply(call.call(), new Response.Starting(this.second.id, 0)));
 			this.first.next(Input.CallAnswered.class);
@@ -306,6 +309,7 @@ class GrpcTransportTests {
 	}
 
 	@RepeatedTest(20)
+	@Tag("slow")
 	void closingNotifiesPeersAndTakesLessThanASecond() {
 		this.first.greet(this.second);
 		this.second.accept();

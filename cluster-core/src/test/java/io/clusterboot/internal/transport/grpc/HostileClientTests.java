@@ -18,6 +18,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.testsupport.Patience;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -212,7 +213,7 @@ class HostileClientTests {
 	}
 
 	private static void awaitEnd(Socket socket) throws IOException {
-		socket.setSoTimeout(10_000);
+		socket.setSoTimeout(Patience.MILLIS);
 		try (InputStream in = socket.getInputStream()) {
 			in.readAllBytes();
 		}

@@ -25,8 +25,8 @@ class KilledProcessTests {
 	void linksOfAKilledProcessAreResetAtOnceAndANewDialIsRefused() throws Exception {
 		try (Peer peer = Peer.plain()) {
 			Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-					"-cp", System.getProperty("java.class.path"), KilledProgram.class.getName(),
-					String.valueOf(peer.address().port()))
+					"-Dlogback.configurationFile=quiet-logback.xml", "-cp", System.getProperty("java.class.path"),
+					KilledProgram.class.getName(), String.valueOf(peer.address().port()))
 				.redirectError(ProcessBuilder.Redirect.DISCARD)
 				.start();
 			try (BufferedReader output = new BufferedReader(new InputStreamReader(process.getInputStream()))) {

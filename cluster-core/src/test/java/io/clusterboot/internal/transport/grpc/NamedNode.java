@@ -16,6 +16,7 @@ import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.MemberLookup;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class NamedNode implements AutoCloseable {
 
-	static final Duration TIMEOUT = Duration.ofSeconds(20);
+	static final Duration TIMEOUT = Patience.LIMIT;
 
 	static final String OPENED = "opened";
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -21,6 +22,7 @@ import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.testsupport.Patience;
 import io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -121,12 +123,12 @@ final class Peer implements AutoCloseable {
 
 	/** Waits for an input and drops all inputs before it. */
 	<T extends Input> T next(Class<T> type, Predicate<T> condition) {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+		long deadline = System.nanoTime() + Patience.or(Duration.ofSeconds(30)).toNanos();
 		try {
 			while (true) {
 				Input input = this.inputs.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
 				if (input == null) {
-					throw new AssertionError("No " + type.getSimpleName() + " within 30 s");
+					throw new AssertionError("No " + type.getSimpleName() + " in time");
 				}
 				if (type.isInstance(input) && condition.test(type.cast(input))) {
 					return type.cast(input);

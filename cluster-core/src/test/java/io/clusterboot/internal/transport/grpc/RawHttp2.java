@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.testsupport.Patience;
 
 /**
  * A connection that sends arbitrary HTTP/2 frames (RFC 9113).
@@ -84,7 +85,7 @@ final class RawHttp2 implements AutoCloseable {
 
 	/** Waits until the server ends the connection and drops all received bytes. */
 	void awaitEnd() throws IOException {
-		this.socket.setSoTimeout(60_000);
+		this.socket.setSoTimeout(Patience.MILLIS);
 		InputStream in = this.socket.getInputStream();
 		byte[] dropped = new byte[4096];
 		try {

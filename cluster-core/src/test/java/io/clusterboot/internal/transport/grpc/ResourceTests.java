@@ -7,6 +7,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +61,7 @@ class ResourceTests {
 	}
 
 	private static void awaitThreads(long count) throws InterruptedException {
-		long deadline = System.nanoTime() + 10_000_000_000L;
+		long deadline = System.nanoTime() + Patience.LIMIT.toNanos();
 		while (networkThreads() > count) {
 			assertThat(System.nanoTime()).as("network threads are left over").isLessThan(deadline);
 			Thread.sleep(10);

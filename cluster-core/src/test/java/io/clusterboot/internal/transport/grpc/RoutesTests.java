@@ -29,6 +29,7 @@ import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.Tables;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.testsupport.Patience;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +80,7 @@ class RoutesTests {
 		try (ServerSocket silent = new ServerSocket(port, 50, OLD)) {
 			assertThat(caller.call(member.id())).as("silent at %s", silent).isEqualTo(NamedNode.OPENED);
 		}
-		NamedNode heir = start(ClusterSettings.builder()
+		NamedNode heir = start(Patience.settings()
 			.address(new NodeAddress(OLD.getHostAddress(), port))
 			.seedNodes(List.of(caller.id().address())), null);
 		caller.awaitUp(heir);
@@ -233,12 +234,12 @@ class RoutesTests {
 	}
 
 	private NamedNode seed(@Nullable TlsMaterial tls) {
-		return start(ClusterSettings.builder().address(new NodeAddress("127.0.0.1", 0)), tls);
+		return start(Patience.settings().address(new NodeAddress("127.0.0.1", 0)), tls);
 	}
 
 	private NamedNode join(NamedNode seed, @Nullable TlsMaterial tls) {
 		NamedNode.await("a cluster", () -> seed.runtime.state().clusterId() != null);
-		NamedNode member = start(ClusterSettings.builder()
+		NamedNode member = start(Patience.settings()
 			.address(new NodeAddress(NAME, 0))
 			.bindHost(NEW.getHostAddress())
 			.seedNodes(List.of(seed.id().address())), tls);

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -24,6 +23,7 @@ import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.secret.QuickKeys;
 import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.transport.NodeMonitor;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,7 +156,7 @@ class SecretTlsTests {
 					() -> binding.getState() == Thread.State.WAITING || bound.isDone());
 			assertThat(built).isFalse();
 			keys.complete(this.next.accepting());
-			this.node.call(bound.get(), this.node.join(), 20_000);
+			this.node.call(bound.get(), this.node.join(), Patience.MILLIS);
 			assertThat(this.node.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.OTHER_SECRET);
 		}
 	}
@@ -224,11 +224,11 @@ class SecretTlsTests {
 			}
 
 		});
-		client.call(server.address(), client.join(), 20_000);
+		client.call(server.address(), client.join(), Patience.MILLIS);
 		Input.CallFailed failure = client.next(Input.CallFailed.class);
 		assertThat(failure.detail()).contains(clientReason);
 		assertThat(failure.reason()).isEqualTo(reason);
-		assertThat(rejection).succeedsWithin(Duration.ofSeconds(20)).asString().contains(serverReason);
+		assertThat(rejection).succeedsWithin(Patience.LIMIT).asString().contains(serverReason);
 		assertThat(server.unreadInputs()).isEmpty();
 	}
 

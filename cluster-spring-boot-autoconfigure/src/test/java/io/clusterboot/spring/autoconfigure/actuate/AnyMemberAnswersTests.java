@@ -1,7 +1,6 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.testsupport.Patience;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -120,10 +121,10 @@ class AnyMemberAnswersTests {
 	void namesTheHolderAndTheWaitersOfALock() throws Exception {
 		String path = "locks/" + PathSegment.of(TEXT);
 		FutureTask<Void> waiter = new FutureTask<>(() -> {
-			viewer.getBean(ClusterLocks.class).acquire(TEXT, Duration.ofSeconds(15)).close();
+			viewer.getBean(ClusterLocks.class).acquire(TEXT, Patience.LIMIT).close();
 			return null;
 		});
-		try (ClusterLock lock = worker.getBean(ClusterLocks.class).acquire(TEXT, Duration.ofSeconds(15))) {
+		try (ClusterLock lock = worker.getBean(ClusterLocks.class).acquire(TEXT, Patience.LIMIT)) {
 			new Thread(waiter).start();
 			await().untilAsserted(() -> assertThat(states(path)).containsExactly("holds", "waits"));
 			assertThat(read(path).findValuesAsString("member")).containsExactly(address(worker), address(viewer));
@@ -173,6 +174,7 @@ class AnyMemberAnswersTests {
 			.of("clusterboot.host=127.0.0.1", "clusterboot.port=0", "management.endpoints.web.exposure.include=cluster",
 					property)
 			.applyTo(member);
+		PatientDefaults.applyTo(member);
 		member.registerBean(SimpleMeterRegistry.class);
 		member.register(beans);
 		member.refresh();

@@ -8,6 +8,8 @@ import io.clusterboot.internal.buckets.Buckets;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.testsupport.Patience;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.ConfigurationBuilder;
@@ -36,6 +38,7 @@ class ClusterBucket4jAutoConfigurationTests {
 
 	private final ApplicationContextRunner plain = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LimitedMembers.CONFIGURATIONS))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.enabled=false", "clusterboot.port=0");
 
 	private final ApplicationContextRunner enabled = this.plain.withPropertyValues("clusterboot.bucket4j.enabled=true");
@@ -134,7 +137,7 @@ class ClusterBucket4jAutoConfigurationTests {
 					() -> BucketConfiguration.builder()
 						.addLimit((limit) -> limit.capacity(1).refillGreedy(1, Duration.ofMillis(50)).initialTokens(0))
 						.build());
-			assertThat(bucket.asBlocking().tryConsume(1, Duration.ofSeconds(10))).isTrue();
+			assertThat(bucket.asBlocking().tryConsume(1, Patience.LIMIT)).isTrue();
 		});
 	}
 

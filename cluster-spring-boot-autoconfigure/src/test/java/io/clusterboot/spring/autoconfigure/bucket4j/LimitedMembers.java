@@ -6,10 +6,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
@@ -61,6 +63,7 @@ final class LimitedMembers implements AutoCloseable {
 					"clusterboot.bucket4j.enabled=true")
 			.and(properties)
 			.applyTo(member);
+		PatientDefaults.applyTo(member);
 		if (!this.running.isEmpty()) {
 			TestPropertyValues.of("clusterboot.seed-nodes=" + get(0).getBean(Cluster.class).self().address())
 				.applyTo(member);
@@ -71,7 +74,7 @@ final class LimitedMembers implements AutoCloseable {
 		this.running.add(member);
 		member.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0], member, Duration.ZERO));
 		assertThat(joined.state().selfMember()).as("a member when it is ready").isPresent();
-		await().atMost(Duration.ofSeconds(60))
+		await().atMost(Patience.LIMIT)
 			.until(() -> this.running.stream()
 				.allMatch((other) -> other.getBean(Cluster.class)
 					.state()

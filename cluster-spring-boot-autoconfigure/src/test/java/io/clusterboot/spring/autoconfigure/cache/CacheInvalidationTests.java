@@ -18,6 +18,7 @@ import javax.cache.configuration.MutableConfiguration;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.testsupport.Patience;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -221,7 +222,7 @@ class CacheInvalidationTests {
 		int old = reader.get(key);
 		this.database.put(key, old + 1);
 		change.run();
-		await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofSeconds(30)).until(() -> reader.get(key) > old);
+		await().pollInterval(Duration.ofMillis(2)).atMost(Patience.LIMIT).until(() -> reader.get(key) > old);
 	}
 
 	record Listing(String symbol, int exchange) implements Serializable {

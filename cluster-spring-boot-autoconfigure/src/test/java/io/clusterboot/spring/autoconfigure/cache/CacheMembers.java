@@ -9,9 +9,11 @@ import javax.cache.configuration.MutableConfiguration;
 
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -52,6 +54,7 @@ final class CacheMembers implements AutoCloseable {
 	AnnotationConfigApplicationContext start(Consumer<AnnotationConfigApplicationContext> beans, String... properties) {
 		AnnotationConfigApplicationContext member = new AnnotationConfigApplicationContext();
 		TestPropertyValues.of("clusterboot.port=0", "clusterboot.cache.names=prices").and(properties).applyTo(member);
+		PatientDefaults.applyTo(member);
 		if (!this.members.isEmpty()) {
 			TestPropertyValues.of("clusterboot.seed-nodes=" + NetworkCut.addressOf(this.members.get(0)))
 				.applyTo(member);
@@ -60,7 +63,7 @@ final class CacheMembers implements AutoCloseable {
 		member.register(Caching.class);
 		this.members.add(member);
 		this.network.refresh(member);
-		member.getBean(DefaultClusterTopics.class).ready().orTimeout(60, TimeUnit.SECONDS).join();
+		member.getBean(DefaultClusterTopics.class).ready().orTimeout(Patience.SECONDS, TimeUnit.SECONDS).join();
 		return member;
 	}
 

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 
 import javax.cache.configuration.MutableConfiguration;
 
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,7 +113,7 @@ class StalenessBoundTests {
 			continueFor(BOUND.toMillis(), users);
 			this.running = false;
 			for (Future<?> user : users) {
-				user.get(30, TimeUnit.SECONDS);
+				user.get(Patience.or(Duration.ofSeconds(30)).toSeconds(), TimeUnit.SECONDS);
 			}
 		}
 		finally {

@@ -13,6 +13,7 @@ import io.clusterboot.internal.runtime.InMemoryLeaseStore;
 import io.clusterboot.internal.stores.dns.NameServer;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,7 +111,7 @@ class ContactPointAutoConfigurationTests {
 	}
 
 	private static void awaitUp(Cluster cluster, int members) {
-		await().atMost(TIMEOUT)
+		await().atMost(Patience.LIMIT)
 			.untilAsserted(() -> assertThat(cluster.state().members()).hasSize(members)
 				.extracting(Member::status)
 				.containsOnly(MemberStatus.UP));

@@ -1,6 +1,5 @@
 package io.clusterboot.spring.autoconfigure.entities;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +21,7 @@ import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counting;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
+import io.clusterboot.testsupport.Patience;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;
 import io.micrometer.tracing.brave.bridge.BravePropagator;
@@ -126,8 +126,7 @@ class ClusterEntitiesAutoConfigurationTests {
 	@ValueSource(booleans = { true, false })
 	void onlyACallThatDoesNotBlockMayPrecedeTheStart(boolean clustered) {
 		member(Counting.class, EarlyCaller.class).withPropertyValues("clusterboot.enabled=" + clustered)
-			.run((context) -> assertThat(context.getBean(EarlyCaller.class).count)
-				.succeedsWithin(Duration.ofSeconds(20))
+			.run((context) -> assertThat(context.getBean(EarlyCaller.class).count).succeedsWithin(Patience.LIMIT)
 				.isEqualTo(0));
 	}
 

@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -39,6 +40,7 @@ final class EntityApplications {
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 					ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
 					ClusterEntitiesAutoConfiguration.class))
+			.withInitializer(PatientDefaults::applyTo)
 			.withPropertyValues("clusterboot.host=127.0.0.1", "clusterboot.port=0")
 			.withBean(Journal.class)
 			.withUserConfiguration(beans);

@@ -18,6 +18,7 @@ import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ImportAutoConfiguration(ClusterEntitiesAutoConfiguration.class)
 class EntityCallTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final String id = UUID.randomUUID().toString();
 

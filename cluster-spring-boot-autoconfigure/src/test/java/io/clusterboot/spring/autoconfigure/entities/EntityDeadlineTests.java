@@ -22,6 +22,7 @@ import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -95,7 +96,7 @@ class EntityDeadlineTests {
 		int count = this.table.ends.size();
 		local().withPropertyValues("clusterboot.entities.queue-size=64KB", "clusterboot.entities.max-instances=100")
 			.run((context) -> {
-				await().atMost(Duration.ofMinutes(1)).until(this.table.ends::isEmpty);
+				await().atMost(Patience.LIMIT).until(this.table.ends::isEmpty);
 				assertThat(this.table.expired).hasSize(count);
 				assertThat(statistics(context).rejections()).isZero();
 			});

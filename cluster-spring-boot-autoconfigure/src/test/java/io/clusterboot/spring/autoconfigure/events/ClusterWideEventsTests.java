@@ -22,6 +22,7 @@ import io.clusterboot.messaging.MessageName;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.ClusterTopics;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicSubscription;
@@ -157,8 +158,8 @@ class ClusterWideEventsTests {
 	void aReceivedEventIsNotSentAgainButItsFollowUpIs() throws Exception {
 		BlockingQueue<Object> seen = sender.getBean(Publishers.class).seen;
 		sender.publishEvent(new Question());
-		assertThat(seen.poll(20, TimeUnit.SECONDS)).isEqualTo(new Question());
-		assertThat(seen.poll(20, TimeUnit.SECONDS)).isEqualTo(new Answer());
+		assertThat(seen.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(new Question());
+		assertThat(seen.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(new Answer());
 		assertThat(seen).isEmpty();
 	}
 
@@ -405,7 +406,7 @@ class ClusterWideEventsTests {
 		try (TopicSubscription subscription = receiver.getBean(ClusterTopics.class)
 			.topic("prices", String.class)
 			.subscribe((price) -> traces.add(traceId()))) {
-			subscription.ready().get(20, TimeUnit.SECONDS);
+			subscription.ready().get(Patience.SECONDS, TimeUnit.SECONDS);
 			String trace = Observation.createNotStarted("request", sender.getBean(ObservationRegistry.class))
 				.observe(() -> {
 					transaction().executeWithoutResult((status) -> sender.publishEvent(new Traced()));
@@ -413,7 +414,7 @@ class ClusterWideEventsTests {
 					return traceId();
 				});
 			assertThat(received()).containsExactly(trace);
-			assertThat(traces.poll(20, TimeUnit.SECONDS)).isEqualTo(trace);
+			assertThat(traces.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(trace);
 		}
 	}
 
@@ -454,7 +455,7 @@ class ClusterWideEventsTests {
 				other.publishEvent(new Note("running"));
 				return other.getBean(DefaultClusterTopics.class).finish();
 			});
-			assertThat(finished).succeedsWithin(Duration.ofSeconds(20));
+			assertThat(finished).succeedsWithin(Patience.LIMIT);
 			assertThatExceptionOfType(UndeliveredException.class)
 				.isThrownBy(() -> transaction().executeWithoutResult((status) -> other.publishEvent(new Note("late"))))
 				.matches((ex) -> ex.reason() == Reason.STOPPED);

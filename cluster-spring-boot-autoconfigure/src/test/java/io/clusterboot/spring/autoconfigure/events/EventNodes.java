@@ -7,9 +7,11 @@ import java.util.concurrent.Callable;
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -34,6 +36,7 @@ final class EventNodes {
 	static AnnotationConfigApplicationContext create(List<String> properties, Class<?>... beans) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues.of("clusterboot.port=0", "clusterboot.shutdown-delay=0s").and(properties).applyTo(context);
+		PatientDefaults.applyTo(context);
 		if (beans.length > 0) {
 			context.register(beans);
 		}
@@ -63,7 +66,10 @@ final class EventNodes {
 	}
 
 	static void await(Callable<Boolean> condition) {
-		Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(2)).until(condition);
+		Awaitility.await()
+			.atMost(Patience.or(Duration.ofSeconds(20)))
+			.pollInterval(Duration.ofMillis(2))
+			.until(condition);
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.clusterboot.spring.autoconfigure.grpc;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +10,10 @@ import java.util.stream.IntStream;
 import io.clusterboot.Cluster;
 import io.clusterboot.grpc.ClusterNameResolverProvider;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ports.ClusterGrpcServerAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import org.awaitility.Awaitility;
@@ -46,12 +47,13 @@ class ClusterGrpcClientAutoConfigurationTests {
 				GrpcClientAutoConfiguration.class, ClusterNameResolverAutoConfiguration.class,
 				ClusterGrpcClientAutoConfiguration.class));
 
-	private final ApplicationContextRunner client = this.contextRunner.withPropertyValues("clusterboot.port=0",
-			"spring.grpc.client.channel.prices.target=cluster:///pricing");
+	private final ApplicationContextRunner client = this.contextRunner.withInitializer(PatientDefaults::applyTo)
+		.withPropertyValues("clusterboot.port=0", "spring.grpc.client.channel.prices.target=cluster:///pricing");
 
 	private final ApplicationContextRunner server = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				GrpcServerAutoConfiguration.class, ClusterGrpcServerAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0", "clusterboot.roles=pricing", "spring.grpc.server.port=0");
 
 	@Test
@@ -152,7 +154,7 @@ class ClusterGrpcClientAutoConfigurationTests {
 	}
 
 	private static ConditionFactory await() {
-		return Awaitility.await().atMost(Duration.ofSeconds(30));
+		return Awaitility.await().atMost(Patience.LIMIT);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.testsupport.Patience;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -36,13 +37,13 @@ public final class WhoService implements BindableService {
 	/** Calls the service, and waits until it is available. */
 	public static String call(Channel channel) {
 		return ClientCalls.blockingUnaryCall(channel, WHO,
-				CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(30, TimeUnit.SECONDS), "");
+				CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(Patience.SECONDS, TimeUnit.SECONDS), "");
 	}
 
 	/** Calls the service, and fails if it is not available. */
 	public static String callWithoutWaiting(Channel channel) {
-		return ClientCalls.blockingUnaryCall(channel, WHO, CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS),
-				"");
+		return ClientCalls.blockingUnaryCall(channel, WHO,
+				CallOptions.DEFAULT.withDeadlineAfter(Patience.SECONDS, TimeUnit.SECONDS), "");
 	}
 
 	@Override

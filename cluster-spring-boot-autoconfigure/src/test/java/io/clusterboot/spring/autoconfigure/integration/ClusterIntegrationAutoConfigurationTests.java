@@ -1,6 +1,5 @@
 package io.clusterboot.spring.autoconfigure.integration;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -9,9 +8,11 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,7 @@ class ClusterIntegrationAutoConfigurationTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
 				ClusterIntegrationAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
@@ -64,8 +66,9 @@ class ClusterIntegrationAutoConfigurationTests {
 					assertThat(same.tryLock()).isFalse();
 					assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(same::unlock);
 					lock.unlock();
-					assertThat(same.tryLock(10, TimeUnit.SECONDS)).isTrue();
-					assertThat(CompletableFuture.supplyAsync(lock::tryLock).get(30, TimeUnit.SECONDS)).isFalse();
+					assertThat(same.tryLock(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
+					assertThat(CompletableFuture.supplyAsync(lock::tryLock).get(Patience.SECONDS, TimeUnit.SECONDS))
+						.isFalse();
 					same.unlock();
 				});
 		});
@@ -92,7 +95,8 @@ class ClusterIntegrationAutoConfigurationTests {
 					revoked.complete(revocation);
 				}
 			}))
-			.run((context) -> assertThat(revoked.get(30, TimeUnit.SECONDS).getRole()).isEqualTo("importer"));
+			.run((context) -> assertThat(revoked.get(Patience.SECONDS, TimeUnit.SECONDS).getRole())
+				.isEqualTo("importer"));
 	}
 
 	@Test
@@ -159,7 +163,7 @@ class ClusterIntegrationAutoConfigurationTests {
 	private static void awaitNextPoll(ConfigurableApplicationContext context) {
 		AtomicInteger polls = context.getBean(SlowFiles.class).polls;
 		int before = polls.get();
-		await().atMost(Duration.ofSeconds(30)).until(() -> polls.get() > before);
+		await().atMost(Patience.LIMIT).until(() -> polls.get() > before);
 	}
 
 	/** Is nearly always in a poll that ignores interruptions. */

@@ -19,6 +19,7 @@ import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.standalone.ClusterNode;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that {@link ClusterLockRegistry} behaves like the registries of Spring
  * Integration.
  */
-@Timeout(60)
+@Timeout(2 * Patience.SECONDS)
 @SuppressWarnings("LockNotBeforeTry") // the locks end with the node of each test
 class ClusterLockRegistryTests {
 

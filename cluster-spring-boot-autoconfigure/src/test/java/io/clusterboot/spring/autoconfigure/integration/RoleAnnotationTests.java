@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.integration;
 import java.util.List;
 import java.util.Objects;
 
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
@@ -45,6 +46,7 @@ class RoleAnnotationTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
 				ClusterIntegrationAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0")
 		.withUserConfiguration(Integration.class);
 

@@ -31,6 +31,7 @@ import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfigu
 import io.clusterboot.spring.autoconfigure.kubernetes.ClusterKubernetesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -350,7 +351,7 @@ class ContactPointsInDatabaseTests {
 	void aTestOfTheApplicationUsesNeitherTheTableNorTheWitness() {
 		assertThat(tables()).isEmpty();
 		try (ConfigurableApplicationContext context = application().properties("spring.datasource.username=sa").run()) {
-			await().atMost(TIMEOUT).until(context.getBean(Cluster.class)::isLeader);
+			await().atMost(Patience.LIMIT).until(context.getBean(Cluster.class)::isLeader);
 			assertThat(context.getBeansOfType(JdbcContactPoints.class)).isEmpty();
 			assertThat(tables()).isEmpty();
 		}

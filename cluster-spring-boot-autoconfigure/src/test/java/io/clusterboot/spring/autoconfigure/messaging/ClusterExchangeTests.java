@@ -16,6 +16,7 @@ import io.clusterboot.routing.RoutingStrategy;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.RoutingKey;
+import io.clusterboot.testsupport.Patience;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ import static org.awaitility.Awaitility.await;
  */
 class ClusterExchangeTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final ApplicationContextRunner caller = TwoNodes.runner()
 		.withPropertyValues("clusterboot.routers.hurried.role=pricing",
@@ -292,7 +293,7 @@ class ClusterExchangeTests {
 
 	}
 
-	@ClusterExchange(router = "stock", idempotent = true, timeout = "10s")
+	@ClusterExchange(router = "stock", idempotent = true, timeout = Patience.TEXT)
 	interface Stock {
 
 		CompletableFuture<Integer> count();

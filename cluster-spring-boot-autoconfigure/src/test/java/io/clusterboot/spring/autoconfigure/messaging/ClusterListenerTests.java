@@ -23,6 +23,7 @@ import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.MemberTarget;
+import io.clusterboot.testsupport.Patience;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Positive;
@@ -50,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClusterListenerTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final ApplicationContextRunner node = TwoNodes.runner().withPropertyValues("clusterboot.roles=shop");
 
@@ -335,7 +336,7 @@ class ClusterListenerTests {
 		@ClusterListener(value = "${app.queue}", concurrency = "${app.workers}")
 		String order(String order) throws InterruptedException {
 			this.both.countDown();
-			if (!this.both.await(5, TimeUnit.SECONDS)) {
+			if (!this.both.await(Patience.SECONDS, TimeUnit.SECONDS)) {
 				throw new IllegalStateException("the other one is not handled at the same time");
 			}
 			return order;

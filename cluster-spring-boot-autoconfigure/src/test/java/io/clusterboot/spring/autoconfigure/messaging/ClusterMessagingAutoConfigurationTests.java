@@ -11,7 +11,9 @@ import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,7 @@ class ClusterMessagingAutoConfigurationTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, JacksonAutoConfiguration.class,
 				ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0", "clusterboot.roles=pricing");
 
 	@Test
@@ -40,9 +43,9 @@ class ClusterMessagingAutoConfigurationTests {
 		this.contextRunner.withUserConfiguration(Listeners.class).run((context) -> {
 			ClusterTemplate template = context.getBean(ClusterTemplate.class);
 			assertThat(template.anyMember("pricing").ask("quotes", new QuoteRequested("ACME"), Quote.class))
-				.succeedsWithin(TIMEOUT)
+				.succeedsWithin(Patience.LIMIT)
 				.isEqualTo(new Quote("ACME", 42));
-			assertThat(template.anyMember("pricing").ask("quotes", "ACME", String.class)).succeedsWithin(TIMEOUT)
+			assertThat(template.anyMember("pricing").ask("quotes", "ACME", String.class)).succeedsWithin(Patience.LIMIT)
 				.isEqualTo("text ACME");
 		});
 	}
@@ -53,7 +56,7 @@ class ClusterMessagingAutoConfigurationTests {
 			CompletableFuture<String> answer = context.getBean(ClusterTemplate.class)
 				.anyMember("pricing")
 				.ask("broken", "x", String.class);
-			assertThat(answer).failsWithin(TIMEOUT)
+			assertThat(answer).failsWithin(Patience.LIMIT)
 				.withThrowableOfType(ExecutionException.class)
 				.havingCause()
 				.isInstanceOf(HandlerFailedException.class)

@@ -15,6 +15,7 @@ import io.clusterboot.routing.WorkerPool;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterRouter;
 import io.clusterboot.spring.ClusterRouterFactory;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClusterRouterTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final ApplicationContextRunner node = TwoNodes.runner()
 		.withPropertyValues("clusterboot.roles=pricing")
@@ -110,7 +111,7 @@ class ClusterRouterTests {
 			Cluster cluster = one.getBean(Cluster.class);
 			TwoNodes.await("the node is a member", () -> cluster.state().selfMember().isPresent());
 			this.node.withPropertyValues("clusterboot.seed-nodes=" + cluster.self().address())
-				.run((two) -> assertThat(answer).succeedsWithin(Duration.ofSeconds(20))
+				.run((two) -> assertThat(answer).succeedsWithin(Patience.LIMIT)
 					.isEqualTo(two.getBean(Cluster.class).self().address().toString()));
 		});
 	}

@@ -23,6 +23,7 @@ import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.MemberTarget;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
@@ -45,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 class DeclaredTypesTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private static final Book BOOK = new Book("Emma");
 

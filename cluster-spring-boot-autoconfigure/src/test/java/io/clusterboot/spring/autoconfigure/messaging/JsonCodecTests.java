@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -33,6 +34,7 @@ class JsonCodecTests {
 	private final ApplicationContextRunner withoutMapper = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test

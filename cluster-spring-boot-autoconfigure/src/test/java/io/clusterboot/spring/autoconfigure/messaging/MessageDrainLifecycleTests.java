@@ -9,6 +9,7 @@ import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,7 +47,7 @@ class MessageDrainLifecycleTests {
 			assertThat(closed).isNotDone();
 			assertThat(slow.handled).hasValue(0);
 			slow.gate.countDown();
-			assertThat(closed).succeedsWithin(TIMEOUT);
+			assertThat(closed).succeedsWithin(Patience.LIMIT);
 			assertThat(slow.handled).hasValue(MESSAGES);
 		});
 	}
@@ -82,7 +83,7 @@ class MessageDrainLifecycleTests {
 
 	private static CompletableFuture<Void> sendAndClose(ClusterTemplate template, Runnable close) {
 		for (int i = 0; i < MESSAGES; i++) {
-			assertThat(template.anyMember("worker").send("slow", "message " + i)).succeedsWithin(TIMEOUT);
+			assertThat(template.anyMember("worker").send("slow", "message " + i)).succeedsWithin(Patience.LIMIT);
 		}
 		return CompletableFuture.runAsync(close);
 	}

@@ -14,6 +14,7 @@ import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.observation.ClusterHandleObservationConvention;
 import io.clusterboot.spring.observation.DefaultClusterHandleObservationConvention;
 import io.clusterboot.spring.observation.MicrometerMessageObserver;
+import io.clusterboot.testsupport.Patience;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MessageObservationTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final Observed sender = new Observed();
 

@@ -5,7 +5,9 @@ import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -28,6 +30,7 @@ final class TwoNodes {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, JacksonAutoConfiguration.class,
 					ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class))
+			.withInitializer(PatientDefaults::applyTo)
 			.withPropertyValues("clusterboot.port=0");
 	}
 
@@ -48,10 +51,10 @@ final class TwoNodes {
 	}
 
 	static void await(String what, BooleanSupplier condition) throws InterruptedException {
-		long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+		long deadline = System.nanoTime() + Patience.or(Duration.ofSeconds(20)).toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - deadline > 0) {
-				fail("Not within 20 s: " + what);
+				fail("Not in time: " + what);
 			}
 			Thread.sleep(5);
 		}

@@ -26,6 +26,7 @@ import io.clusterboot.spring.autoconfigure.health.ClusterHealthIndicator;
 import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -61,7 +62,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link ClusterLocksAutoConfiguration}: locks during the start of an
  * application.
  */
-@Timeout(60)
+@Timeout(2 * Patience.SECONDS)
 class ClusterLocksAutoConfigurationTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);

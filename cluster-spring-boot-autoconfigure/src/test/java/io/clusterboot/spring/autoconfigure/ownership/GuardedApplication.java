@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 
@@ -58,6 +59,7 @@ class GuardedApplication {
 		return new ApplicationContextRunner().withBean(Journal.class, Journal::new)
 			.withUserConfiguration(beans)
 			.withUserConfiguration(GuardedApplication.class)
+			.withInitializer(PatientDefaults::applyTo)
 			.withPropertyValues("clusterboot.port=0");
 	}
 

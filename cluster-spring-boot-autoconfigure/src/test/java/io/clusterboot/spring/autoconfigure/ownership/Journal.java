@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.clusterboot.testsupport.Patience;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +29,7 @@ final class Journal {
 
 	void awaitEntries(String... entries) {
 		await().pollInterval(Duration.ofMillis(10))
-			.atMost(Duration.ofSeconds(20))
+			.atMost(Patience.or(Duration.ofSeconds(20)))
 			.untilAsserted(() -> assertThat(entries()).contains(entries));
 	}
 
@@ -35,7 +37,7 @@ final class Journal {
 	void awaitMore(String entry) {
 		int before = count(entry);
 		await(entry).pollInterval(Duration.ofMillis(10))
-			.atMost(Duration.ofSeconds(20))
+			.atMost(Patience.or(Duration.ofSeconds(20)))
 			.until(() -> count(entry) >= before + 3);
 	}
 

@@ -21,11 +21,13 @@ import io.clusterboot.ownership.OwnershipGrantedEvent;
 import io.clusterboot.ownership.OwnershipRevokedEvent;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpoint;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.metrics.ClusterOwnershipMetricsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +76,7 @@ class OnOneMemberTests {
 		.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class, SslAutoConfiguration.class,
 				TaskSchedulingAutoConfiguration.class, ClusterAutoConfiguration.class,
 				ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
@@ -153,7 +156,7 @@ class OnOneMemberTests {
 			});
 			KeyOwner owner = mock();
 			claim.complete(context.getBean(Ownership.class).claim("report", owner));
-			then(owner).should(timeout(30_000)).onRevoked(claim.join());
+			then(owner).should(timeout(Patience.MILLIS)).onRevoked(claim.join());
 		});
 	}
 
@@ -163,7 +166,7 @@ class OnOneMemberTests {
 			await().until(() -> first.getBean(Cluster.class).isLeader());
 			this.contextRunner.withPropertyValues(seed(first)).run((second) -> {
 				awaitMembers(second, 2);
-				try (ClusterLock lock = first.getBean(ClusterLocks.class).tryAcquire("a", Duration.ofSeconds(10))) {
+				try (ClusterLock lock = first.getBean(ClusterLocks.class).tryAcquire("a", Patience.LIMIT)) {
 					assertThat(lock).isNotNull();
 					assertThat(second.getBean(ClusterLocks.class).tryAcquire("a", Duration.ZERO)).isNull();
 				}
@@ -196,7 +199,7 @@ class OnOneMemberTests {
 					.untilAsserted(() -> endpoint.command("move", Importer.class.getName(), address));
 				await().until(() -> second.getBean(Importer.class).isRunning());
 				assertThat(registry.get("clusterboot.singletons").gauge().value()).isOne();
-				try (ClusterLock lock = second.getBean(ClusterLocks.class).tryAcquire("a", Duration.ofSeconds(10))) {
+				try (ClusterLock lock = second.getBean(ClusterLocks.class).tryAcquire("a", Patience.LIMIT)) {
 					assertThat(lock).isNotNull();
 					assertThat(registry.get("clusterboot.locks.held").gauge().value()).isOne();
 					assertThat(endpoint.cluster().locks()).singleElement()
@@ -224,7 +227,7 @@ class OnOneMemberTests {
 				job.set(context.getBean(EndlessJob.class));
 				await().until(() -> job.get().started);
 			});
-		assertThat(job.get().interrupted).isTrue();
+		await().until(() -> job.get().interrupted);
 	}
 
 	@ParameterizedTest

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,7 +43,7 @@ class ReactiveJobTests {
 				assertThat(paused).isNotDone();
 				job.end.tryEmitEmpty().orThrow();
 				journal.awaitEntries("released pending");
-				assertThat(paused).succeedsWithin(Duration.ofSeconds(20));
+				assertThat(paused).succeedsWithin(Patience.LIMIT);
 				assertThat(journal.count("cancelled")).isZero();
 			});
 	}

@@ -22,9 +22,11 @@ import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpoint;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -59,7 +61,7 @@ class StandbyTests {
 	void theOnlyMemberReportsItsStandbyUntilThePropertyChanges() throws Exception {
 		ConfigurableApplicationContext member = start("clusterboot.standby=true");
 		await().untilAsserted(() -> assertThat(problems(member)).containsExactly(Problem.Type.ONLY_STANDBY));
-		try (ClusterLock lock = member.getBean(ClusterLocks.class).tryAcquire("stock", Duration.ofSeconds(10))) {
+		try (ClusterLock lock = member.getBean(ClusterLocks.class).tryAcquire("stock", Patience.LIMIT)) {
 			assertThat(lock).isNotNull();
 		}
 		journal(member).awaitMore(LOCAL);
@@ -113,7 +115,7 @@ class StandbyTests {
 
 	private void awaitTwoUp() {
 		for (ApplicationContext member : this.members) {
-			await().atMost(Duration.ofSeconds(30))
+			await().atMost(Patience.LIMIT)
 				.untilAsserted(() -> assertThat(cluster(member).state().members()).extracting(Member::status)
 					.containsExactly(MemberStatus.UP, MemberStatus.UP));
 		}
@@ -164,6 +166,7 @@ class StandbyTests {
 	private ConfigurableApplicationContext start(String... properties) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues.of("clusterboot.port=0").and(properties).applyTo(context);
+		PatientDefaults.applyTo(context);
 		context.register(Journal.class, GuardedApplication.class, Work.class, LocatedEntity.class);
 		this.members.push(context);
 		context.refresh();

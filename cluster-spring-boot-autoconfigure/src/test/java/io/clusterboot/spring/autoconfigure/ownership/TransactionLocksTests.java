@@ -23,6 +23,7 @@ import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -85,7 +86,7 @@ class TransactionLocksTests {
 	@AfterEach
 	void noLockRemains() {
 		assertThat(this.locks.held()).isZero();
-		assertThat(List.of("a", "b", "shedlock:job")).allMatch((name) -> isFree(this.locks, name, LONG));
+		assertThat(List.of("a", "b", "shedlock:job")).allMatch((name) -> isFree(this.locks, name, Patience.LIMIT));
 	}
 
 	@AfterAll
@@ -129,12 +130,12 @@ class TransactionLocksTests {
 
 	@Test
 	void keepsALockFromBeforeTheTransactionAndLeavesAnOpenOneAlone() throws InterruptedException {
-		ClusterLock early = this.locks.acquire("a", LONG);
+		ClusterLock early = this.locks.acquire("a", Patience.LIMIT);
 		List<ClusterLock> open = new ArrayList<>();
 		inTransaction((status) -> {
 			early.close();
 			assertThat(isFree("a")).isFalse();
-			open.add(this.locks.acquire("a", LONG));
+			open.add(this.locks.acquire("a", Patience.LIMIT));
 		});
 		assertThat(isFree("a")).isFalse();
 		open.forEach(ClusterLock::close);
@@ -197,13 +198,13 @@ class TransactionLocksTests {
 		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
 		inTransaction((status) -> {
 			for (int run = 0; run < 2; run++) {
-				LockConfiguration job = new LockConfiguration(Instant.now(), "job", LONG, Duration.ZERO);
+				LockConfiguration job = new LockConfiguration(Instant.now(), "job", Patience.LIMIT, Duration.ZERO);
 				SimpleLock lock = provider.lock(job).orElseThrow();
 				assertThat(provider.lock(job)).as("a second lock while the first is open").isEmpty();
 				lock.unlock();
 				assertThat(isFree("shedlock:job")).isFalse();
 			}
-			LockConfiguration rare = new LockConfiguration(Instant.now(), "rare", LONG, LONG);
+			LockConfiguration rare = new LockConfiguration(Instant.now(), "rare", Patience.LIMIT, Patience.LIMIT);
 			provider.lock(rare).orElseThrow().unlock();
 			assertThat(provider.lock(rare)).isEmpty();
 		});
@@ -215,8 +216,8 @@ class TransactionLocksTests {
 		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
 		inTransaction((status) -> {
 			provider.lock(job(Duration.ZERO)).orElseThrow().unlock();
-			LockConfiguration expired = new LockConfiguration(Instant.EPOCH, "job", LONG, Duration.ZERO);
-			assertThat(provider.lock(expired).orElseThrow().extend(LONG, Duration.ZERO)).isEmpty();
+			LockConfiguration expired = new LockConfiguration(Instant.EPOCH, "job", Patience.LIMIT, Duration.ZERO);
+			assertThat(provider.lock(expired).orElseThrow().extend(Patience.LIMIT, Duration.ZERO)).isEmpty();
 			assertThat(isFree("shedlock:job")).isFalse();
 		});
 	}
@@ -239,10 +240,11 @@ class TransactionLocksTests {
 		List<SimpleLock> open = new ArrayList<>();
 		inTransaction((status) -> {
 			provider.lock(job(Duration.ZERO)).orElseThrow().unlock();
-			SimpleLock expired = provider.lock(new LockConfiguration(Instant.EPOCH, "job", LONG, Duration.ZERO))
+			SimpleLock expired = provider
+				.lock(new LockConfiguration(Instant.EPOCH, "job", Patience.LIMIT, Duration.ZERO))
 				.orElseThrow();
 			open.add(awaitLock(provider));
-			assertThat(expired.extend(LONG, Duration.ZERO)).isEmpty();
+			assertThat(expired.extend(Patience.LIMIT, Duration.ZERO)).isEmpty();
 		});
 		boolean free = isFree("shedlock:job");
 		open.forEach(SimpleLock::unlock);
@@ -252,7 +254,7 @@ class TransactionLocksTests {
 	@Test
 	void aTransactionCountsAsWorkAfterTheMinimumTimeOfItsLock() {
 		inTransaction((status) -> {
-			LockClaim claim = this.locks.tryClaim(LockName.ofKey("a"), LONG, Duration.ZERO);
+			LockClaim claim = this.locks.tryClaim(LockName.ofKey("a"), Patience.LIMIT, Duration.ZERO);
 			this.locks.keepInTransaction(claim);
 			claim.keep();
 			claim.close();
@@ -263,7 +265,7 @@ class TransactionLocksTests {
 	@Test
 	void closeNowAfterCloseHasNoEffect() {
 		inTransaction((status) -> {
-			ClusterLock lock = this.locks.acquire("a", LONG);
+			ClusterLock lock = this.locks.acquire("a", Patience.LIMIT);
 			lock.close();
 			lock.closeNow();
 			assertThat(isFree("a")).isFalse();
@@ -275,7 +277,7 @@ class TransactionLocksTests {
 		inTransaction((status) -> {
 			use("b");
 			for (String name : List.of("a", "b")) {
-				try (ClusterLock lock = this.locks.acquire(name, LONG)) {
+				try (ClusterLock lock = this.locks.acquire(name, Patience.LIMIT)) {
 					lock.closeNow();
 				}
 			}
@@ -289,7 +291,7 @@ class TransactionLocksTests {
 		try (ConfigurableApplicationContext other = start("clusterboot.locks.transaction-aware=false")) {
 			DefaultClusterLocks unaware = other.getBean(DefaultClusterLocks.class);
 			inTransaction((status) -> {
-				unaware.acquire("a", LONG).close();
+				unaware.acquire("a", Patience.LIMIT).close();
 				assertThat(isFree(unaware, "a", Duration.ZERO)).isTrue();
 			});
 		}
@@ -298,8 +300,8 @@ class TransactionLocksTests {
 	@Test
 	void theLongestTimeEndsWhenTheLockIsClosed() {
 		inTransaction((status) -> {
-			try (ClusterLock lock = this.locks.acquire("a", LONG)) {
-				lock.setMaxHoldTime(LONG);
+			try (ClusterLock lock = this.locks.acquire("a", Patience.LIMIT)) {
+				lock.setMaxHoldTime(Patience.LIMIT);
 			}
 			LockClaim kept = TransactionLocks.current(() -> {
 			}).iterator().next();
@@ -313,7 +315,7 @@ class TransactionLocksTests {
 		this.jdbc.execute("create table if not exists sale(id int)");
 		ConfigurableApplicationContext other = start("clusterboot.shutdown-timeout=10ms");
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(() -> inTransaction((status) -> {
-			try (ClusterLock lock = other.getBean(DefaultClusterLocks.class).acquire("a", LONG)) {
+			try (ClusterLock lock = other.getBean(DefaultClusterLocks.class).acquire("a", Patience.LIMIT)) {
 				this.jdbc.update("insert into sale values (1)");
 				if (closedBefore) {
 					lock.close();
@@ -418,13 +420,13 @@ class TransactionLocksTests {
 
 	@Test
 	void anAsynchronousLockWarnsOnce(CapturedOutput output) {
-		inTransaction(
-				(status) -> List.of("a", "b").forEach((name) -> this.locks.acquireAsync(name, LONG).join().close()));
+		inTransaction((status) -> List.of("a", "b")
+			.forEach((name) -> this.locks.acquireAsync(name, Patience.LIMIT).join().close()));
 		assertThat(output).containsOnlyOnce("An asynchronous lock is requested in a transaction");
 	}
 
 	private static LockConfiguration job(Duration atLeast) {
-		return new LockConfiguration(Instant.now(), "job", LONG, atLeast);
+		return new LockConfiguration(Instant.now(), "job", Patience.LIMIT, atLeast);
 	}
 
 	private static SimpleLock awaitLock(LockProvider provider) {
@@ -435,7 +437,7 @@ class TransactionLocksTests {
 
 	/** Acquires and closes a lock, and returns its token. */
 	private long use(String name) {
-		try (ClusterLock lock = ThrowingSupplier.of(() -> this.locks.acquire(name, LONG)).get()) {
+		try (ClusterLock lock = ThrowingSupplier.of(() -> this.locks.acquire(name, Patience.LIMIT)).get()) {
 			return lock.token();
 		}
 	}
@@ -477,7 +479,7 @@ class TransactionLocksTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.run("--clusterboot.port=0", "--" + property);
-		assertThat(isFree(context.getBean(DefaultClusterLocks.class), "a", LONG)).isTrue();
+		assertThat(isFree(context.getBean(DefaultClusterLocks.class), "a", Patience.LIMIT)).isTrue();
 		return context;
 	}
 

@@ -15,6 +15,7 @@ import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +138,7 @@ class WorkAtShutdownTests {
 
 		@Scheduled(initialDelay = 0)
 		void run() throws InterruptedException {
-			try (ClusterLock lock = this.locks.tryAcquire("stock", Duration.ofSeconds(20))) {
+			try (ClusterLock lock = this.locks.tryAcquire("stock", Patience.LIMIT)) {
 				this.work.run(lock::isHeld);
 			}
 		}

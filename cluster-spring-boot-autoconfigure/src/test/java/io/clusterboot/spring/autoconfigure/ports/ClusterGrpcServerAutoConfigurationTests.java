@@ -1,6 +1,5 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,8 +10,10 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.spring.ports.GrpcServerPortPublisher;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.grpc.WhoService;
+import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,6 +49,7 @@ class ClusterGrpcServerAutoConfigurationTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(CONFIGURATIONS)
 		.withBean(WhoService.class, () -> new WhoService("me"))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("spring.grpc.server.port=0", "clusterboot.port=0");
 
 	@Test
@@ -65,6 +67,7 @@ class ClusterGrpcServerAutoConfigurationTests {
 			.withConfiguration(CONFIGURATIONS)
 			.withConfiguration(AutoConfigurations.of(TomcatServletWebServerAutoConfiguration.class))
 			.withBean(WhoService.class, () -> new WhoService("me"))
+			.withInitializer(PatientDefaults::applyTo)
 			.withPropertyValues("server.port=0", "clusterboot.port=0", "spring.grpc.server.servlet.enabled=true",
 					"spring.grpc.server.servlet.validate-http2=false")
 			.run((context) -> {
@@ -120,7 +123,7 @@ class ClusterGrpcServerAutoConfigurationTests {
 	private static void awaitMetadata(ApplicationContext context, Map<String, String> metadata) {
 		Cluster cluster = context.getBean(Cluster.class);
 		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
+			.atMost(Patience.LIMIT)
 			.untilAsserted(() -> assertThat(cluster.state().selfMember().map(Member::metadata)).contains(metadata));
 	}
 

@@ -1,7 +1,6 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
@@ -10,7 +9,9 @@ import io.clusterboot.Member;
 import io.clusterboot.internal.spring.ports.WebServerPortPublisher;
 import io.clusterboot.spring.Certificates;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class ClusterWebServerAutoConfigurationTests {
 			AnnotationConfigServletWebServerApplicationContext::new)
 		.withConfiguration(CONFIGURATIONS)
 		.withConfiguration(AutoConfigurations.of(TomcatServletWebServerAutoConfiguration.class))
+		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("server.port=0", "clusterboot.port=0");
 
 	@Test
@@ -100,7 +102,7 @@ class ClusterWebServerAutoConfigurationTests {
 	private static void awaitMetadata(ApplicationContext context, Map<String, String> metadata) {
 		Cluster cluster = context.getBean(Cluster.class);
 		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
+			.atMost(Patience.LIMIT)
 			.untilAsserted(() -> assertThat(cluster.state().selfMember().map(Member::metadata)).contains(metadata));
 	}
 

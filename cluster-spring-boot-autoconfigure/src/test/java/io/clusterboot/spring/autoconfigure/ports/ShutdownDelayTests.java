@@ -12,6 +12,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -54,7 +55,7 @@ class ShutdownDelayTests {
 		context.refresh();
 		context.close();
 		assertThat(this.delays).containsExactly(DELAY);
-		assertThat(tasks).singleElement().satisfies((task) -> assertThat(task).succeedsWithin(Duration.ofSeconds(20)));
+		assertThat(tasks).singleElement().satisfies((task) -> assertThat(task).succeedsWithin(Patience.LIMIT));
 	}
 
 	@Test

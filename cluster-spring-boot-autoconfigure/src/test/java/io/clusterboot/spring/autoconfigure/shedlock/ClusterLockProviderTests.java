@@ -11,6 +11,7 @@ import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -30,7 +31,7 @@ class ClusterLockProviderTests {
 
 	/** The first attempt of a process can take longer than ShedLock waits. */
 	static void awaitLocks(ConfigurableApplicationContext context) throws InterruptedException {
-		context.getBean(ClusterLocks.class).acquire("first", Duration.ofSeconds(30)).close();
+		context.getBean(ClusterLocks.class).acquire("first", Patience.LIMIT).close();
 	}
 
 	@Test

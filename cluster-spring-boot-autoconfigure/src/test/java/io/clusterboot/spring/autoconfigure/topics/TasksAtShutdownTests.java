@@ -22,6 +22,7 @@ import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicStatistics;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.ClusterTopics;
 import io.clusterboot.topics.Topic;
 import org.junit.jupiter.api.AfterEach;
@@ -129,7 +130,7 @@ class TasksAtShutdownTests {
 	}
 
 	private void assertReceivedWithoutLoss(ApplicationContext remaining, Map<String, Executor> executors) {
-		await().atMost(Duration.ofSeconds(15))
+		await().atMost(Patience.or(Duration.ofSeconds(15)))
 			.untilAsserted(() -> assertThat(this.received).containsExactlyInAnyOrderElementsOf(executors.keySet()));
 		assertThat(remaining.getBean(DefaultClusterTopics.class).statistics()).map(TopicStatistics::gaps)
 			.containsOnly(0L);
@@ -142,7 +143,7 @@ class TasksAtShutdownTests {
 			started.complete(null);
 			task.run();
 		});
-		assertThat(started).succeedsWithin(LIMIT);
+		assertThat(started).succeedsWithin(Patience.LIMIT);
 	}
 
 	private static <T extends ExecutorConfigurationSupport> T awaited(T pool, Duration time) {
@@ -158,7 +159,7 @@ class TasksAtShutdownTests {
 
 	private ApplicationContext startSubscriber() {
 		ApplicationContext member = start(Map.of());
-		assertThat(topicOf(member).subscribe(this.received::add).ready()).succeedsWithin(LIMIT);
+		assertThat(topicOf(member).subscribe(this.received::add).ready()).succeedsWithin(Patience.LIMIT);
 		lateWritesOf(member).onFirstNotice(this.notices::incrementAndGet);
 		return member;
 	}
@@ -179,9 +180,9 @@ class TasksAtShutdownTests {
 		this.members.addFirst(member);
 		member.refresh();
 		assertThat(topicOf(member).subscribe((message) -> {
-		}).ready()).succeedsWithin(LIMIT);
+		}).ready()).succeedsWithin(Patience.LIMIT);
 		Cluster cluster = member.getBean(Cluster.class);
-		await().atMost(LIMIT)
+		await().atMost(Patience.LIMIT)
 			.pollInterval(Duration.ofMillis(5))
 			.until(() -> cluster.state().selfMember().filter((self) -> self.status() == MemberStatus.UP).isPresent());
 		return member;

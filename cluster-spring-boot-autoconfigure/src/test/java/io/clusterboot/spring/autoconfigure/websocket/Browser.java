@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.clusterboot.testsupport.Patience;
+
 import org.springframework.context.ApplicationContext;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
@@ -112,7 +114,7 @@ final class Browser {
 	}
 
 	Message<byte[]> nextFrame() throws InterruptedException {
-		Message<byte[]> frame = this.frames.poll(20, TimeUnit.SECONDS);
+		Message<byte[]> frame = this.frames.poll(Patience.SECONDS, TimeUnit.SECONDS);
 		assertThat(frame).as("next frame").isNotNull();
 		return frame;
 	}

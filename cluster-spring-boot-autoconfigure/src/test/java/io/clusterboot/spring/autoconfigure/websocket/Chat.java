@@ -9,9 +9,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -55,6 +57,7 @@ class Chat implements WebSocketMessageBrokerConfigurer {
 			.of("clusterboot.name=shop", "clusterboot.port=0", "clusterboot.messaging.max-payload-size=64KB")
 			.and(properties)
 			.applyTo(context);
+		PatientDefaults.applyTo(context);
 		if (seed != null) {
 			TestPropertyValues.of("clusterboot.seed-nodes=" + seed.getBean(Cluster.class).self().address())
 				.applyTo(context);
@@ -71,14 +74,14 @@ class Chat implements WebSocketMessageBrokerConfigurer {
 	static void awaitReady(List<? extends ApplicationContext> nodes) throws Exception {
 		for (ApplicationContext node : nodes) {
 			await().pollInterval(Duration.ofMillis(10))
-				.atMost(Duration.ofSeconds(30))
+				.atMost(Patience.LIMIT)
 				.until(() -> node.getBean(Cluster.class)
 					.state()
 					.members()
 					.stream()
 					.filter((member) -> member.status() == MemberStatus.UP)
 					.count() == nodes.size());
-			node.getBean(DefaultClusterTopics.class).ready().get(20, TimeUnit.SECONDS);
+			node.getBean(DefaultClusterTopics.class).ready().get(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,7 +134,7 @@ class OwnSeedSearchTests {
 		CompletableFuture<NodeAddress> found = CompletableFuture.supplyAsync(() -> find("shop-1.nodes shop-0.nodes"));
 		await().until(() -> Collections.frequency(this.machine.lookups, "shop-0.nodes") > 1);
 		this.machine.resolve("shop-0.nodes", "10.0.0.1");
-		assertThat(found).succeedsWithin(Duration.ofSeconds(30)).hasToString("shop-0.nodes:7946");
+		assertThat(found).succeedsWithin(Patience.LIMIT).hasToString("shop-0.nodes:7946");
 	}
 
 	@Test

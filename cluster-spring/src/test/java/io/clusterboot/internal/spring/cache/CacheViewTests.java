@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -32,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for {@link CacheView} and the rules behind it, with one race in each.
  */
-@Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Patience.SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
 class CacheViewTests {
 
 	private static final Duration BOUND = FakeMember.BOUND;

@@ -8,6 +8,7 @@ import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Output.Cause;
 import io.clusterboot.internal.protocol.Output.Terminated;
 import io.clusterboot.settings.OnRemoved;
+import io.clusterboot.testsupport.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class MembershipTerminationHandlerTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner();
 

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.schedule.RunRecord.Progress;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -161,7 +162,7 @@ class CronPolicyTests {
 	}
 
 	@Test
-	@Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
+	@Timeout(value = Patience.SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
 	void clocksThatGoBackByHalfAnHourNeitherRepeatARunNorStopTheJob() {
 		assertThat(runsWithChangingOwners(cron("0 0 * * * *", "Australia/Lord_Howe"),
 				Instant.parse("2026-04-03T00:00:00Z"), 1))

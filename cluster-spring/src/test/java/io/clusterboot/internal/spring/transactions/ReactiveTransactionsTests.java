@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions.Transaction;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class ReactiveTransactionsTests {
 			.toFuture();
 		answer.complete("value");
 		note("plain");
-		assertThat(CompletableFuture.allOf(unrelated, other)).succeedsWithin(Duration.ofSeconds(15));
+		assertThat(CompletableFuture.allOf(unrelated, other)).succeedsWithin(Patience.LIMIT);
 		open.dispose();
 		assertThat(this.seen).containsExactlyInAnyOrder("unrelated at once", "plain at once", "commit",
 				"other committed", "open rolled back");

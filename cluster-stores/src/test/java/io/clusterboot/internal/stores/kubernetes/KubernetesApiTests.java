@@ -55,7 +55,7 @@ class KubernetesApiTests {
 	}
 
 	private List<NodeAddress> find(boolean inCluster) {
-		KubernetesApi api = new KubernetesApi(this.server.url(), inCluster, null, this.account.toString());
+		KubernetesApi api = this.server.patientClient(inCluster, this.account);
 		return List.copyOf(new PodContactPoints(api, "app=shop", 7946).findContactPoints());
 	}
 

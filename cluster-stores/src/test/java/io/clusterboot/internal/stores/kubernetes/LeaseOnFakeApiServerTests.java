@@ -23,7 +23,7 @@ class LeaseOnFakeApiServerTests extends KubernetesLeaseContract {
 	void startServer(@TempDir Path account) throws IOException {
 		this.account = account;
 		this.server = new FakeApiServer(account);
-		this.api = new KubernetesApi(this.server.url(), true, null, account.toString());
+		this.api = this.server.patientClient(true, account);
 	}
 
 	@AfterAll

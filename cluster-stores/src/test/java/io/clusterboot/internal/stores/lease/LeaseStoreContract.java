@@ -20,6 +20,7 @@ import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -327,7 +328,7 @@ public abstract class LeaseStoreContract {
 			for (DeputyLeaseStore store : stores) {
 				NodeId id = node("node-" + attempts.size());
 				attempts.add(() -> {
-					start.await(30, TimeUnit.SECONDS);
+					start.await(Patience.SECONDS, TimeUnit.SECONDS);
 					return attempt.test(store, id) ? List.of(id.toString()) : List.of();
 				});
 			}

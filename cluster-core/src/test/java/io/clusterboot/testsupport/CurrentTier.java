@@ -1,0 +1,51 @@
+package io.clusterboot.testsupport;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/**
+ * Knows whether the running test is slow or long. For any other test, it makes
+ * {@link Patience#LIMIT} the default timeout of Awaitility, in the modules that have it.
+ * JUnit initializes the fields of a test before it starts the test, so only the tags of
+ * the class count there.
+ */
+public final class CurrentTier implements TestExecutionListener {
+
+	private static final Duration AWAITILITY_DEFAULT = Duration.ofSeconds(10);
+
+	private static final Set<TestIdentifier> tagged = ConcurrentHashMap.newKeySet();
+
+	static boolean isUntagged() {
+		return tagged.isEmpty();
+	}
+
+	@Override
+	public void executionStarted(TestIdentifier test) {
+		if (test.getTags().contains(TestTag.create("slow")) || test.getTags().contains(TestTag.create("long"))) {
+			tagged.add(test);
+		}
+		configureAwaitility();
+	}
+
+	@Override
+	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+		if (tagged.remove(test)) {
+			configureAwaitility();
+		}
+	}
+
+	private static void configureAwaitility() {
+		ReflectionSupport.tryToLoadClass("org.awaitility.Awaitility")
+			.toOptional()
+			.map((type) -> ReflectionSupport.findMethod(type, "setDefaultTimeout", Duration.class).orElseThrow())
+			.ifPresent((setter) -> ReflectionSupport.invokeMethod(setter, null, Patience.or(AWAITILITY_DEFAULT)));
+	}
+
+}
