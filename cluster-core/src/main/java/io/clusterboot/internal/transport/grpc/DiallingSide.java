@@ -134,6 +134,7 @@ final class DiallingSide implements PeerStream.Side {
 		this.outcome = null;
 		stopSending();
 		Future<?> unused = this.loop.schedule(() -> this.call.cancel(reason, null), LINGER_MS, TimeUnit.MILLISECONDS);
+		discardUnread();
 	}
 
 	@Override
@@ -141,6 +142,16 @@ final class DiallingSide implements PeerStream.Side {
 		endHandshake(detail);
 		this.connection.release(true);
 		this.call.cancel(detail, null);
+		discardUnread();
+	}
+
+	/**
+	 * Requests all remaining messages, which an ended stream ignores. gRPC holds the read
+	 * buffers of a message until it is requested, and cancelling the call does not
+	 * release them once the connection has closed.
+	 */
+	private void discardUnread() {
+		this.call.request(Integer.MAX_VALUE);
 	}
 
 	/** Counts bytes as they arrive, long before a large message is complete. */
