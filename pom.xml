@@ -65,10 +65,12 @@
 		<excludedGroups>slow,long</excludedGroups>
 		<!-- A test without a tag should take up to 3 s. This limit only ends one that hangs. It is above that of Patience, whose failure tells more. -->
 		<test.time-limit>5m</test.time-limit>
+		<!-- A plain build prints the totals and the failures. Tests with a tag, and those that -Dtest names, print their measurements and seeds. -->
+		<test.output-to-files>true</test.output-to-files>
 		<!-- Only tests with a tag start the executable jars. The profiles that run such tests pack them, and so does -DskipTests. -->
 		<packing.skip>true</packing.skip>
-		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djdk.attach.allowAttachSelf=true</argLine>
+		<!-- For a start that costs little: the best code pays only after minutes, loading classes needs no full collection, and Mockito needs no second JVM. Its agent would cause two warnings. -->
+		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</argLine>
 	</properties>
 
 	<dependencyManagement>
@@ -228,7 +230,14 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
+						<statelessTestsetInfoReporter>
+							<!-- Two lines for each class. -->
+							<disable>${test.output-to-files}</disable>
+						</statelessTestsetInfoReporter>
+						<redirectTestOutputToFile>${test.output-to-files}</redirectTestOutputToFile>
 						<systemPropertyVariables>
+							<test.output-to-files>${test.output-to-files}</test.output-to-files>
+							<jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
 							<!-- One file for each process, in modules that set forkCount. -->
 							<jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
 							<junit.jupiter.execution.timeout.testable.method.default>${test.time-limit}</junit.jupiter.execution.timeout.testable.method.default>
@@ -349,6 +358,7 @@
 				<excludedGroups>long</excludedGroups>
 				<packing.skip>false</packing.skip>
 				<test.time-limit>1d</test.time-limit>
+				<test.output-to-files>false</test.output-to-files>
 			</properties>
 		</profile>
 		<profile>
@@ -367,6 +377,7 @@
 			<properties>
 				<packing.skip>false</packing.skip>
 				<test.time-limit>1d</test.time-limit>
+				<test.output-to-files>false</test.output-to-files>
 			</properties>
 		</profile>
 		<profile>
@@ -380,6 +391,7 @@
 			<properties>
 				<excludedGroups>none</excludedGroups>
 				<test.time-limit>1d</test.time-limit>
+				<test.output-to-files>false</test.output-to-files>
 			</properties>
 		</profile>
 		<profile>
@@ -394,6 +406,7 @@
 				<excludedGroups>none</excludedGroups>
 				<packing.skip>false</packing.skip>
 				<test.time-limit>1d</test.time-limit>
+				<test.output-to-files>false</test.output-to-files>
 			</properties>
 		</profile>
 		<profile>
