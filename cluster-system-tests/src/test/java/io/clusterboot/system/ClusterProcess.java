@@ -60,6 +60,8 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private String advertisedHost = "";
 
+	private boolean usualCompilers;
+
 	private boolean hostIsSet = true;
 
 	private int starts;
@@ -128,6 +130,12 @@ public final class ClusterProcess implements AutoCloseable {
 		return this;
 	}
 
+	/** Lets the JVM use its optimizing compiler, as it does in production. */
+	ClusterProcess withUsualCompilers() {
+		this.usualCompilers = true;
+		return this;
+	}
+
 	/** Adds environment variables for the next starts. */
 	ClusterProcess withEnvironment(Map<String, String> added) {
 		this.environment.putAll(added);
@@ -155,7 +163,10 @@ public final class ClusterProcess implements AutoCloseable {
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// Saves processor time, because ten nodes may share two cores. Classes that are
 		// not in an archive cause no full collection.
-		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
+		command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
+		if (!this.usualCompilers) {
+			command.add("-XX:TieredStopAtLevel=1");
+		}
 		command.addAll(this.jvmOptions);
 		command.addAll(List.of("-jar", this.jar.toString()));
 		command.addAll(List.of("--server.address=" + this.host, "--server.port=" + this.httpPort,

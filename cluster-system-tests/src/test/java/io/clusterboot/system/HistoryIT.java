@@ -59,6 +59,7 @@ class HistoryIT {
 			.<Executable>map((topology) -> () -> {
 				try (Deployment deployment = new Deployment(name, topology,
 						Integer.getInteger("history.replicas", 3))) {
+					deployment.nodes().forEach(ClusterProcess::withUsualCompilers);
 					Promises promises = new Promises(deployment);
 					faults.accept(deployment, promises);
 					promises.audit();
