@@ -12,7 +12,7 @@ const PRIMARY_GROUP = /troubleshooting\.html#entry-.*no-longer-in-the-primary-gr
 
 /** What a reader types or pastes, and what one of the first three results must be. */
 const SEARCHES: [string, RegExp][] = [
-  ['role leader', /membership\.html#role-leaders/],
+  ['role leader', /membership\.html#.*role-leader/],
   ['Akka', /guides\/coming-from-akka/],
   ['ShedLock', /guides\/.*shedlock/],
   ['fencing token', /concepts\/|#fencing-token/],
