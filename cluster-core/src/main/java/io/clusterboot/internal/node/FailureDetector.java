@@ -70,6 +70,9 @@ final class FailureDetector {
 	 */
 	private long beatAt = Long.MIN_VALUE;
 
+	/** The subject that is probed in this beat even if it probes this node. */
+	private @Nullable NodeId confirmer;
+
 	private long sequence;
 
 	/**
@@ -317,15 +320,35 @@ final class FailureDetector {
 		long interval = this.settings.heartbeatInterval().toMillis();
 		if (now >= this.beatAt) {
 			this.beatAt = now + interval - interval / 10 + this.membership.random.nextLong(interval / 5 + 1);
+			this.confirmer = findConfirmer();
 		}
 		subject.nextProbeAt = this.beatAt;
 		Link link = this.links.openTo(id);
 		// Of two nodes that observe each other, only one sends probes.
 		boolean shared = link != null && subject.evidence == null && id.compareTo(this.membership.self) < 0
 				&& now - link.probedAt < interval + interval / 2;
-		if (!shared) {
+		if (!shared || id.equals(this.confirmer)) {
 			sendProbe(id, subject, now);
 		}
+	}
+
+	/**
+	 * A role leader needs its state confirmed, and only the answer to an own probe proves
+	 * that the confirmation is recent. So a member with a role always probes the highest
+	 * subject that owes it no answer. Most members probe that one anyway.
+	 */
+	private @Nullable NodeId findConfirmer() {
+		if (this.membership.settings.roles().isEmpty()) {
+			return null;
+		}
+		NodeId highest = null;
+		for (Map.Entry<NodeId, SubjectState> entry : this.subjects.entrySet()) {
+			if (entry.getValue().awaitedProbe == 0 && this.links.openTo(entry.getKey()) != null
+					&& (highest == null || entry.getKey().compareTo(highest) > 0)) {
+				highest = entry.getKey();
+			}
+		}
+		return highest;
 	}
 
 	private void sendProbe(NodeId id, SubjectState subject, long now) {

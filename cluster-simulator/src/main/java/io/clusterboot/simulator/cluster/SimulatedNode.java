@@ -249,6 +249,14 @@ public final class SimulatedNode {
 	}
 
 	/**
+	 * Returns when another member last confirmed the state of this node.
+	 * @return the time by the clock of this machine
+	 */
+	public long confirmedAt() {
+		return (this.running && this.node != null) ? this.node.confirmedAt() : Validity.NEVER;
+	}
+
+	/**
 	 * Returns the time of the monotonic clock of this machine.
 	 * @return the time in ms
 	 */
