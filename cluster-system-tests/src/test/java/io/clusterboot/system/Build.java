@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 enum Build {
 
-	RELEASED("target/released"), PRESENT(".");
+	RELEASED("target/released/" + release()), PRESENT(".");
 
 	private static final String APPLICATION = ".ci/released-application";
 
@@ -32,6 +32,18 @@ enum Build {
 
 	Build(String directory) {
 		this.root = Path.of(System.getProperty("cluster.jars", ".."), directory).toAbsolutePath().normalize();
+	}
+
+	private static String release() {
+		return System.getProperty("released.name", "0.1.0-M3");
+	}
+
+	/**
+	 * Returns whether the release has what came with 0.1.0-M3: standby, rate limits,
+	 * look-ups, problems and the replica report.
+	 */
+	static boolean releaseIsAtLeastM3() {
+		return !release().equals("0.1.0-M2");
 	}
 
 	/** Returns the build that has the jar with this URL. */

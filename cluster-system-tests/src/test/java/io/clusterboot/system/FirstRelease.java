@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a build of commit 439da3da has shown and stored. The files were recorded from that
- * build, so they never change.
+ * What 0.1.0-M1 has shown and stored. The files were recorded from a build of its commit,
+ * so they never change.
  */
 final class FirstRelease {
 

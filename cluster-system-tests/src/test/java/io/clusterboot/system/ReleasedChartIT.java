@@ -23,28 +23,32 @@ class ReleasedChartIT {
 	@ParameterizedTest
 	@ValueSource(strings = { "topology=deployment", "topology=statefulset,replicas=5", "topology=lighthouses",
 			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A" })
-	void valuesOfBothReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
-		assertSameResources("deploy", values, copies.resolve("last"));
-		assertSameResources("439da3da/deploy", values, copies.resolve("first"));
+	void valuesOfAllReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
+		for (String release : List.of("0.1.0-M1", "0.1.0-M2", "0.1.0-M3")) {
+			assertSameResources(release, values, copies.resolve(release));
+		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "topology=lighthouses,secret.name=keys,secret.key=next,secret.acceptedKeys={secret}",
 			"grpcPort=9090,networkPolicy.istioAmbient=true,networkPolicy.extraIngress[0].ports[0].port=8443",
 			"networkPolicy.enabled=false,rollingUpdate.maxSurge=2,rollingUpdate.maxUnavailable=0" })
-	void valuesOfTheLastReleaseGiveTheSameResources(String values, @TempDir Path copy) throws IOException {
-		assertSameResources("deploy", values, copy);
+	void valuesOfLaterReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
+		for (String release : List.of("0.1.0-M2", "0.1.0-M3")) {
+			assertSameResources(release, values, copies.resolve(release));
+		}
 	}
 
-	private static void assertSameResources(String deploy, String values, Path copy) throws IOException {
-		Path defaults = Build.RELEASED.file(deploy + "/kubernetes/chart/values.yaml");
+	private static void assertSameResources(String release, String values, Path copy) throws IOException {
+		Path defaults = Build.RELEASED.file("charts/" + release + "/values.yaml");
 		List<JsonNode> released = new Chart(defaults.getParent()).render("--set=" + values);
-		assertThat(Chart.PRESENT.render("--set=" + values)).isNotEmpty().isEqualTo(released);
+		assertThat(Chart.PRESENT.render("--set=" + values)).as(release).isNotEmpty().isEqualTo(released);
 
 		// "helm upgrade --reuse-values" keeps the defaults of the installed chart.
 		FileSystemUtils.copyRecursively(Chart.PRESENT.directory(), copy);
 		Files.copy(defaults, copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
-		assertThat(new Chart(copy).render("--set=" + values)).isEqualTo(released);
+		assertThat(new Chart(copy).render("--set=" + values)).as("with the defaults of %s", release)
+			.isEqualTo(released);
 	}
 
 }

@@ -132,15 +132,20 @@ class ReleasedClusterctlIT {
 		String web = " --node " + fleet.node(0).url();
 		String port = " --node " + fleet.node(0).address();
 		String absent = "127.0.0.1:" + Ports.free();
-		return Stream
-			.of(new Question("status" + web + "," + fleet.node(1).address(), 0), new Question("members" + port, 0),
-					new Question("singletons" + web, 0), new Question("history --since 1h --type up" + port, 0),
-					new Question("why " + fleet.node(1).address() + port, 0), new Question("wait --members 2" + web, 0),
-					new Question("locks" + port, 0), new Question("entities" + port, 0), new Question("jobs" + web, 0),
-					new Question("jobs export" + port, 0), new Question("jobs --problems" + web, 1),
-					new Question("jobs unknown" + port, 1), new Question("why " + absent + web, 1),
-					new Question("wait --members 3 --timeout 0s" + web, 1), new Question("down " + absent + port, 1),
-					new Question("why invalid" + web, 2), new Question("members --node " + absent, 3))
+		List<Question> sinceM3 = Build.releaseIsAtLeastM3()
+				? List.of(new Question("cache prices" + port, 0), new Question("lock till" + web, 0),
+						new Question("entity Account 1" + port, 0), new Question("replica-report" + web, 1))
+				: List.of();
+		Stream<Question> questions = Stream.of(new Question("status" + web + "," + fleet.node(1).address(), 0),
+				new Question("members" + port, 0), new Question("singletons" + web, 0),
+				new Question("history --since 1h --type up" + port, 0),
+				new Question("why " + fleet.node(1).address() + port, 0), new Question("wait --members 2" + web, 0),
+				new Question("locks" + port, 0), new Question("entities" + port, 0), new Question("jobs" + web, 0),
+				new Question("jobs export" + port, 0), new Question("jobs --problems" + web, 1),
+				new Question("jobs unknown" + port, 1), new Question("why " + absent + web, 1),
+				new Question("wait --members 3 --timeout 0s" + web, 1), new Question("down " + absent + port, 1),
+				new Question("why invalid" + web, 2), new Question("members --node " + absent, 3));
+		return Stream.concat(questions, sinceM3.stream())
 			.flatMap((question) -> question.fields(clusterctl).stream())
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
@@ -152,6 +157,12 @@ class ReleasedClusterctlIT {
 		clusterctl.succeed("pause export --node " + seed.address());
 		clusterctl.succeed("resume export --node " + seed.url());
 		clusterctl.succeed("run export --node " + seed.address());
+		if (Build.releaseIsAtLeastM3()) {
+			clusterctl.succeed("standby " + other.address() + " --node " + seed.address());
+			fleet.await(asked, TIMEOUT, other + " is on standby", (report) -> MixedCluster.isOnStandby(report, other));
+			clusterctl.succeed("activate " + other.address() + " --node " + seed.url());
+			fleet.await(asked, TIMEOUT, other + " is active", (report) -> !MixedCluster.isOnStandby(report, other));
+		}
 		String incarnation = seed.report().orElseThrow().incarnation(other.address());
 		clusterctl.succeed("down " + other.address() + " --node " + seed.url());
 		fleet.await(asked, TIMEOUT, "the removed node has joined again",

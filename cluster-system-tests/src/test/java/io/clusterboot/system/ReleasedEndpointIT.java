@@ -57,6 +57,10 @@ class ReleasedEndpointIT {
 			observation.readJobs();
 			observation.readEntitiesAndTopics();
 			observation.sendCommands();
+			if (Build.releaseIsAtLeastM3()) {
+				observation.lookUp();
+				observation.putAllOnStandby();
+			}
 			observation.loseMember();
 			observation.leave();
 			observations.put(build, observation);
@@ -171,6 +175,29 @@ class ReleasedEndpointIT {
 			post("unknown command", CLUSTER, operation("unknown"));
 			post("unknown command for a member", member, operation("unknown"));
 			post("down with an invalid address", CLUSTER + "/invalid", operation("down"));
+		}
+
+		void lookUp() {
+			Shop.call(this.seed, "POST", "/quotas/ada");
+			lookUp("caches/prices", "coherent");
+			lookUp("locks/till", "holds", "waits");
+			lookUp("entities/Account/0", "idle");
+			read("replica-report", CLUSTER + "/replica-report");
+		}
+
+		private void lookUp(String item, String... states) {
+			this.endpoint.addAll(JsonFields.of(item, await(CLUSTER + "/" + item, (json) -> json.path("ok").asBoolean()
+					&& json.findValuesAsString("state").containsAll(List.of(states)))));
+		}
+
+		/** Work without a host gives the list of problems an entry. */
+		void putAllOnStandby() {
+			List<ClusterProcess> nodes = List.of(this.seed, this.other);
+			nodes.forEach((node) -> post("standby", CLUSTER + "/" + node.address(), operation("standby")));
+			readPart("problems", (problems) -> problems.findValuesAsString("type").contains("only-standby"));
+			nodes.forEach((node) -> post("activate", CLUSTER + "/" + node.address(), operation("activate")));
+			await(CLUSTER, (json) -> json.path("problems").isEmpty()
+					&& nodes.stream().noneMatch((node) -> MixedCluster.isOnStandby(new ClusterReport(json), node)));
 		}
 
 		void loseMember() {

@@ -31,7 +31,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * rolls them back. They serve requests, run jobs and compete for a lock all the time. Two
  * of them are seed nodes, so the leader needs the witness while either one restarts.
  * {@link Customers} use their entities, cache and events, and an operator their jobs.
- * {@link UpdateWithoutSeedNodes} runs too, unless {@code released.seedless} is false.
+ * {@link MixedCluster} checks the membership and further features after each step.
+ * {@link UpdateWithoutSeedNodes} runs too, unless {@code released.topology} names only
+ * one of {@code seeds} and {@code database}.
  */
 class ReleasedUpdateIT {
 
@@ -76,9 +78,13 @@ class ReleasedUpdateIT {
 	@Test
 	void workContinuesDuringAnUpdateAndARollback(@TempDir Path directory) throws IOException {
 		List<Executable> updates = new ArrayList<>();
-		updates.add(() -> updateWithSeedNodes(directory));
-		if (Boolean.parseBoolean(System.getProperty("released.seedless", "true"))) {
-			updates.add(new UpdateWithoutSeedNodes(Files.createDirectory(directory.resolve("seedless")))::run);
+		for (String topology : System.getProperty("released.topology", "seeds,database").split(",", -1)) {
+			updates.add(switch (topology) {
+				case "seeds" -> () -> updateWithSeedNodes(directory);
+				case "database" ->
+					new UpdateWithoutSeedNodes(Files.createDirectory(directory.resolve("seedless")))::run;
+				default -> throw new IllegalArgumentException("A topology is seeds or database, not " + topology);
+			});
 		}
 		Concurrently.run(updates);
 	}
@@ -103,12 +109,18 @@ class ReleasedUpdateIT {
 			pauseReminder(fleet.node(0));
 			assertThat(this.shop.done(Kind.AUDIT)).isEmpty();
 			fleet.nodes().forEach((node) -> node.with("--shop.audit=true"));
+			MixedCluster mixed = new MixedCluster(fleet);
+			mixed.check();
 			for (Build build : List.of(Build.PRESENT, Build.RELEASED)) {
 				for (ClusterProcess node : fleet.nodes()) {
 					replace(fleet, load, customers, node, build);
 					awaitMetadata(fleet);
 					sendNotices(fleet, build + "-" + fleet.nodes().indexOf(node));
 					checkHistory(fleet, node);
+					mixed.check();
+					if (node.equals(fleet.node(0))) {
+						mixed.checkStandby(node, fleet.node(2));
+					}
 					customers.awaitRounds();
 				}
 				resumeReminder(fleet.node(0));
@@ -141,6 +153,7 @@ class ReleasedUpdateIT {
 		for (int i = 0; i < 3; i++) {
 			nodes.add(this.shop.node("update-" + i, Build.RELEASED, databaseUrl));
 		}
+		MixedCluster.assignRoles(nodes);
 		// While the first and the last node restart, both other nodes have the same
 		// build.
 		this.seeds = List.of(nodes.get(0), nodes.get(2));

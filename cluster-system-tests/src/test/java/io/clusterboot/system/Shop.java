@@ -73,6 +73,9 @@ final class Shop {
 		ClusterProcess node = new ClusterProcess("shop-" + name, launcher, List.of("-Xmx128m"));
 		this.launchers.put(node, launcher);
 		deploy(node, build);
+		if (Build.releaseIsAtLeastM3()) {
+			node.with("--clusterboot.bucket4j.enabled=true");
+		}
 		return node.with("--shop.directory=" + this.directory);
 	}
 
