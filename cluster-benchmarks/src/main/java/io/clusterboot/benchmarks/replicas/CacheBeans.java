@@ -1,5 +1,6 @@
 package io.clusterboot.benchmarks.replicas;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -34,7 +35,8 @@ class CacheBeans {
 	ApplicationRunner hits(Loads loads, Prices prices, CacheManager caches,
 			@Value("${clusterboot.cache.names:}") String listed) {
 		loads.addHits(prices::find, prices::misses);
-		return (arguments) -> Assert.state(listed.isEmpty() == (caches.getCache(CACHE) instanceof CaffeineCache),
+		return (arguments) -> Assert.state(
+				listed.isEmpty() == (Objects.requireNonNull(caches.getCache(CACHE)).getClass() == CaffeineCache.class),
 				"The cache must be a plain one unless it is listed");
 	}
 
