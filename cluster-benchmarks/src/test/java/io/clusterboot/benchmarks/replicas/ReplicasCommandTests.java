@@ -1,12 +1,19 @@
 package io.clusterboot.benchmarks.replicas;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,6 +41,20 @@ class ReplicasCommandTests {
 			.isZero();
 		assertThat(this.out.toString()).contains("| measure | Cluster Boot | Hazelcast | ratio |",
 				"| entity call, µs |");
+	}
+
+	@Test
+	@Tag("slow")
+	void recordsTheTurnsOfPekkoAndOfAPlainCache(@TempDir Path directory) throws IOException {
+		Path file = directory.resolve("results.jsonl");
+		assertThat(execute("--system=pekko,caffeine", "--measure=call,messages,hit", "--results=" + file))
+			.as("%s", this.out)
+			.isZero();
+		List<JsonNode> turns = Files.readAllLines(file).stream().skip(1).map(JsonMapper.shared()::readTree).toList();
+		assertThat(turns).hasSize(9);
+		String table = ReplicasCommand.table(turns, "cpu");
+		assertThat(table).contains("| Pekko | plain cache |", "| `call` |", "| `messages` |", "| `hit` |");
+		assertThat(this.out.toString()).contains(table);
 	}
 
 	@Test
