@@ -44,6 +44,8 @@ public final class KubernetesApi {
 
 	private final String serviceAccountDirectory;
 
+	private final Duration timeout;
+
 	private final JsonParser parser = JsonParserFactory.getJsonParser();
 
 	private @Nullable HttpClient client;
@@ -60,6 +62,12 @@ public final class KubernetesApi {
 	 * @param serviceAccountDirectory the directory with the files of the service account
 	 */
 	public KubernetesApi(URI server, boolean inCluster, @Nullable String namespace, String serviceAccountDirectory) {
+		this(server, inCluster, namespace, serviceAccountDirectory, TIMEOUT);
+	}
+
+	KubernetesApi(URI server, boolean inCluster, @Nullable String namespace, String serviceAccountDirectory,
+			Duration timeout) {
+		this.timeout = timeout;
 		this.server = server;
 		this.inCluster = inCluster;
 		this.namespace = namespace;
@@ -99,7 +107,7 @@ public final class KubernetesApi {
 	private HttpResponse<String> exchange(HttpRequest request) {
 		Future<HttpResponse<String>> response = client().sendAsync(request, BodyHandlers.ofString());
 		try {
-			return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			return response.get(this.timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			throw new IllegalStateException("the Kubernetes API at " + this.server + " does not answer: "
@@ -120,7 +128,7 @@ public final class KubernetesApi {
 			// HTTP/2 would keep a connection to an API server that is gone
 			HttpClient.Builder builder = HttpClient.newBuilder()
 				.version(HttpClient.Version.HTTP_1_1)
-				.connectTimeout(TIMEOUT);
+				.connectTimeout(this.timeout);
 			if (this.inCluster) {
 				builder.proxy(HttpClient.Builder.NO_PROXY);
 			}

@@ -4,15 +4,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -20,12 +17,6 @@ import io.clusterboot.testsupport.Patience;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.test.util.ReflectionTestUtils;
-
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.Mockito.mock;
 
 /**
  * A simulated Kubernetes API server with three pods and any Leases in the namespace prod.
@@ -58,26 +49,9 @@ public final class FakeApiServer implements AutoCloseable {
 		return URI.create("http://127.0.0.1:" + this.server.getAddress().getPort());
 	}
 
-	/**
-	 * Returns a client that never reaches its timeout of 2 s, which a busy machine needs
-	 * to load the classes for the first request. Its HTTP client returns only completed
-	 * futures.
-	 */
+	/** Returns a client whose timeout suffices on a busy machine. */
 	KubernetesApi patientClient(boolean inCluster, Path account) {
-		KubernetesApi api = new KubernetesApi(url(), inCluster, null, account.toString());
-		HttpClient own = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(api, "client"));
-		HttpClient.Builder builder = HttpClient.newBuilder().version(own.version());
-		own.proxy().ifPresent(builder::proxy);
-		HttpClient real = builder.build();
-		HttpClient waiting = mock();
-		given(waiting.sendAsync(any(), any())).will((call) -> {
-			CompletableFuture<?> response = real.sendAsync(call.getArgument(0), call.getArgument(1));
-			// a failure stays in the future
-			response.handle((value, failure) -> true).get(Patience.SECONDS, TimeUnit.SECONDS);
-			return response;
-		});
-		ReflectionTestUtils.setField(api, "client", waiting);
-		return api;
+		return new KubernetesApi(url(), inCluster, null, account.toString(), Patience.LIMIT);
 	}
 
 	public synchronized ObjectNode lease(String name) {
