@@ -93,7 +93,8 @@ record Results(List<Sample> samples) {
 	/** Writes two significant digits, which is all that a few samples are worth. */
 	static String format(double value) {
 		BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(2));
-		return String.format(Locale.ROOT, "%,." + Math.max(rounded.scale() + 2 - rounded.precision(), 0) + "f", rounded);
+		return String.format(Locale.ROOT, "%,." + Math.max(rounded.scale() + 2 - rounded.precision(), 0) + "f",
+				rounded);
 	}
 
 	/**

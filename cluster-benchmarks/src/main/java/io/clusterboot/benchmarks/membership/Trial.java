@@ -97,7 +97,7 @@ final class Trial {
 			});
 			return;
 		}
-		form(this.plan.nodes() - 1, null);
+		grow(this.plan.nodes() - 1);
 		if (measures.contains(Measure.crash)) {
 			repeat(this.plan.repeatFor(), () -> lose("-KILL", Figure.crashReportedMillis, Figure.crashRemovedMillis));
 		}
@@ -125,7 +125,7 @@ final class Trial {
 	 * Replaces the cluster. The seed node starts first, because the peers wait for
 	 * seconds before they ask it again. The others then start at the same time.
 	 */
-	private void form(int size, @Nullable Figure figure) throws Exception {
+	private void form(int size, Figure figure) throws Exception {
 		this.nodes.stream()
 			.map((node) -> CompletableFuture.runAsync(node::close, this.threads))
 			.toList()
@@ -142,6 +142,15 @@ final class Trial {
 		}
 		others.forEach((other) -> this.nodes.add(other.join()));
 		await(figure, start, (node) -> node.available() == size);
+	}
+
+	/** Forms a cluster gently, one node after another, because others may be forming. */
+	private void grow(int size) throws Exception {
+		this.seedPort = this.nextPort;
+		while (this.nodes.size() < size) {
+			this.nodes.add(this.plan.system().start(this.nextPort++, this.seedPort));
+		}
+		await(null, System.nanoTime(), (node) -> node.available() == size);
 	}
 
 	/** Adds a node to the end of the list, and returns its port. */
