@@ -12,7 +12,8 @@ import io.clusterboot.NodeId;
 /**
  * Decides when to dial which peer. Limits the number of concurrent dials, so that an
  * overloaded node opens fewer links. While the overlay changes, a few links suffice, as
- * the overlay may need different ones by the time of the dial. Times are monotonic ms.
+ * the overlay may need different ones by the time of the dial. A single change, such as
+ * one join, delays no dial. Times are monotonic ms.
  */
 final class DialScheduler {
 
@@ -21,6 +22,9 @@ final class DialScheduler {
 
 	/** Number of open links that suffices while the overlay changes. */
 	private static final int FEW_LINKS = 3;
+
+	/** Up to this number of neighbours, waiting saves too few dials. */
+	private static final int SMALL_OVERLAY = 5;
 
 	/** The overlay counts as stable after this time without a change. */
 	private static final long QUIET_MS = 200;
@@ -38,8 +42,13 @@ final class DialScheduler {
 
 	private long changedAt = Long.MIN_VALUE / 2;
 
-	/** The neighbours of this node have changed. */
-	void onOverlayChanged(long now) {
+	private long stableAt = Long.MIN_VALUE / 2;
+
+	/** The neighbours of this node have changed, to the given number. */
+	void onOverlayChanged(int neighbours, long now) {
+		if (neighbours > SMALL_OVERLAY && now - this.changedAt < MAX_DELAY_MS) {
+			this.stableAt = now + QUIET_MS;
+		}
 		this.changedAt = now;
 	}
 
@@ -92,7 +101,7 @@ final class DialScheduler {
 	}
 
 	private long dueAt(long time, boolean needed) {
-		return needed ? time : Math.max(time, Math.min(this.changedAt + QUIET_MS, time + MAX_DELAY_MS));
+		return needed ? time : Math.max(time, Math.min(this.stableAt, time + MAX_DELAY_MS));
 	}
 
 	/** When the next dial is due. */

@@ -116,7 +116,7 @@ final class Links implements Peers {
 		this.wanted.addAll(observers);
 		this.dials.retain(this.wanted);
 		if (!this.wanted.equals(before)) {
-			this.dials.onOverlayChanged(now);
+			this.dials.onOverlayChanged(this.wanted.size(), now);
 		}
 		for (NodeId peer : this.wanted) {
 			Link link = this.byPeer.get(peer);

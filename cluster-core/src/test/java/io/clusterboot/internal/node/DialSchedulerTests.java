@@ -40,7 +40,8 @@ class DialSchedulerTests {
 	void aNodeWithThreeLinksPostponesDialsWhileTheOverlayChanges() {
 		IntStream.range(100, 103).forEach((number) -> link(number, true, 900));
 		plan(5, 1000);
-		this.dials.onOverlayChanged(1000);
+		this.dials.onOverlayChanged(10, 900);
+		this.dials.onOverlayChanged(10, 1000);
 		assertThat(due(1000)).isEmpty();
 		assertThat(deadline(1000)).isEqualTo(1200);
 		assertThat(due(1200)).hasSize(5);
@@ -50,19 +51,39 @@ class DialSchedulerTests {
 	void aNodeWithTwoLinksDialsAtOnceWhileTheOverlayChanges() {
 		IntStream.range(100, 102).forEach((number) -> link(number, true, 900));
 		plan(5, 1000);
-		this.dials.onOverlayChanged(1000);
+		this.dials.onOverlayChanged(10, 900);
+		this.dials.onOverlayChanged(10, 1000);
 		assertThat(due(1000)).hasSize(5);
+	}
+
+	@Test
+	void aSingleChangeOfTheOverlayDelaysNoDial() {
+		IntStream.range(100, 103).forEach((number) -> link(number, true, 900));
+		plan(1, 1000);
+		this.dials.onOverlayChanged(10, 0);
+		this.dials.onOverlayChanged(10, 1000);
+		assertThat(due(1000)).hasSize(1);
+	}
+
+	@Test
+	void aNodeWithFewNeighboursDialsAtOnceWhileTheOverlayChanges() {
+		IntStream.range(100, 103).forEach((number) -> link(number, true, 900));
+		plan(2, 1000);
+		this.dials.onOverlayChanged(4, 900);
+		this.dials.onOverlayChanged(5, 1000);
+		assertThat(due(1000)).hasSize(2);
 	}
 
 	@Test
 	void noDialIsPostponedByMoreThanASecond() {
 		IntStream.range(100, 103).forEach((number) -> link(number, true, 900));
 		plan(1, 1000);
+		this.dials.onOverlayChanged(10, 900);
 		for (long now = 1000; now < 2000; now += 100) {
-			this.dials.onOverlayChanged(now);
+			this.dials.onOverlayChanged(10, now);
 			assertThat(due(now)).isEmpty();
 		}
-		this.dials.onOverlayChanged(2000);
+		this.dials.onOverlayChanged(10, 2000);
 		assertThat(due(2000)).hasSize(1);
 	}
 
