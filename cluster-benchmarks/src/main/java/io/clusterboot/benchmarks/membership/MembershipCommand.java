@@ -66,7 +66,7 @@ public final class MembershipCommand extends BenchmarkCommand {
 	private int settleSeconds = 5;
 
 	@Option(names = "--warmup-seconds", description = "The time between the formation and the first idle window.")
-	private int warmupSeconds = 30;
+	private int warmupSeconds = 60;
 
 	@Option(names = "--windows", description = "The number of idle windows.")
 	private int windows = 3;

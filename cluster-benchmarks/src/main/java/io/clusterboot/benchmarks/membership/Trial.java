@@ -33,6 +33,12 @@ final class Trial {
 
 	private static final int MAX_REPEATS = 5;
 
+	/**
+	 * More nodes that load their classes together starve each other, and the peers then
+	 * miss their timeouts.
+	 */
+	private static final int MAX_COLD_NODES = 5;
+
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final List<Node> nodes = new ArrayList<>();
@@ -87,7 +93,16 @@ final class Trial {
 	private void run() throws Exception {
 		Set<Measure> measures = this.plan.measures();
 		if (measures.contains(Measure.form) || measures.contains(Measure.join)) {
-			form(this.plan.nodes(), Figure.firstFormMillis);
+			if (this.plan.nodes() <= MAX_COLD_NODES) {
+				form(this.plan.nodes(), Figure.firstFormMillis);
+			}
+			else {
+				grow(this.plan.nodes());
+				// also a system that then fails to form has a figure
+				if (measures.contains(Measure.join)) {
+					join(Figure.joinMillis);
+				}
+			}
 			repeat(this.plan.repeatFor().dividedBy(2), () -> {
 				form(this.plan.nodes(), Figure.formMillis);
 				if (measures.contains(Measure.join)) {
@@ -144,13 +159,15 @@ final class Trial {
 		await(figure, start, (node) -> node.available() == size);
 	}
 
-	/** Forms a cluster gently, one node after another, because others may be forming. */
+	/** Forms a cluster gently, a few nodes at a time. */
 	private void grow(int size) throws Exception {
 		this.seedPort = this.nextPort;
 		while (this.nodes.size() < size) {
 			this.nodes.add(this.plan.system().start(this.nextPort++, this.seedPort));
+			if (this.nodes.size() % MAX_COLD_NODES == 0 || this.nodes.size() == size) {
+				await(null, System.nanoTime(), (node) -> node.available() == this.nodes.size());
+			}
 		}
-		await(null, System.nanoTime(), (node) -> node.available() == size);
 	}
 
 	/** Adds a node to the end of the list, and returns its port. */
