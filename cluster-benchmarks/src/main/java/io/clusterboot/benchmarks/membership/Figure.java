@@ -15,6 +15,9 @@ enum Figure {
 
 	idleCpuMillis("idle: processor time, ms a second"), idleJvmMillis("idle: of that in the JVM's threads"),
 
+	/** Not in the raw results, because it is the difference of the two above. */
+	idleOwnMillis("idle: of that in its own threads"),
+
 	idleBytes("idle: traffic, bytes a second");
 
 	private final String label;

@@ -5,8 +5,10 @@ import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
@@ -32,8 +34,7 @@ record Results(List<Sample> samples) {
 	}
 
 	Optional<Summary> summary(Contender system, int nodes, Figure figure) {
-		List<Sample> sorted = this.samples.stream()
-			.filter((sample) -> sample.system() == system && sample.nodes() == nodes && sample.figure() == figure)
+		List<Sample> sorted = samplesOf(system, nodes, figure).stream()
 			.sorted(Comparator.comparingDouble(Sample::value))
 			.toList();
 		if (sorted.isEmpty()) {
@@ -44,6 +45,19 @@ record Results(List<Sample> samples) {
 		return Optional.of(new Summary(figure.convert((sorted.get(last / 2).value() + upperMiddle.value()) / 2),
 				figure.convert(sorted.get(0).value()), figure.convert(sorted.get(last).value()), sorted.size(),
 				upperMiddle.details().containsKey(Sample.TIMED_OUT)));
+	}
+
+	private List<Sample> samplesOf(Contender system, int nodes, Figure figure) {
+		if (figure == Figure.idleOwnMillis) {
+			List<Sample> all = samplesOf(system, nodes, Figure.idleCpuMillis);
+			List<Sample> jvm = samplesOf(system, nodes, Figure.idleJvmMillis);
+			return IntStream.range(0, Math.min(all.size(), jvm.size()))
+				.mapToObj((i) -> new Sample(system, nodes, figure, all.get(i).value() - jvm.get(i).value(), Map.of()))
+				.toList();
+		}
+		return this.samples.stream()
+			.filter((sample) -> sample.system() == system && sample.nodes() == nodes && sample.figure() == figure)
+			.toList();
 	}
 
 	/** Returns a heading and a table for each size. */

@@ -39,6 +39,13 @@ class ResultsTests {
 	}
 
 	@Test
+	void subtractsTheThreadsOfTheJvmWithinEachWindow() {
+		Results results = new Results(List.of(idle(Figure.idleCpuMillis, 30), idle(Figure.idleJvmMillis, 20),
+				idle(Figure.idleCpuMillis, 16), idle(Figure.idleJvmMillis, 2)));
+		assertThat(results.tables()).contains("| idle: of that in its own threads | 12 (10 to 14) |");
+	}
+
+	@Test
 	void drawsBarsInProportion() throws Exception {
 		String svg = Chart.of(new Results(List.of(join(Contender.clusterboot, 400), join(Contender.pekko, 4000))));
 		assertThat(DocumentBuilderFactory.newInstance()
@@ -47,6 +54,10 @@ class ResultsTests {
 			.getDocumentElement()
 			.getTagName()).isEqualTo("svg");
 		assertThat(svg).containsSubsequence("join, s", "width=\"19\"", ">0.40<", "width=\"190\"", ">4.0<");
+	}
+
+	private static Sample idle(Figure figure, double millis) {
+		return new Sample(Contender.clusterboot, 5, figure, millis, Map.of());
 	}
 
 	private static Sample join(Contender system, double millis) {
