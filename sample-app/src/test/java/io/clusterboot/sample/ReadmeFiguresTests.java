@@ -24,6 +24,10 @@ class ReadmeFiguresTests {
 
 	private static final String TOPOLOGIES = "docs/concepts/guarantees.md#by-topology";
 
+	private static final String FIVE = "docs/measurements/membership.md#5-nodes";
+
+	private static final String TWENTY_FIVE = "docs/measurements/membership.md#25-nodes";
+
 	private static final String REDIS = "docs/measurements/benchmarks.md#against-redis";
 
 	private static final String TAKEOVER = "docs/measurements/reliability.md#takeover-of-a-singleton";
@@ -32,6 +36,21 @@ class ReadmeFiguresTests {
 	private static final List<Source> SOURCES = List.of(
 			new Source(TOPOLOGIES, "the leader fails", "two seed nodes and a witness", Unit.SECONDS),
 			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "form, s", "Cluster Boot", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "form, s", "Pekko", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "form, s", "ScaleCube", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "leave: removed", "Cluster Boot", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "leave: removed", "Pekko", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "leave: removed", "ScaleCube", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "crash: removed", "Cluster Boot", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "crash: removed", "Pekko", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "crash: removed", "ScaleCube", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "silent node: removed", "Cluster Boot", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "silent node: removed", "Pekko", Unit.SECONDS),
+			new Source(TWENTY_FIVE, "silent node: removed", "ScaleCube", Unit.SECONDS),
+			new Source(FIVE, "idle: processor time", "Cluster Boot", Unit.MILLISECONDS),
+			new Source(FIVE, "idle: processor time", "Pekko", Unit.MILLISECONDS),
+			new Source(FIVE, "idle: processor time", "ScaleCube", Unit.MILLISECONDS),
 			new Source(REDIS, "free lock", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "free lock", "Redis", Unit.MICROSECONDS),
 			new Source(REDIS, "exchange call, µs", "Cluster Boot", Unit.MICROSECONDS),
@@ -109,11 +128,12 @@ class ReadmeFiguresTests {
 
 	private enum Unit {
 
-		SECONDS, MICROSECONDS, PLAIN;
+		SECONDS, MILLISECONDS, MICROSECONDS, PLAIN;
 
 		String format(String value) {
 			return switch (this) {
 				case SECONDS -> value + " s";
+				case MILLISECONDS -> value + " ms";
 				case MICROSECONDS -> value + " µs";
 				case PLAIN -> value;
 			};
