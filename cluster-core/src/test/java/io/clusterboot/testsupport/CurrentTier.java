@@ -22,26 +22,23 @@ public final class CurrentTier implements TestExecutionListener {
 
 	private static final Set<TestIdentifier> tagged = ConcurrentHashMap.newKeySet();
 
-	static boolean isUntagged() {
-		return tagged.isEmpty();
-	}
-
 	@Override
 	public void executionStarted(TestIdentifier test) {
 		if (test.getTags().contains(TestTag.create("slow")) || test.getTags().contains(TestTag.create("long"))) {
 			tagged.add(test);
 		}
-		configureAwaitility();
+		apply();
 	}
 
 	@Override
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
 		if (tagged.remove(test)) {
-			configureAwaitility();
+			apply();
 		}
 	}
 
-	private static void configureAwaitility() {
+	private static void apply() {
+		Patience.needed = tagged.isEmpty();
 		ReflectionSupport.tryToLoadClass("org.awaitility.Awaitility")
 			.toOptional()
 			.map((type) -> ReflectionSupport.findMethod(type, "setDefaultTimeout", Duration.class).orElseThrow())

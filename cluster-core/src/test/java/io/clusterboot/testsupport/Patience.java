@@ -24,12 +24,15 @@ public final class Patience {
 	/** The limit as the value of a property. */
 	public static final String TEXT = SECONDS + "s";
 
+	/** Set by {@link CurrentTier}. A process that a test starts has no JUnit. */
+	static volatile boolean needed;
+
 	private Patience() {
 	}
 
 	/** Returns whether the running test has neither the tag slow nor the tag long. */
 	public static boolean isNeeded() {
-		return CurrentTier.isUntagged();
+		return needed;
 	}
 
 	/** Returns the limit, or the given time in a slow or long test. */
