@@ -8,6 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import io.clusterboot.system.Deployment.Topology;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -53,8 +54,12 @@ class HistoryIT {
 		});
 	}
 
+	/**
+	 * One after the other, because the compilers of six replicas starve one that restarts
+	 * on two cores.
+	 */
 	private static void inEachTopology(String name, BiConsumer<Deployment, Promises> faults) {
-		Concurrently.run(Stream.of(System.getProperty("history.topology", "seeds,database").split(","))
+		Assertions.assertAll(Stream.of(System.getProperty("history.topology", "seeds,database").split(","))
 			.map((topology) -> Topology.valueOf(topology.toUpperCase(Locale.ROOT)))
 			.<Executable>map((topology) -> () -> {
 				try (Deployment deployment = new Deployment(name, topology,
