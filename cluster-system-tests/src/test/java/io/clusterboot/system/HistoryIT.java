@@ -15,7 +15,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Checks the {@link Promises} of all features under faults, with seed nodes and with only
- * a database at the same time. CONTRIBUTING.md lists the system properties.
+ * a database. CONTRIBUTING.md lists the system properties.
  */
 @Tag("network")
 class HistoryIT {
