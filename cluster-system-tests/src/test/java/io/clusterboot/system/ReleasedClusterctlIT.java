@@ -108,6 +108,10 @@ class ReleasedClusterctlIT {
 		List<ClusterProcess> nodes = List.of(shop.node("ctl-" + build + "-0", build).with("--shop.hold=1h"),
 				shop.node("ctl-" + build + "-1", build));
 		nodes.forEach((node) -> node.withSeeds(nodes.subList(0, 1)));
+		if (Build.releaseIsAtLeastM3()) {
+			// the command status would report the long hold as a problem
+			nodes.get(0).with("--clusterboot.watchdog.warn-after=2h");
+		}
 		return new Fleet(nodes);
 	}
 
