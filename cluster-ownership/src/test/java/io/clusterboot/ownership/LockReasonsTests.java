@@ -3,6 +3,7 @@ package io.clusterboot.ownership;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Logger;
@@ -12,6 +13,7 @@ import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.LockStatus;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
@@ -107,13 +109,13 @@ class LockReasonsTests {
 				.generate(() -> other.locks().acquireAsync("stock", Patience.LIMIT))
 				.limit(1000)
 				.toList();
-			TestNodes.await("all wait", () -> ownership.lock("stock").join().waiting() == 1000);
-			LockStatus status = ownership.lock("stock").get();
+			TestNodes.await("all wait", () -> lookUp(ownership, "stock").waiting() == 1000);
+			LockStatus status = lookUp(ownership, "stock");
 			assertThat(status.holder().token()).isEqualTo(lock.token());
 			assertThat(status.waiters()).hasSize(100)
 				.extracting(LockStatus.Waiter::member)
 				.containsOnly(other.cluster().self().address());
-			assertThat(ownership.lock("free").get()).isEqualTo(new LockStatus(null, 0, List.of()));
+			assertThat(lookUp(ownership, "free")).isEqualTo(new LockStatus(null, 0, List.of()));
 			attempts.forEach((attempt) -> attempt.cancel(false));
 		}
 	}
@@ -128,6 +130,19 @@ class LockReasonsTests {
 			assertThat(lock.whenLost()).succeedsWithin(Duration.ofSeconds(3));
 			assertThat(lock.isHeld()).isFalse();
 		}
+	}
+
+	/** Asks again if the leader misses the one second that it has for its answer. */
+	private static LockStatus lookUp(DefaultOwnership ownership, String lock) {
+		for (int attempt = 1; attempt < Patience.SECONDS; attempt++) {
+			try {
+				return ownership.lock(lock).join();
+			}
+			catch (CompletionException ex) {
+				assertThat(ex).hasCauseInstanceOf(UndeliveredException.class);
+			}
+		}
+		return ownership.lock(lock).join();
 	}
 
 	private static void assertRefused(ClusterNode node, Reason reason, String cause) {
