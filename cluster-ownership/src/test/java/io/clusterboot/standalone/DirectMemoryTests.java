@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests nodes with the direct memory that buildpacks allow.
+ * Tests nodes with less direct memory than buildpacks allow. The limit is so low that it
+ * is always reached if the messages in transit take any.
  */
 @Tag("slow")
 class DirectMemoryTests {
@@ -30,7 +31,7 @@ class DirectMemoryTests {
 	void allMembersBroadcastLargePayloads(@TempDir Path directory) throws Exception {
 		Path log = directory.resolve("log");
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:MaxDirectMemorySize=10M", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+				"-XX:MaxDirectMemorySize=3M", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 				DirectMemoryTests.class.getName())
 			.redirectErrorStream(true)
 			.redirectOutput(log.toFile())

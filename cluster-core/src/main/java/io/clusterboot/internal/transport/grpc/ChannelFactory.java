@@ -14,6 +14,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,11 @@ final class ChannelFactory {
 
 	/**
 	 * Replaces the allocator of grpc if Netty finds too little direct memory for a pool.
-	 * Buildpacks allow 10 MiB, which ten large messages fill.
+	 * Buildpacks allow 10 MiB, which ten large messages fill. Without the wrapper, even
+	 * an allocator that prefers the heap reads into direct memory.
 	 */
 	static final @Nullable ByteBufAllocator HEAP_BUFFERS = (PooledByteBufAllocator.defaultNumDirectArena() == 0)
-			? new UnpooledByteBufAllocator(false) : null;
+			? new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false)) : null;
 
 	private final @Nullable ReloadableTls tls;
 
