@@ -22,6 +22,7 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.ImportClusterServices;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Subscription;
@@ -44,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class FluxTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Patience.LIMIT;
 
 	private static final NodeId CLIENT = new NodeId(new NodeAddress("10.0.0.1", 7946), 1);
 
