@@ -5,6 +5,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.transport.NodeMonitor;
 
 /**
@@ -55,6 +56,7 @@ final class EventLoopLagMonitor {
 		long nanos = System.nanoTime() - due;
 		this.monitor.onEventLoopLag(nanos);
 		long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+		Lateness.PROCESS.record(millis);
 		if (millis > TOLERANCE_MS) {
 			this.onLag.accept(millis);
 		}
