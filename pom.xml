@@ -337,6 +337,7 @@
 			</activation>
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/fleet-application</module>
 				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>
@@ -350,6 +351,7 @@
 			<modules>
 				<module>cluster-system-tests/kotlin-application</module>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/fleet-application</module>
 				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>
@@ -371,6 +373,7 @@
 			</activation>
 			<modules>
 				<module>cluster-benchmarks/application-start</module>
+				<module>cluster-benchmarks/fleet-application</module>
 				<module>cluster-benchmarks/scalecube</module>
 				<module>cluster-benchmarks</module>
 			</modules>

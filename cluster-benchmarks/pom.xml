@@ -31,6 +31,20 @@
 			<type>pom</type>
 			<scope>provided</scope>
 		</dependency>
+		<!-- Only so that it is built with the benchmarks. -->
+		<dependency>
+			<groupId>io.clusterboot</groupId>
+			<artifactId>fleet-application</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>provided</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
 		<dependency>
 			<groupId>com.bucket4j</groupId>
 			<artifactId>bucket4j_jdk17-core</artifactId>

@@ -1,5 +1,6 @@
 package io.clusterboot.benchmarks;
 
+import io.clusterboot.benchmarks.fleet.FleetCommand;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
 import io.clusterboot.benchmarks.report.ReportCommand;
@@ -11,8 +12,8 @@ import picocli.CommandLine.Command;
  * Measures Cluster Boot and comparable systems with the same programs.
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
-		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, MembershipCommand.class,
-				ReplicasCommand.class, ReportCommand.class })
+		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, FleetCommand.class,
+				MembershipCommand.class, ReplicasCommand.class, ReportCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

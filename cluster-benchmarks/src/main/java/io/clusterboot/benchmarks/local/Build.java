@@ -39,6 +39,11 @@ public final class Build {
 		return jar + File.pathSeparator + scaleCubeLibraries() + File.separator + "*";
 	}
 
+	/** Returns the jar of the application that the command {@code fleet} runs. */
+	public static Path fleetApplication() {
+		return CODE.resolveSibling("../fleet-application/target/fleet-application.jar").normalize();
+	}
+
 	static Path libraries() {
 		return CODE.resolveSibling("lib");
 	}

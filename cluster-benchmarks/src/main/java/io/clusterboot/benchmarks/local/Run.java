@@ -41,12 +41,18 @@ public record Run(String command, String time, double load, String machine, Map<
 			.map((option) -> " " + option.longestName()
 					+ (option.typeInfo().isBoolean() ? "" : "=" + String.join(",", option.stringValues())))
 			.collect(Collectors.joining());
+		String parameters = commandLine.getParseResult()
+			.matchedPositionals()
+			.stream()
+			.map((parameter) -> " " + String.join(" ", parameter.stringValues()))
+			.collect(Collectors.joining());
 		OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 		String machine = String.format(Locale.ROOT, "%s with %d cores, %.0f GiB, %s and Java %s",
 				entry("/proc/cpuinfo", "model name", system.getArch()), system.getAvailableProcessors(),
 				system.getTotalMemorySize() / (double) (1 << 30),
 				entry("/etc/os-release", "PRETTY_NAME", system.getName()), System.getProperty("java.version"));
-		return new Run(commandLine.getCommandName() + options, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+		return new Run(commandLine.getCommandName() + parameters + options,
+				Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
 				Math.round(system.getSystemLoadAverage() * 10) / 10.0, machine, libraries());
 	}
 

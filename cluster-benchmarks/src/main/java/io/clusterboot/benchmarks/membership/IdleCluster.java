@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 
 import io.clusterboot.benchmarks.local.Members;
 import io.clusterboot.benchmarks.local.ReportingProcess;
+import io.clusterboot.benchmarks.local.ThreadTimes;
 
 /**
  * A cluster with one process for each node, whose processor time and traffic are read

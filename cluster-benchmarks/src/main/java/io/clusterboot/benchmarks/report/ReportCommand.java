@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.clusterboot.benchmarks.fleet.FleetCommand;
 import io.clusterboot.benchmarks.local.Run;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
@@ -90,6 +91,9 @@ public final class ReportCommand implements Callable<Integer> {
 		}
 		if (command.equals("membership") && part.equals("tables")) {
 			return MembershipCommand.tables(results);
+		}
+		if (command.equals("fleet")) {
+			return FleetCommand.table(results, part);
 		}
 		if (command.equals("replicas")) {
 			return ReplicasCommand.table(results, part);

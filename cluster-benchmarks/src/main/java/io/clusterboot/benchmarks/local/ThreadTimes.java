@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.membership;
+package io.clusterboot.benchmarks.local;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
  *
  * @param threads the threads by their directory in {@code /proc}
  */
-record ThreadTimes(Map<Path, Usage> threads) {
+public record ThreadTimes(Map<Path, Usage> threads) {
 
 	/** The names of HotSpot's compilers, collectors and housekeeping, without digits. */
 	private static final Pattern JVM = Pattern.compile("C CompilerThre.*|Sweeper thread|GC Thread.*|G .*|VM .*"
 			+ "|Service Thread|Monitor Deflati.*|Notification Th.*|Signal Dispatch.*");
 
 	/** Reads the threads of processes, given their directories in {@code /proc}. */
-	static ThreadTimes of(List<Path> processes) throws IOException {
+	public static ThreadTimes of(List<Path> processes) throws IOException {
 		Map<Path, Usage> threads = new HashMap<>();
 		for (Path process : processes) {
 			try (DirectoryStream<Path> tasks = Files.newDirectoryStream(process.resolve("task"))) {
@@ -49,7 +49,7 @@ record ThreadTimes(Map<Path, Usage> threads) {
 		}
 	}
 
-	static boolean belongsToJvm(String name) {
+	public static boolean belongsToJvm(String name) {
 		return JVM.matcher(name).matches();
 	}
 
@@ -57,7 +57,7 @@ record ThreadTimes(Map<Path, Usage> threads) {
 	 * Returns the nanoseconds since an earlier reading by the name of the thread, without
 	 * its digits. A thread that has ended in between is missing.
 	 */
-	Map<String, Long> since(ThreadTimes earlier) {
+	public Map<String, Long> since(ThreadTimes earlier) {
 		Map<String, Long> nanos = new TreeMap<>();
 		this.threads.forEach((task, now) -> {
 			Usage before = earlier.threads.get(task);
@@ -66,7 +66,7 @@ record ThreadTimes(Map<Path, Usage> threads) {
 		return nanos;
 	}
 
-	record Usage(String name, long nanos) {
+	public record Usage(String name, long nanos) {
 
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.benchmarks.membership;
+package io.clusterboot.benchmarks.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
