@@ -16,6 +16,9 @@ public final class Validity {
 	/** How long the lease of the witness is valid while there are no deputies. */
 	public static final long WITNESS_MS = 10_000;
 
+	/** The highest value of {@code clusterboot.timeout-factor}. */
+	public static final int MAX_FACTOR = 10;
+
 	/** A time before all others, to which durations can be added. */
 	public static final long NEVER = Long.MIN_VALUE / 2;
 

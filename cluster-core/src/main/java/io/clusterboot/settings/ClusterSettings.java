@@ -15,6 +15,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.Validity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,8 @@ public final class ClusterSettings {
 
 	private final DowningSettings downing;
 
+	private final int timeoutFactor;
+
 	private ClusterSettings(Builder from) {
 		SettingChecks.name("clusterboot.name", from.name, 1);
 		SettingChecks.reachableAddress("clusterboot.host", from.address);
@@ -93,6 +96,7 @@ public final class ClusterSettings {
 			SettingChecks.between("clusterboot.join-timeout", from.joinTimeout, Duration.ofSeconds(1),
 					Duration.ofDays(1));
 		}
+		SettingChecks.between("clusterboot.timeout-factor", from.timeoutFactor, 1, Validity.MAX_FACTOR);
 		this.name = from.name;
 		this.seedNodes = LoopbackSpelling.distinct(from.seedNodes);
 		this.address = LoopbackSpelling.asListed(from.address, this.seedNodes);
@@ -113,6 +117,7 @@ public final class ClusterSettings {
 		this.failureDetector = from.failureDetector;
 		this.quorum = from.quorum;
 		this.downing = from.downing;
+		this.timeoutFactor = from.timeoutFactor;
 	}
 
 	/** Starts from the defaults. */
@@ -244,6 +249,15 @@ public final class ClusterSettings {
 		return this.downing;
 	}
 
+	/**
+	 * Returns by how much this node multiplies its timeouts. It waits that much longer
+	 * before it considers another member failed. Leases last longer by the smallest
+	 * factor of all members.
+	 */
+	public int timeoutFactor() {
+		return this.timeoutFactor;
+	}
+
 	/** Returns the port to listen on. */
 	public int bindPort() {
 		return (this.bindPort != null) ? this.bindPort : this.address.port();
@@ -268,14 +282,15 @@ public final class ClusterSettings {
 				+ this.shutdownTimeout + ", seedNodes=" + this.seedNodes + ", contactPoints=" + this.contactPoints
 				+ ", formationTimeout=" + this.formationTimeout + ", joinTimeout=" + this.joinTimeout + ", onRemoved="
 				+ this.onRemoved + ", onForeignCluster=" + this.onForeignCluster + ", failureDetector="
-				+ this.failureDetector + ", quorum=" + this.quorum + ", downing=" + this.downing + "]";
+				+ this.failureDetector + ", quorum=" + this.quorum + ", downing=" + this.downing + ", timeoutFactor="
+				+ this.timeoutFactor + "]";
 	}
 
 	private List<@Nullable Object> values() {
 		return Arrays.asList(this.name, this.address, this.bindHost, this.bindPort, this.roles, this.appVersion,
 				this.metadata, this.minMembers, this.minMembersByRole, this.weaklyUpAfter, this.shutdownTimeout,
 				this.seedNodes, this.contactPoints, this.formationTimeout, this.joinTimeout, this.onRemoved,
-				this.onForeignCluster, this.failureDetector, this.quorum, this.downing);
+				this.onForeignCluster, this.failureDetector, this.quorum, this.downing, this.timeoutFactor);
 	}
 
 	/**
@@ -323,6 +338,8 @@ public final class ClusterSettings {
 
 		private DowningSettings downing = DowningSettings.DEFAULT;
 
+		private int timeoutFactor = 1;
+
 		private Builder() {
 		}
 
@@ -347,6 +364,7 @@ public final class ClusterSettings {
 			this.failureDetector = from.failureDetector;
 			this.quorum = from.quorum;
 			this.downing = from.downing;
+			this.timeoutFactor = from.timeoutFactor;
 		}
 
 		/** Up to 255 characters. The default is "cluster". */
@@ -474,6 +492,12 @@ public final class ClusterSettings {
 
 		public Builder downing(DowningSettings downing) {
 			this.downing = downing;
+			return this;
+		}
+
+		/** From 1 to 10. The default is 1. */
+		public Builder timeoutFactor(int timeoutFactor) {
+			this.timeoutFactor = timeoutFactor;
 			return this;
 		}
 

@@ -146,9 +146,16 @@ public sealed interface Frame {
 	 * the vote is to be the promise of a deputy; otherwise 0
 	 * @param keyVersion the version of the sender's key voters
 	 * @param keyVoters these voters, unless the receiver has acknowledged them
+	 * @param timeoutFactor by how much the vote, and the leases that the sender grants on
+	 * it, last longer; at most the factor that the receiver has announced
 	 */
-	record VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion,
-			@Nullable KeyVoters keyVoters) implements Frame {
+	record VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters,
+			int timeoutFactor) implements Frame {
+
+		/** Creates a request for a vote of the usual duration. */
+		public VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters) {
+			this(sentAt, term, leaseVersion, keyVersion, keyVoters, 1);
+		}
 
 		/** Creates a request as a node of the first release sends it. */
 		public VoteRequest(long sentAt) {
