@@ -196,7 +196,8 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 			this.boundAt = now();
 			ClusterSettings settings = this.settings.toBuilder().address(address).build();
 			this.startedAt = this.boundAt - Incarnations.previousProcessGoneFor(address);
-			PreviousIncarnation previous = PreviousIncarnation.votedUntil(this.startedAt + Validity.VOTE_BOUND_MS);
+			PreviousIncarnation previous = PreviousIncarnation
+				.votedUntil(this.startedAt + settings.timeoutFactor() * Validity.VOTE_BOUND_MS);
 			NodeSupervisor node = new NodeSupervisor(settings, this.factory, this.transport, this.gate::perform,
 					this.publisher, this.commands, this.leases, this.authority, previous);
 			this.publisher.start("cluster-events-" + address.port());
@@ -475,6 +476,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	 */
 	private void onFailure(Throwable failure) {
 		this.failed = true;
+		this.watchdog.onWork();
 		this.authority.end();
 		this.contactPoints.stop();
 		String message = "the node stopped after an internal error: " + failure;

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,10 @@ final class EventLoop {
 		if (deadline == Long.MAX_VALUE) {
 			return this.inputs.take();
 		}
-		return this.inputs.poll(deadline - this.clock.getAsLong(), TimeUnit.MILLISECONDS);
+		long start = this.clock.getAsLong();
+		Input input = this.inputs.poll(deadline - start, TimeUnit.MILLISECONDS);
+		Lateness.PROCESS.record(this.clock.getAsLong() - Math.max(start, deadline));
+		return input;
 	}
 
 	/**

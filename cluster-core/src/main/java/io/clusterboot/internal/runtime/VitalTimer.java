@@ -19,6 +19,8 @@ public final class VitalTimer extends ScheduledThreadPoolExecutor {
 
 	private volatile boolean failed;
 
+	private volatile @Nullable Watchdog watchdog;
+
 	public VitalTimer(String name) {
 		super(1, new DiscardPolicy());
 		this.name = name;
@@ -31,6 +33,7 @@ public final class VitalTimer extends ScheduledThreadPoolExecutor {
 	}
 
 	public void reportTo(Watchdog watchdog) {
+		this.watchdog = watchdog;
 		watchdog.watchThread(this.name, () -> this.failed);
 	}
 
@@ -51,6 +54,10 @@ public final class VitalTimer extends ScheduledThreadPoolExecutor {
 		if (!isShutdown() && !(failure instanceof RejectedExecutionException)) {
 			// before the line, for which there may be no memory
 			this.failed = true;
+			Watchdog watchdog = this.watchdog;
+			if (watchdog != null) {
+				watchdog.onWork();
+			}
 			Loggers.MEMBERSHIP.error("A task of the thread '{}' failed", this.name, failure);
 		}
 	}

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,15 +20,16 @@ import org.slf4j.event.Level;
 
 /**
  * Finds the dead threads of a node, and passes its running work to {@link LongWork}. It
- * polls the lists that jobs, locks and entities keep anyway, so work needs no timer. A
- * feature adds its list when it is first used. Until then, only the threads are checked,
- * and less often.
+ * polls the lists that jobs, locks and entities keep anyway, so work needs no timer. It
+ * checks four times a second while there is work, and otherwise rests. A feature adds its
+ * list when it is first used, and calls {@link #onWork} when work begins.
  */
 public final class Watchdog implements AutoCloseable {
 
 	private static final long INTERVAL_NANOS = 250_000_000;
 
-	private static final long THREADS_ONLY_INTERVAL_NANOS = 1_000_000_000;
+	/** The longest rest, after which a thread that has died without notice is found. */
+	private static final long REST_NANOS = 5_000_000_000L;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
 
@@ -52,6 +54,12 @@ public final class Watchdog implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	/** Whether the next check follows after one interval instead of a rest. */
+	private volatile boolean busy;
+
+	/** How long the next rest lasts. Used by the thread of the watchdog only. */
+	private long restNanos = REST_NANOS;
+
 	/** The clock of the grace period, which stands still in a pause of the process. */
 	private long checks;
 
@@ -71,8 +79,29 @@ public final class Watchdog implements AutoCloseable {
 	/** Checks a list of work from now on. Idempotent, and cheap if it is known. */
 	public void watchWork(Supplier<Stream<? extends WatchedWork>> running) {
 		if (this.sources.add(running)) {
+			onWork();
+		}
+	}
+
+	/**
+	 * Work has been added to a list, so a check follows within an interval. Any thread
+	 * calls it, also under a lock. Most calls only read a field.
+	 */
+	public void onWork() {
+		if (!this.busy) {
+			this.busy = true;
 			LockSupport.unpark(this.thread);
 		}
+	}
+
+	/**
+	 * Ends the next rest one interval after work is due. Only an action of
+	 * {@link #afterEachCheck} calls it.
+	 * @param millis the time until the work is due; negative if it is overdue
+	 */
+	public void expectWorkIn(long millis) {
+		long nanos = Math.min(REST_NANOS, TimeUnit.MILLISECONDS.toNanos(Math.max(0, millis)));
+		this.restNanos = Math.min(this.restNanos, nanos + INTERVAL_NANOS);
 	}
 
 	/** Runs an action after each check of the work. */
@@ -102,8 +131,7 @@ public final class Watchdog implements AutoCloseable {
 		Throwable failure = null;
 		boolean last = false;
 		while (!last) {
-			Thread.interrupted();
-			LockSupport.parkNanos(this.sources.isEmpty() ? THREADS_ONLY_INTERVAL_NANOS : INTERVAL_NANOS);
+			awaitCheck();
 			// the failure of a thread may be why the node has stopped
 			last = this.closed;
 			try {
@@ -120,13 +148,30 @@ public final class Watchdog implements AutoCloseable {
 		}
 	}
 
+	/** Waits for the end of the rest, or for one interval from the time of a call. */
+	private void awaitCheck() {
+		long due = System.nanoTime() + (this.sources.isEmpty() ? this.restNanos : INTERVAL_NANOS);
+		for (long now = System.nanoTime(); due - now > 0 && !this.closed; now = System.nanoTime()) {
+			if (this.busy && due - now > INTERVAL_NANOS) {
+				due = now + INTERVAL_NANOS;
+			}
+			Thread.interrupted();
+			LockSupport.parkNanos(due - now);
+		}
+		// before the check, so that it sees all work whose call had no effect
+		this.busy = false;
+		this.restNanos = REST_NANOS;
+	}
+
 	private void check(boolean last) {
 		try {
 			this.threads.forEach(this::checkThread);
 			if (!last && !this.sources.isEmpty()) {
-				this.workProblems = this.longWork.check(
-						this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList(), this.settings,
-						this.checks++ * INTERVAL_NANOS);
+				List<WatchedWork> running = this.sources.stream().<WatchedWork>flatMap(Supplier::get).toList();
+				if (!running.isEmpty()) {
+					this.busy = true;
+				}
+				this.workProblems = this.longWork.check(running, this.settings, this.checks++ * INTERVAL_NANOS);
 				this.actions.forEach(Runnable::run);
 			}
 		}

@@ -25,6 +25,7 @@ class WatchdogTests {
 			watchdog.afterEachCheck(() -> this.steps.add("action"));
 			watchdog.configure(WatchdogSettings.DEFAULT, (problems) -> this.steps.add("end"));
 			watchdog.start();
+			watchdog.onWork();
 			assertThat(nextCheck()).containsExactly("thread");
 
 			Supplier<Stream<? extends WatchedWork>> running = () -> {
@@ -36,6 +37,7 @@ class WatchdogTests {
 			while (!nextCheck().contains("work")) {
 				// a check may have begun before
 			}
+			watchdog.onWork();
 			assertThat(nextCheck()).containsExactly("thread", "work", "action");
 		}
 	}
