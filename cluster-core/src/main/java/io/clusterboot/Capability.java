@@ -27,6 +27,13 @@ public enum Capability {
 	SUCCESSION,
 
 	/** The routers of the member leave out members that are on standby. */
-	STANDBY
+	STANDBY,
+
+	/**
+	 * The member sends little while it is idle. It probes most neighbours only rarely,
+	 * exchanges no periodic messages with each other member for its topics, and reads
+	 * from the metadata which jobs a member has.
+	 */
+	QUIET
 
 }

@@ -25,7 +25,7 @@ class AnnouncementTests {
 
 	private static final String KEY = "clusterboot.supports";
 
-	private static final String OWN = "announcements,jobs,succession,standby";
+	private static final String OWN = "announcements,jobs,succession,standby,quiet";
 
 	private final List<Output> outputs = new ArrayList<>();
 
