@@ -1,5 +1,6 @@
 package io.clusterboot.simulator.cluster;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -21,15 +22,20 @@ final class Calls {
 
 	private final NetworkConditions conditions;
 
+	private final Channels channels;
+
 	private final TrafficMeter traffic;
 
 	private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
+	private final Map<Long, Channels.Use> uses = new HashMap<>();
+
 	private long number = 1;
 
-	Calls(SimulatedCluster cluster, NetworkConditions conditions, TrafficMeter traffic) {
+	Calls(SimulatedCluster cluster, NetworkConditions conditions, Channels channels, TrafficMeter traffic) {
 		this.cluster = cluster;
 		this.conditions = conditions;
+		this.channels = channels;
 		this.traffic = traffic;
 	}
 
@@ -73,19 +79,32 @@ final class Calls {
 				fail(id, Disconnect.RESET);
 			}
 			else if (acceptance == Acceptance.ACCEPTED && this.pending.containsKey(id)) {
-				send(id, caller, target, process, request);
-				if (twice) {
-					send(this.number++, caller, target, process, request);
-				}
+				this.uses.put(id, this.channels.acquire(caller, target, () -> {
+					if (this.pending.containsKey(id)) {
+						send(id, caller, target, process, request);
+						if (twice) {
+							send(this.number++, caller, target, process, request);
+						}
+					}
+				}, () -> fail(id, Disconnect.RESET)));
 			}
 		});
+	}
+
+	/** Ends a call; null if it has ended already. */
+	private @Nullable Pending end(long id, boolean failed) {
+		Channels.Use use = this.uses.remove(id);
+		if (use != null) {
+			use.release(failed);
+		}
+		return this.pending.remove(id);
 	}
 
 	private void send(long id, SimulatedNode caller, SimulatedNode target, long process, Request request) {
 		Request received = transcode(request);
 		transmit(caller, target, () -> {
 			if (target.isRunning() && target.process() == process && !this.conditions.isRefused(caller, target)) {
-				target.arrive(new Input.CallReceived(id, received));
+				target.receive(new Input.CallReceived(id, received));
 			}
 			else {
 				transmit(target, caller, () -> fail(id, Disconnect.RESET));
@@ -94,9 +113,9 @@ final class Calls {
 	}
 
 	private void fail(long id, Disconnect reason) {
-		Pending call = this.pending.remove(id);
+		Pending call = end(id, true);
 		if (call != null && call.isWaiting()) {
-			call.caller.arrive(new Input.CallFailed(call.number, reason, reason.name()));
+			call.caller.receive(new Input.CallFailed(call.number, reason, reason.name()));
 		}
 	}
 
@@ -116,8 +135,8 @@ final class Calls {
 			if (this.conditions.isRefused(call.caller, node)) {
 				fail(reply.call(), Disconnect.RESET);
 			}
-			else if (this.pending.remove(reply.call()) != null && call.isWaiting()) {
-				call.caller.arrive(new Input.CallAnswered(call.number, response));
+			else if (end(reply.call(), false) != null && call.isWaiting()) {
+				call.caller.receive(new Input.CallAnswered(call.number, response));
 			}
 		});
 	}

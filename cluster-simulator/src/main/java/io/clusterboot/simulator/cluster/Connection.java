@@ -26,6 +26,8 @@ final class Connection {
 
 	boolean closed;
 
+	Channels.Use channel = Channels.Use.NONE;
+
 	Connection(Connections connections, SimulatedNode dialler, SimulatedNode target, long dialledId) {
 		this.dialler = dialler;
 		this.target = target;
@@ -36,6 +38,12 @@ final class Connection {
 
 	boolean isEstablished() {
 		return this.acceptedId != 0;
+	}
+
+	void close(boolean failed) {
+		this.closed = true;
+		this.channel.release(failed);
+		this.channel = Channels.Use.NONE;
 	}
 
 }

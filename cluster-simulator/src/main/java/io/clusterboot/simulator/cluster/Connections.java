@@ -29,6 +29,8 @@ final class Connections {
 
 	private final NetworkConditions conditions;
 
+	private final Channels channels;
+
 	private final TrafficMeter traffic;
 
 	private final SplittableRandom random;
@@ -38,9 +40,11 @@ final class Connections {
 
 	private long nextAccepted = -1;
 
-	Connections(SimulatedCluster cluster, NetworkConditions conditions, TrafficMeter traffic, SplittableRandom random) {
+	Connections(SimulatedCluster cluster, NetworkConditions conditions, Channels channels, TrafficMeter traffic,
+			SplittableRandom random) {
 		this.cluster = cluster;
 		this.conditions = conditions;
+		this.channels = channels;
 		this.traffic = traffic;
 		this.random = random;
 	}
@@ -81,7 +85,7 @@ final class Connections {
 		long process = node.process();
 		this.cluster.after(RETRY_INTERVAL_MS, () -> {
 			if (process == node.process()) {
-				node.arrive(new Input.LinkClosed(link, Disconnect.UNREACHABLE, "no such host " + address.host()));
+				node.receive(new Input.LinkClosed(link, Disconnect.UNREACHABLE, "no such host " + address.host()));
 			}
 		});
 	}
@@ -106,13 +110,24 @@ final class Connections {
 			return;
 		}
 		switch (this.conditions.acceptance(connection.dialler, connection.target)) {
-			case ACCEPTED -> establish(connection);
+			case ACCEPTED -> shakeHands(connection);
 			case REFUSED -> end(connection, Disconnect.REFUSED);
 			case CLOSED, HELD -> notifyPeer(connection, connection.target, connection.dialler);
 		}
 	}
 
-	/** Establishes the connection. The kernel does so even if the process is paused. */
+	private void shakeHands(Connection connection) {
+		long process = connection.target.process();
+		connection.channel = this.channels.acquire(connection.dialler, connection.target, () -> {
+			if (!connection.target.isRunning() || connection.target.process() != process) {
+				end(connection, Disconnect.RESET);
+			}
+			else if (!connection.closed) {
+				establish(connection);
+			}
+		}, () -> end(connection, Disconnect.RESET));
+	}
+
 	private void establish(Connection connection) {
 		connection.acceptedId = this.nextAccepted--;
 		of(connection.target).put(connection.acceptedId, connection);
@@ -142,7 +157,7 @@ final class Connections {
 			return;
 		}
 		if (connection.acceptedId == NOT_ESTABLISHED) {
-			connection.closed = true;
+			connection.close(false);
 		}
 		else {
 			((link > 0) ? connection.forward : connection.backward).finish();
@@ -151,11 +166,11 @@ final class Connections {
 
 	/** Closes the connection after everything that one side sent has arrived. */
 	void onFinished(Connection connection, boolean byDialler) {
-		connection.closed = true;
+		connection.close(false);
 		SimulatedNode other = byDialler ? connection.target : connection.dialler;
 		long link = byDialler ? connection.acceptedId : connection.dialledId;
 		if (of(other).remove(link, connection)) {
-			other.arrive(new Input.LinkClosed(link, Disconnect.CLOSED, "closed by the peer"));
+			other.receive(new Input.LinkClosed(link, Disconnect.CLOSED, "closed by the peer"));
 		}
 	}
 
@@ -164,13 +179,13 @@ final class Connections {
 		if (connection.closed) {
 			return;
 		}
-		connection.closed = true;
+		connection.close(true);
 		if (of(connection.dialler).remove(connection.dialledId, connection)) {
-			connection.dialler.arrive(new Input.LinkClosed(connection.dialledId, reason, reason.name()));
+			connection.dialler.receive(new Input.LinkClosed(connection.dialledId, reason, reason.name()));
 		}
 		if (connection.acceptedId != NOT_ESTABLISHED
 				&& of(connection.target).remove(connection.acceptedId, connection)) {
-			connection.target.arrive(new Input.LinkClosed(connection.acceptedId, reason, reason.name()));
+			connection.target.receive(new Input.LinkClosed(connection.acceptedId, reason, reason.name()));
 		}
 	}
 
@@ -181,7 +196,7 @@ final class Connections {
 		for (Connection connection : broken) {
 			SimulatedNode other = (connection.dialler == node) ? connection.target : connection.dialler;
 			if (connection.acceptedId == NOT_ESTABLISHED) {
-				connection.closed = true;
+				connection.close(false);
 			}
 			else {
 				notifyPeer(connection, node, other);

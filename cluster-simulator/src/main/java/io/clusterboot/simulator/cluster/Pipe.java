@@ -154,7 +154,7 @@ final class Pipe {
 			frame = format().decode(queued.bytes);
 		}
 		if (frame != null) {
-			receiver().arrive(new Input.FrameReceived(link, frame));
+			receiver().receive(new Input.FrameReceived(link, frame));
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a simulated cluster.
@@ -14,8 +15,9 @@ import io.clusterboot.settings.ClusterSettings;
  * @param nodes the settings of each node, whose address must be that of
  * {@link SimulatedCluster#address} or {@link SimulatedCluster#loopbackAddress}
  * @param wire whether frames pass the real wire encoding, so that bytes are counted
+ * @param processor the processors of the nodes; null if work takes no time
  */
-public record Setup(long seed, List<ClusterSettings> nodes, boolean wire) {
+public record Setup(long seed, List<ClusterSettings> nodes, boolean wire, Processor.@Nullable Model processor) {
 
 	/**
 	 * Creates the setup.
@@ -53,7 +55,7 @@ public record Setup(long seed, List<ClusterSettings> nodes, boolean wire) {
 				.seedNodes(seeds);
 			nodes.add(customizer.apply(settings).build());
 		}
-		return new Setup(seed, nodes, false);
+		return new Setup(seed, nodes, false, null);
 	}
 
 }

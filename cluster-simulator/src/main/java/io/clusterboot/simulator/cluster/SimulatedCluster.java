@@ -49,8 +49,13 @@ public final class SimulatedCluster {
 		this.setup = setup;
 		this.random = new SplittableRandom(setup.seed());
 		this.network = new SimulatedNetwork(this, this.random.split(), setup.wire());
+		Processor.Model model = setup.processor();
+		Processor processor = null;
 		for (ClusterSettings settings : setup.nodes()) {
-			this.nodes.add(new SimulatedNode(this, this.nodes.size(), settings, this.random.split()));
+			if (model != null && this.nodes.size() % model.sharedBy() == 0) {
+				processor = new Processor(this, model, this.random.split());
+			}
+			this.nodes.add(new SimulatedNode(this, this.nodes.size(), settings, processor, this.random.split()));
 		}
 	}
 

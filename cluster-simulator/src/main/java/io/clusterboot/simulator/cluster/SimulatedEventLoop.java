@@ -94,16 +94,24 @@ final class SimulatedEventLoop {
 			return;
 		}
 		if (this.eager && this.busyUntil <= this.cluster.now()) {
-			turn();
+			dispatch();
 			return;
 		}
 		this.planned = true;
 		long planner = this.process;
 		this.cluster.at(this.busyUntil, () -> {
 			if (planner == this.process) {
-				this.planned = false;
-				turn();
+				dispatch();
 			}
+		});
+	}
+
+	/** Runs a turn when the thread gets the processor. */
+	private void dispatch() {
+		this.planned = true;
+		this.handler.threads().turn(() -> {
+			this.planned = false;
+			turn();
 		});
 	}
 
@@ -165,7 +173,7 @@ final class SimulatedEventLoop {
 			plan();
 		}
 		else {
-			turn();
+			dispatch();
 		}
 	}
 
@@ -174,6 +182,8 @@ final class SimulatedEventLoop {
 
 		/** Returns whether the process runs and is not paused. */
 		boolean isAwake();
+
+		ProcessThreads threads();
 
 		/** Returns the time of the next timer by the clock of the machine. */
 		long deadline();

@@ -3,6 +3,7 @@ package io.clusterboot.simulator.cluster;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.clusterboot.NodeId;
@@ -47,14 +48,29 @@ final class SimulatedLeases {
 	void ask(SimulatedNode node, Output.LeaseRequest request, SplittableRandom random) {
 		long process = node.process();
 		long sentAt = this.cluster.now();
-		Consumer<LeaseResult> answer = (result) -> {
-			if (node.process() == process) {
+		ProcessThreads threads = node.threads();
+		AtomicBoolean answered = new AtomicBoolean();
+		Consumer<LeaseResult> answer = (result) -> threads.query(() -> {
+			if (node.process() == process && !answered.getAndSet(true)) {
 				node.arrive(new Input.LeaseAnswered(request, result));
 				if (result instanceof LeaseResult.Read read && read.reading() != null) {
 					node.readings.accept(read.reading(), this.cluster.now() - sentAt);
 				}
 			}
-		};
+		});
+		if (threads.takeTime()) {
+			this.cluster.after(request.timeout().toMillis(), () -> {
+				if (!answered.get()) {
+					answer.accept(new LeaseResult.Failed("no answer in time"));
+				}
+			});
+		}
+		threads.query(() -> send(node, request, random, answer));
+	}
+
+	private void send(SimulatedNode node, Output.LeaseRequest request, SplittableRandom random,
+			Consumer<LeaseResult> answer) {
+		long process = node.process();
 		if (request instanceof Output.ReadLease && SimulatedStore.of(node) == SimulatedStore.PLAIN) {
 			this.cluster.after(1, () -> answer.accept(new LeaseResult.Unsupported()));
 		}

@@ -22,6 +22,8 @@ public final class SimulatedNetwork {
 
 	private final Connections connections;
 
+	private final Channels channels;
+
 	private final Calls calls;
 
 	private final TrafficMeter traffic;
@@ -33,8 +35,9 @@ public final class SimulatedNetwork {
 		this.random = random;
 		this.conditions = new NetworkConditions(random.split());
 		this.traffic = new TrafficMeter(wire);
-		this.connections = new Connections(cluster, this.conditions, this.traffic, random.split());
-		this.calls = new Calls(cluster, this.conditions, this.traffic);
+		this.channels = new Channels(cluster, this.conditions, this.traffic);
+		this.connections = new Connections(cluster, this.conditions, this.channels, this.traffic, random.split());
+		this.calls = new Calls(cluster, this.conditions, this.channels, this.traffic);
 	}
 
 	/**
@@ -274,6 +277,7 @@ public final class SimulatedNetwork {
 	void processEnded(SimulatedNode node) {
 		this.connections.processEnded(node);
 		this.calls.processEnded(node);
+		this.channels.processEnded(node);
 	}
 
 }

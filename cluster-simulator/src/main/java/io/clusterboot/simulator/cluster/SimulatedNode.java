@@ -39,6 +39,12 @@ public final class SimulatedNode {
 
 	private static final long MEMBER_LOOKUP_MS = 5000;
 
+	/** How often the transport measures how late its threads are. */
+	private static final long LAG_INTERVAL_MS = 500;
+
+	/** The delay of these threads that the transport does not report. */
+	private static final long TOLERATED_LAG_MS = 200;
+
 	private final SimulatedCluster cluster;
 
 	private final int index;
@@ -50,6 +56,10 @@ public final class SimulatedNode {
 	private final SimulatedEventLoop eventLoop;
 
 	private final WallClock wallClock;
+
+	private final @Nullable Processor processor;
+
+	private ProcessThreads threads;
 
 	private @Nullable MembershipProtocol node;
 
@@ -80,10 +90,13 @@ public final class SimulatedNode {
 
 	private Output.@Nullable Terminated end;
 
-	SimulatedNode(SimulatedCluster cluster, int index, ClusterSettings settings, SplittableRandom random) {
+	SimulatedNode(SimulatedCluster cluster, int index, ClusterSettings settings, @Nullable Processor processor,
+			SplittableRandom random) {
 		this.cluster = cluster;
 		this.index = index;
 		this.settings = settings;
+		this.processor = processor;
+		this.threads = new ProcessThreads(this, processor);
 		this.random = random;
 		MonotonicClock clock = new MonotonicClock(1_000_000L + random.nextInt(1_000_000),
 				random.nextInt(2 * MonotonicClock.WORST_DRIFT + 1) - MonotonicClock.WORST_DRIFT);
@@ -169,10 +182,40 @@ public final class SimulatedNode {
 
 	/**
 	 * Returns whether the process handles its input slowly.
-	 * @return true after {@link #slow}
+	 * @return true after {@link #slow}, and while its processor is busy
 	 */
 	public boolean isSlow() {
-		return this.eventLoop.isSlow();
+		return this.eventLoop.isSlow() || (this.processor != null && !this.processor.isIdle());
+	}
+
+	/**
+	 * Returns the processor, which other nodes may share.
+	 * @return the processor, or null if work takes no time
+	 */
+	public @Nullable Processor processor() {
+		return this.processor;
+	}
+
+	ProcessThreads threads() {
+		return this.threads;
+	}
+
+	/**
+	 * Sends or receives a message of a feature on the thread of the network.
+	 * @param action runs once the processor has spent the cost of a frame, unless the
+	 * process ends before
+	 */
+	public void transfer(Runnable action) {
+		this.threads.transfer(1, action);
+	}
+
+	/**
+	 * Runs a step of a feature on the thread of the features.
+	 * @param action runs once that thread has got the processor, unless the process ends
+	 * before
+	 */
+	public void compute(Runnable action) {
+		this.threads.compute(action);
 	}
 
 	/**
@@ -280,12 +323,26 @@ public final class SimulatedNode {
 		this.running = true;
 		this.paused = false;
 		this.process++;
+		this.threads = new ProcessThreads(this, this.processor);
 		this.eventLoop.reset();
 		this.state = null;
 		this.cluster.listeners().forEach((listener) -> listener.onStarted(this));
 		long incarnation = IncarnationNumber.at(this.wallClock.at(this.cluster.now()));
 		boolean isTaken = this.node != null && id().incarnation() == incarnation;
 		startIncarnation(isTaken ? incarnation + 1 : incarnation, this.previousIncarnation);
+		if (this.processor != null) {
+			measureLag(this.threads);
+		}
+	}
+
+	private void measureLag(ProcessThreads threads) {
+		long due = this.cluster.now() + LAG_INTERVAL_MS;
+		this.cluster.at(due, () -> threads.transfer(0, () -> {
+			if (this.cluster.now() - due > TOLERATED_LAG_MS) {
+				late(this.cluster.now() - due);
+			}
+			measureLag(threads);
+		}));
 	}
 
 	/** Starts a higher incarnation of the node in the same process. */
@@ -339,6 +396,7 @@ public final class SimulatedNode {
 		this.running = false;
 		this.paused = false;
 		this.previousIncarnation = PreviousIncarnation.votedUntil(this.eventLoop.now() + Validity.VOTE_BOUND_MS);
+		this.threads.end();
 		this.eventLoop.reset();
 		this.cluster.changed();
 		this.cluster.network().processEnded(this);
@@ -355,6 +413,7 @@ public final class SimulatedNode {
 			this.paused = false;
 			this.cluster.listeners().forEach((listener) -> listener.onResumed(this));
 			this.eventLoop.plan();
+			this.threads.resume();
 		}
 	}
 
@@ -417,7 +476,13 @@ public final class SimulatedNode {
 		arrive(new Input.TakeOver(1));
 	}
 
-	/** Delivers an input to the process. */
+	/** Delivers an input that passes the thread of the network. */
+	void receive(Input input) {
+		boolean call = input instanceof Input.CallReceived || input instanceof Input.CallAnswered;
+		this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1, () -> arrive(input));
+	}
+
+	/** Delivers an input to the engine. */
 	void arrive(Input input) {
 		if (this.running) {
 			this.eventLoop.arrive(input);
@@ -430,6 +495,11 @@ public final class SimulatedNode {
 			@Override
 			public boolean isAwake() {
 				return SimulatedNode.this.running && !SimulatedNode.this.paused;
+			}
+
+			@Override
+			public ProcessThreads threads() {
+				return SimulatedNode.this.threads;
 			}
 
 			@Override
@@ -507,7 +577,9 @@ public final class SimulatedNode {
 
 	private void perform(Output output) {
 		if (output instanceof Output.Network network) {
-			this.cluster.network().perform(this, network);
+			boolean call = network instanceof Output.Call || network instanceof Output.Reply;
+			this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1,
+					() -> this.cluster.network().perform(this, network));
 		}
 		else if (output instanceof Output.Notice notice) {
 			this.cluster.listeners().forEach((listener) -> listener.onNotice(this, notice));
@@ -540,6 +612,7 @@ public final class SimulatedNode {
 			});
 		}
 		else {
+			this.threads.flush();
 			stop();
 			this.cluster.listeners().forEach((listener) -> listener.onEnded(this, ended));
 		}

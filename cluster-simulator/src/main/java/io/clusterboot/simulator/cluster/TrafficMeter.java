@@ -13,6 +13,8 @@ public final class TrafficMeter {
 
 	private long frames;
 
+	private long handshakes;
+
 	private long bytes;
 
 	private long maxQueueBytes;
@@ -67,6 +69,18 @@ public final class TrafficMeter {
 	 */
 	public long maxQueueBytes() {
 		return this.maxQueueBytes;
+	}
+
+	void handshake() {
+		this.handshakes++;
+	}
+
+	/**
+	 * Returns how many handshakes have begun.
+	 * @return the number; 0 if the nodes have no processor
+	 */
+	public long handshakes() {
+		return this.handshakes;
 	}
 
 }

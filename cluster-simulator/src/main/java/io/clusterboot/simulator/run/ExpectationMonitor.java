@@ -83,6 +83,12 @@ final class ExpectationMonitor implements ProtocolStateListener, DowningHistory.
 			checkReports(after);
 			return;
 		}
+		if (this.expected.expectation() instanceof IntervalExpectation.NeverForms) {
+			if (before == null && after.tables().members().size() == 1 && this.nodes.contains(node.index())) {
+				this.violations.add(this.expected, after.self() + " has formed a cluster");
+			}
+			return;
+		}
 		List<NodeId> newlyUnreachable = newlyUnreachable(before, after);
 		if (newlyUnreachable.isEmpty()) {
 			return;
@@ -139,6 +145,14 @@ final class ExpectationMonitor implements ProtocolStateListener, DowningHistory.
 		else if (expectation instanceof IntervalExpectation.MaxLeaderless limit) {
 			checkLimit(measurements.serviceGaps().withoutLeader(this.expected.at(), until), limit.maxMillis(),
 					"ms without an acting leader");
+		}
+		else if (expectation instanceof IntervalExpectation.MaxOwnerless limit) {
+			checkLimit(measurements.serviceGaps().withoutOwner(this.expected.at(), until), limit.maxMillis(),
+					"ms in which a singleton had no owner");
+		}
+		else if (expectation instanceof IntervalExpectation.MaxLeaderChanges limit) {
+			checkLimit(measurements.serviceGaps().leaderChanges(this.expected.at(), until), limit.max(),
+					"changes of the leader");
 		}
 		else if (expectation instanceof IntervalExpectation.MaxOutOfService limit) {
 			checkLimit(measurements.serviceGaps().outOfService(this.expected.at(), until), limit.maxMillis(),

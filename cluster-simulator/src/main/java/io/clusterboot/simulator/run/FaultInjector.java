@@ -1,10 +1,12 @@
 package io.clusterboot.simulator.run;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
 
 import io.clusterboot.simulator.cluster.Disturbance;
+import io.clusterboot.simulator.cluster.Processor;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.schedule.NetworkFault;
@@ -144,6 +146,13 @@ final class FaultInjector {
 		else if (fault instanceof NodeFault.Slow slow) {
 			nodes.forEach((node) -> this.cluster.node(node).slow(slow.perInputMillis()));
 			this.cluster.at(until, () -> nodes.forEach((node) -> this.cluster.node(node).slow(0)));
+		}
+		else if (fault instanceof NodeFault.Overload overload) {
+			for (SimulatedNode node : this.selection.nodes(nodes)) {
+				Processor processor = Objects.requireNonNull(node.processor());
+				processor.compete(overload.threads());
+				this.cluster.at(until, () -> processor.compete(-overload.threads()));
+			}
 		}
 		this.cluster.at(until, () -> this.faultHistory.endFault(nodes, this.cluster.now()));
 	}

@@ -3,10 +3,12 @@ package io.clusterboot.simulator.run;
 import java.util.HashSet;
 import java.util.Set;
 
+import io.clusterboot.ClusterId;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.ProtocolState;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.ownership.OwnershipSimulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,23 +34,27 @@ final class Measurements {
 
 	private final Set<Integer> sizes = new HashSet<>();
 
+	private final Set<ClusterId> clusterIds = new HashSet<>();
+
 	private boolean forming = true;
 
 	private long falsePositives;
 
-	Measurements(SimulatedCluster cluster, ProtocolStateMonitor stateMonitor, FaultHistory faultHistory) {
+	Measurements(SimulatedCluster cluster, @Nullable OwnershipSimulation ownership, ProtocolStateMonitor stateMonitor,
+			FaultHistory faultHistory) {
 		this.cluster = cluster;
 		this.faultHistory = faultHistory;
 		this.detection = new DetectionTimer(cluster, this.outcomes);
 		this.agreement = new AgreementTimer(cluster, this.outcomes);
 		this.trafficRate = new TrafficRate(cluster);
-		this.serviceGaps = new ServiceGaps(cluster);
+		this.serviceGaps = new ServiceGaps(cluster, ownership);
 		cluster.at(0, this.serviceGaps::check);
 		this.agreement.onFirstAgreement(() -> this.forming = false);
 		cluster.listen(this.trafficRate);
 		stateMonitor.addListener(this.hash);
 		stateMonitor.addListener(this.detection);
 		stateMonitor.addListener(this::recordSize);
+		stateMonitor.addListener(this::recordClusterId);
 		stateMonitor.addListener(this.agreement);
 		stateMonitor.addListener(this::countFalsePositives);
 	}
@@ -56,6 +62,12 @@ final class Measurements {
 	private void recordSize(SimulatedNode node, @Nullable ProtocolState before, @Nullable ProtocolState after) {
 		if (this.forming && after != null) {
 			this.sizes.add(after.tables().members().size());
+		}
+	}
+
+	private void recordClusterId(SimulatedNode node, @Nullable ProtocolState before, @Nullable ProtocolState after) {
+		if (before == null && after != null) {
+			this.clusterIds.add(after.clusterId());
 		}
 	}
 
@@ -118,6 +130,10 @@ final class Measurements {
 
 	int distinctSizes() {
 		return this.sizes.size();
+	}
+
+	int formedClusters() {
+		return this.clusterIds.size();
 	}
 
 }

@@ -26,6 +26,12 @@ import java.util.List;
  * first fault
  * @param outOfServiceMillis the longest time for which a healthy node was in no group,
  * measured from the first fault
+ * @param withoutOwnerMillis the longest time for which a singleton had no owner, measured
+ * from the first fault; 0 without ownership
+ * @param leaderChanges how often another incarnation began to act as the leader, measured
+ * from the first fault
+ * @param formedClusters how many clusters were formed
+ * @param handshakes how many handshakes began; 0 if the nodes have no processor
  * @param falsePositives how often a node considered a running member unreachable,
  * although no fault had affected that member for 15 s. Stalling members count as running.
  * Nodes that had a network fault themselves in that time are not counted as observers.
@@ -39,9 +45,9 @@ import java.util.List;
  */
 public record Result(String scenario, int nodes, long seed, boolean passed, List<Violation> violations,
 		double virtualSeconds, double wallSeconds, long events, long detectionMillis, long agreementMillis,
-		List<FaultOutcome> incidents, long withoutLeaderMillis, long outOfServiceMillis, long falsePositives,
-		double bytesPerNodePerSecond, double framesPerNodePerSecond, long maxQueueBytes, int distinctSizesSeen,
-		String hash) {
+		List<FaultOutcome> incidents, long withoutLeaderMillis, long outOfServiceMillis, long withoutOwnerMillis,
+		long leaderChanges, int formedClusters, long handshakes, long falsePositives, double bytesPerNodePerSecond,
+		double framesPerNodePerSecond, long maxQueueBytes, int distinctSizesSeen, String hash) {
 
 	/**
 	 * Creates the result.
@@ -61,7 +67,8 @@ public record Result(String scenario, int nodes, long seed, boolean passed, List
 		all.add(violation);
 		return new Result(this.scenario, this.nodes, this.seed, false, all, this.virtualSeconds, this.wallSeconds,
 				this.events, this.detectionMillis, this.agreementMillis, this.incidents, this.withoutLeaderMillis,
-				this.outOfServiceMillis, this.falsePositives, this.bytesPerNodePerSecond, this.framesPerNodePerSecond,
+				this.outOfServiceMillis, this.withoutOwnerMillis, this.leaderChanges, this.formedClusters,
+				this.handshakes, this.falsePositives, this.bytesPerNodePerSecond, this.framesPerNodePerSecond,
 				this.maxQueueBytes, this.distinctSizesSeen, this.hash);
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.simulator.cluster.Processor;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.invariant.InvariantViolation;
@@ -13,6 +14,7 @@ import io.clusterboot.simulator.invariant.Invariants;
 import io.clusterboot.simulator.ownership.OwnershipSimulation;
 import io.clusterboot.simulator.schedule.IntervalExpectation;
 import io.clusterboot.simulator.schedule.NodeSettings;
+import io.clusterboot.simulator.schedule.ProcessorSettings;
 import io.clusterboot.simulator.schedule.Quantities;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.Selector;
@@ -67,7 +69,8 @@ public final class Simulation {
 		this.schedule = schedule;
 		this.seed = seed;
 		NodeGroups named = new NodeGroups(schedule, seed);
-		this.cluster = new SimulatedCluster(new Setup(seed, nodes(schedule, named), schedule.wire()));
+		this.cluster = new SimulatedCluster(
+				new Setup(seed, nodes(schedule, named), schedule.wire(), processor(schedule)));
 		Invariants.watch(this.cluster);
 		this.ownership = schedule.ownership() ? OwnershipSimulation.watch(this.cluster) : null;
 		this.violations = new ViolationCollector(this.cluster);
@@ -75,7 +78,7 @@ public final class Simulation {
 		this.stateMonitor = new ProtocolStateMonitor(schedule.nodes());
 		this.cluster.listen(this.stateMonitor);
 		FaultHistory faultHistory = new FaultHistory(schedule.nodes());
-		this.measurements = new Measurements(this.cluster, this.stateMonitor, faultHistory);
+		this.measurements = new Measurements(this.cluster, this.ownership, this.stateMonitor, faultHistory);
 		this.selection = new NodeSelection(this.cluster, named);
 		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements,
 				this.downings);
@@ -103,6 +106,12 @@ public final class Simulation {
 		Simulation simulation = new Simulation(schedule, seed);
 		new Trace(simulation.cluster, schedule.firstFault(), lines);
 		return simulation.result();
+	}
+
+	private static Processor.@Nullable Model processor(Schedule schedule) {
+		ProcessorSettings settings = schedule.processor();
+		return (settings != null) ? new Processor.Model(settings.cores(), settings.sharedBy(), settings.frameMicros(),
+				settings.handshakeMicros()) : null;
 	}
 
 	private static List<ClusterSettings> nodes(Schedule schedule, NodeGroups names) {
@@ -154,6 +163,9 @@ public final class Simulation {
 				this.measurements.outcomes().all(),
 				this.measurements.serviceGaps().withoutLeader(from, this.cluster.now()),
 				this.measurements.serviceGaps().outOfService(from, this.cluster.now()),
+				this.measurements.serviceGaps().withoutOwner(from, this.cluster.now()),
+				this.measurements.serviceGaps().leaderChanges(from, this.cluster.now()),
+				this.measurements.formedClusters(), this.cluster.network().traffic().handshakes(),
 				this.measurements.falsePositives(), this.measurements.trafficRate().bytesPerNodePerSecond(),
 				this.measurements.trafficRate().framesPerNodePerSecond(),
 				this.cluster.network().traffic().maxQueueBytes(), this.measurements.distinctSizes(),

@@ -16,8 +16,8 @@ import io.clusterboot.internal.node.ProtocolState;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
-import io.clusterboot.simulator.schedule.Selector;
 import io.clusterboot.simulator.ownership.OwnershipSimulation;
+import io.clusterboot.simulator.schedule.Selector;
 import io.clusterboot.simulator.schedule.StateExpectation;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +70,10 @@ final class StateExpectationChecker {
 			Set<ClusterId> ids = new HashSet<>();
 			memberStates().forEach((protocolState) -> ids.add(protocolState.clusterId()));
 			return (ids.size() == clusters.count()) ? null : "the number of clusters is " + ids.size();
+		}
+		if (expectation instanceof StateExpectation.Idle idle) {
+			return named(nodes(idle.of()), (node) -> node.processor() != null && !node.processor().isIdle(),
+					"has a busy processor");
 		}
 		if (expectation instanceof StateExpectation.Owned owned) {
 			return owned(nodes(owned.of()));

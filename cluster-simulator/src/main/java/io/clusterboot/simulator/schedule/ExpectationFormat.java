@@ -31,6 +31,7 @@ final class ExpectationFormat {
 		kinds.put("clusters", (entry) -> new StateExpectation.Clusters(count(entry, "clusters")));
 		kinds.put("primary", (entry) -> new StateExpectation.Primary(entry.selector("primary")));
 		kinds.put("owned", (entry) -> new StateExpectation.Owned(entry.selector("owned")));
+		kinds.put("idle", (entry) -> new StateExpectation.Idle(entry.selector("idle")));
 		kinds.put("statuses",
 				(entry) -> new StateExpectation.Statuses(
 						new LinkedHashSet<>(
@@ -50,6 +51,11 @@ final class ExpectationFormat {
 						entry.selector("of")));
 		kinds.put("max-leaderless",
 				(entry) -> new IntervalExpectation.MaxLeaderless(entry.nonNegativeMillis("max-leaderless")));
+		kinds.put("max-ownerless",
+				(entry) -> new IntervalExpectation.MaxOwnerless(entry.nonNegativeMillis("max-ownerless")));
+		kinds.put("max-leader-changes",
+				(entry) -> new IntervalExpectation.MaxLeaderChanges(count(entry, "max-leader-changes")));
+		kinds.put("never-forms", (entry) -> new IntervalExpectation.NeverForms(entry.selector("never-forms")));
 		kinds.put("max-out-of-service",
 				(entry) -> new IntervalExpectation.MaxOutOfService(entry.nonNegativeMillis("max-out-of-service")));
 		kinds.put("max-agreement-time",

@@ -29,6 +29,8 @@ final class FaultFormat {
 				entry.read("silent", FieldReader::bool, false)));
 		kinds.put("pause", (entry) -> new NodeFault.Pause(entry.selector("pause")));
 		kinds.put("slow", (entry) -> new NodeFault.Slow(entry.selector("slow"), entry.nonNegativeMillis("per-input")));
+		kinds.put("overload", (entry) -> new NodeFault.Overload(entry.selector("overload"),
+				entry.read("threads", FieldReader::number, null)));
 		kinds.put("stall", FaultFormat::stall);
 		kinds.put("witness-away", (entry) -> new NodeFault.WitnessAway(entry.selector("witness-away")));
 		kinds.put("clock-jump", (entry) -> new NodeFault.ClockJump(entry.selector("clock-jump"), entry.millis("by")));

@@ -137,6 +137,17 @@ final class FieldReader {
 		return list;
 	}
 
+	/** Reads a mapping; null if the field is missing. */
+	<T> @Nullable T mapping(String name, Function<FieldReader, T> reader) {
+		if (!has(name)) {
+			return null;
+		}
+		if (this.fields.fields().get(name) instanceof YamlNode.Fields mapping) {
+			return reader.apply(new FieldReader(mapping));
+		}
+		throw new InvalidScheduleException(lineOf(name), "'" + name + "' is a mapping");
+	}
+
 	/** Reads a list of mappings. */
 	List<FieldReader> entries(String name) {
 		this.known.add(name);

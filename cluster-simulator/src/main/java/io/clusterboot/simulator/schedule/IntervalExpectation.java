@@ -137,6 +137,38 @@ public sealed interface IntervalExpectation extends Expectation {
 	}
 
 	/**
+	 * Limits the time for which a singleton has no owner with a valid lease.
+	 *
+	 * @param maxMillis the longest time in ms
+	 */
+	record MaxOwnerless(long maxMillis) implements DurationLimit {
+
+	}
+
+	/**
+	 * Limits how often another incarnation begins to act as the leader.
+	 *
+	 * @param max the highest number of changes
+	 */
+	record MaxLeaderChanges(int max) implements IntervalExpectation {
+
+		@Override
+		public Object value() {
+			return this.max;
+		}
+
+	}
+
+	/**
+	 * The nodes never form a cluster of their own.
+	 *
+	 * @param of the nodes
+	 */
+	record NeverForms(Selector of) implements NodeExpectation {
+
+	}
+
+	/**
 	 * Limits the bytes that wait on a link.
 	 *
 	 * @param maxBytes the highest number of bytes

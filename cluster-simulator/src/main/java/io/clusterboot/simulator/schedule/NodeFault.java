@@ -186,6 +186,27 @@ public sealed interface NodeFault extends Fault {
 	}
 
 	/**
+	 * Threads of the application compute without a pause. They compete with the threads
+	 * of all nodes that share the processor.
+	 *
+	 * @param nodes the nodes
+	 * @param threads the number of such threads for each node
+	 */
+	record Overload(Selector nodes, int threads) implements NodeFault {
+
+		@Override
+		public Map<String, String> details() {
+			return Map.of("threads", String.valueOf(this.threads));
+		}
+
+		@Override
+		public boolean lasts() {
+			return true;
+		}
+
+	}
+
+	/**
 	 * The process stalls repeatedly, as on a machine with too little processor time. The
 	 * length of each stall and of each gap is random.
 	 *

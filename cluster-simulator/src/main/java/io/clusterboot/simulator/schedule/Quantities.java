@@ -1,6 +1,8 @@
 package io.clusterboot.simulator.schedule;
 
+import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,8 +34,16 @@ public final class Quantities {
 	 * @throws InvalidScheduleException if the text is none of these
 	 */
 	public static long millis(String text) {
+		return parse(text, Duration::toMillis);
+	}
+
+	static long micros(String text) {
+		return parse(text, (duration) -> duration.toNanos() / 1000);
+	}
+
+	private static long parse(String text, Function<Duration, Long> unit) {
 		try {
-			return DurationStyle.detectAndParse(text.trim()).toMillis();
+			return unit.apply(DurationStyle.detectAndParse(text.trim()));
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
 			throw new InvalidScheduleException("'" + text + "' is not a duration such as 500ms, 5s, 10m or 2h");

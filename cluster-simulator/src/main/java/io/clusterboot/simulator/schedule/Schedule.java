@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Describes a run completely, except for its seed. Times are in virtual ms since the
  * start of the run.
@@ -23,6 +25,7 @@ import java.util.Map;
  * bytes
  * @param ownership whether all nodes claim the same singletons and locks
  * @param loopback whether all nodes have loopback addresses
+ * @param processor the processors of the nodes; null if work takes no time
  * @param settings the {@code clusterboot.*} properties of all nodes
  * @param nodeSettings the settings of single nodes
  * @param groups groups of nodes by name, selected once at the beginning; a group may
@@ -32,8 +35,9 @@ import java.util.Map;
  */
 public record Schedule(String name, String description, int nodes, List<Integer> sizes, Selector seedNodes,
 		Selector started, Spread startSpread, long millis, long measureFrom, long measureUntil, boolean wire,
-		boolean ownership, boolean loopback, Map<String, String> settings, List<NodeSettings> nodeSettings,
-		Map<String, Selector> groups, List<TimedFault> faults, List<TimedExpectation> expectations) {
+		boolean ownership, boolean loopback, @Nullable ProcessorSettings processor, Map<String, String> settings,
+		List<NodeSettings> nodeSettings, Map<String, Selector> groups, List<TimedFault> faults,
+		List<TimedExpectation> expectations) {
 
 	/**
 	 * In larger clusters frames are encoded only while traffic is measured, because
@@ -66,6 +70,9 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 		}
 		ScheduleValidator.check(nodes, groups, List.of(seedNodes, started), nodeSettings, faults, expectations);
 		ScheduleValidator.checkTimes(millis, faults, expectations);
+		if (processor == null && faults.stream().anyMatch((timed) -> timed.fault() instanceof NodeFault.Overload)) {
+			throw new InvalidScheduleException("'overload' needs a 'processor'");
+		}
 	}
 
 	/**
@@ -77,7 +84,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	 */
 	public static Schedule withoutFaults(String name, int nodes, long millis) {
 		return new Schedule(name, "", nodes, List.of(), seeds(nodes), Selector.ALL, Spread.NONE, millis, 0, 0, true,
-				false, false, Map.of(), List.of(), Map.of(), List.of(), List.of());
+				false, false, null, Map.of(), List.of(), Map.of(), List.of(), List.of());
 	}
 
 	static Selector seeds(int nodes) {
@@ -95,7 +102,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 		Selector seeds = this.seedNodes.equals(seeds(this.nodes)) ? seeds(count) : this.seedNodes;
 		return new Schedule(this.name, this.description, count, this.sizes, seeds, this.started, this.startSpread,
 				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.loopback,
-				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.processor, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -108,8 +115,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withMillis(long duration) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, duration, Math.min(this.measureFrom, duration / 2),
-				Math.min(this.measureUntil, duration), this.wire, this.ownership, this.loopback, this.settings,
-				this.nodeSettings, this.groups, this.faults, this.expectations);
+				Math.min(this.measureUntil, duration), this.wire, this.ownership, this.loopback, this.processor,
+				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -126,7 +133,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 		});
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.loopback, all, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.loopback, this.processor, all, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -137,7 +144,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withSeedNodes(Selector seeds) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, seeds, this.started, this.startSpread,
 				this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership, this.loopback,
-				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.processor, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -148,7 +155,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withStarted(Selector first) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, first,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.loopback, this.processor, this.settings, this.nodeSettings, this.groups, this.faults,
+				this.expectations);
 	}
 
 	/**
@@ -160,7 +168,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withNodeSettings(List<NodeSettings> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.loopback, this.settings, other, this.groups, this.faults, this.expectations);
+				this.loopback, this.processor, this.settings, other, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -171,7 +179,8 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withWire(boolean encoded) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, encoded, this.ownership,
-				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.loopback, this.processor, this.settings, this.nodeSettings, this.groups, this.faults,
+				this.expectations);
 	}
 
 	/**
@@ -181,7 +190,18 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withOwnership() {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, true, this.loopback,
-				this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+				this.processor, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
+	}
+
+	/**
+	 * Returns a copy in which the work of the nodes takes time.
+	 * @param other the processors
+	 * @return the schedule
+	 */
+	public Schedule withProcessor(ProcessorSettings other) {
+		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
+				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
+				this.loopback, other, this.settings, this.nodeSettings, this.groups, this.faults, this.expectations);
 	}
 
 	/**
@@ -192,7 +212,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withFaults(List<TimedFault> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.loopback, this.settings, this.nodeSettings, this.groups, other, this.expectations);
+				this.loopback, this.processor, this.settings, this.nodeSettings, this.groups, other, this.expectations);
 	}
 
 	/**
@@ -203,7 +223,7 @@ public record Schedule(String name, String description, int nodes, List<Integer>
 	public Schedule withExpectations(List<TimedExpectation> other) {
 		return new Schedule(this.name, this.description, this.nodes, this.sizes, this.seedNodes, this.started,
 				this.startSpread, this.millis, this.measureFrom, this.measureUntil, this.wire, this.ownership,
-				this.loopback, this.settings, this.nodeSettings, this.groups, this.faults, other);
+				this.loopback, this.processor, this.settings, this.nodeSettings, this.groups, this.faults, other);
 	}
 
 	/**

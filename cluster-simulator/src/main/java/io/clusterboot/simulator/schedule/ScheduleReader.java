@@ -57,7 +57,8 @@ public final class ScheduleReader {
 				this.entry.nonNegativeMillis("measure-from", 0), this.entry.nonNegativeMillis("measure-until", 0),
 				this.entry.read("wire", FieldReader::bool, true),
 				this.entry.read("ownership", FieldReader::bool, false),
-				this.entry.read("loopback", FieldReader::bool, false), settings, nodeSettings, this.groups, faults,
+				this.entry.read("loopback", FieldReader::bool, false),
+				this.entry.mapping("processor", ProcessorSettings::read), settings, nodeSettings, this.groups, faults,
 				expectations);
 		this.entry.rejectUnknownFields();
 		return schedule;

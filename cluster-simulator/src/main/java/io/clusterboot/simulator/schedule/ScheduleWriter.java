@@ -60,6 +60,9 @@ public final class ScheduleWriter {
 		if (!schedule.wire()) {
 			fields.put("wire", false);
 		}
+		if (schedule.processor() != null) {
+			fields.put("processor", schedule.processor().fields());
+		}
 		lists(schedule, fields);
 		return yaml(fields);
 	}

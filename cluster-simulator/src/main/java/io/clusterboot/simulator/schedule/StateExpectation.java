@@ -121,6 +121,15 @@ public sealed interface StateExpectation extends Expectation {
 	}
 
 	/**
+	 * The processors of the nodes have recently been idle for at least half of the time.
+	 *
+	 * @param of the nodes
+	 */
+	record Idle(Selector of) implements NodeState {
+
+	}
+
+	/**
 	 * Every running member that lists one of the nodes shows it with one of the statuses,
 	 * and each node is listed by at least one member.
 	 *

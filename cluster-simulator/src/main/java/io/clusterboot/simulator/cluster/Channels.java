@@ -1,0 +1,185 @@
+package io.clusterboot.simulator.cluster;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The handshakes of TLS and gRPC, with the rules of the transport for keeping and sharing
+ * their result. A side pays for each step that has reached it, even if the other side has
+ * given up. Without a {@link Processor}, a handshake takes no time.
+ */
+final class Channels {
+
+	/** How long an unused channel stays open. */
+	private static final long IDLE_MS = 1000;
+
+	/** How long the accepting side waits for the end of a handshake. */
+	private static final long HANDSHAKE_TIMEOUT_MS = 5000;
+
+	private static final long RETRANSMISSION_MS = 200;
+
+	private static final int STEPS = 4;
+
+	private final SimulatedCluster cluster;
+
+	private final NetworkConditions conditions;
+
+	private final TrafficMeter traffic;
+
+	private final Map<Route, Channel> shared = new LinkedHashMap<>();
+
+	Channels(SimulatedCluster cluster, NetworkConditions conditions, TrafficMeter traffic) {
+		this.cluster = cluster;
+		this.conditions = conditions;
+		this.traffic = traffic;
+	}
+
+	/**
+	 * Uses the channel to a process that accepts connections.
+	 * @param ready runs when the handshake is complete
+	 * @param dropped runs instead if the handshake has failed
+	 */
+	Use acquire(SimulatedNode dialler, SimulatedNode target, Runnable ready, Runnable dropped) {
+		if (!dialler.threads().takeTime()) {
+			ready.run();
+			return Use.NONE;
+		}
+		Route route = new Route(dialler, target);
+		Channel channel = this.shared.get(route);
+		if (channel == null) {
+			channel = new Channel(route);
+			this.shared.put(route, channel);
+			channel.open();
+		}
+		return channel.use(new Waiter(ready, dropped));
+	}
+
+	void processEnded(SimulatedNode node) {
+		this.shared.values()
+			.stream()
+			.filter((channel) -> channel.route.dialler() == node || channel.route.target() == node)
+			.toList()
+			.forEach(Channel::close);
+	}
+
+	/** The use of a channel by one link or call. */
+	interface Use {
+
+		Use NONE = (failed) -> {
+		};
+
+		/** Ends the use. After a failure, later uses get another channel. */
+		void release(boolean failed);
+
+	}
+
+	private record Route(SimulatedNode dialler, SimulatedNode target) {
+
+	}
+
+	private record Waiter(Runnable ready, Runnable dropped) {
+
+	}
+
+	private final class Channel {
+
+		private final Route route;
+
+		private final ProcessThreads dialler;
+
+		private final ProcessThreads target;
+
+		private final List<Waiter> waiters = new ArrayList<>();
+
+		private int users;
+
+		private long releasedAt;
+
+		private boolean ready;
+
+		private boolean closed;
+
+		Channel(Route route) {
+			this.route = route;
+			this.dialler = route.dialler().threads();
+			this.target = route.target().threads();
+		}
+
+		void open() {
+			Channels.this.traffic.handshake();
+			compute(0);
+			Channels.this.cluster.after(HANDSHAKE_TIMEOUT_MS, () -> {
+				if (!this.ready) {
+					close();
+				}
+			});
+		}
+
+		/** The sides take turns, and the dialling one begins. */
+		private void compute(int step) {
+			((step % 2 == 0) ? this.dialler : this.target).shakeHands(() -> transmit(step + 1));
+		}
+
+		private void transmit(int step) {
+			if (this.closed) {
+				return;
+			}
+			NetworkConditions conditions = Channels.this.conditions;
+			if (conditions.isBroken(this.route.dialler(), this.route.target())) {
+				Channels.this.cluster.after(RETRANSMISSION_MS, () -> transmit(step));
+				return;
+			}
+			long delay = (step % 2 == 0) ? conditions.delay(this.route.target(), this.route.dialler())
+					: conditions.delay(this.route.dialler(), this.route.target());
+			Channels.this.cluster.after(delay, (step < STEPS) ? () -> compute(step) : this::onReady);
+		}
+
+		private void onReady() {
+			this.ready = true;
+			notifyWaiters(Waiter::ready);
+		}
+
+		Use use(Waiter waiter) {
+			this.users++;
+			if (this.ready) {
+				Channels.this.cluster.after(0, waiter.ready());
+			}
+			else {
+				this.waiters.add(waiter);
+			}
+			return this::release;
+		}
+
+		private void release(boolean failed) {
+			this.users--;
+			this.releasedAt = Channels.this.cluster.now();
+			if (failed) {
+				Channels.this.shared.remove(this.route, this);
+			}
+			if (this.users == 0) {
+				long since = this.releasedAt;
+				Channels.this.cluster.after((Channels.this.shared.get(this.route) == this) ? IDLE_MS : 0, () -> {
+					if (this.users == 0 && this.releasedAt == since) {
+						close();
+					}
+				});
+			}
+		}
+
+		void close() {
+			this.closed = true;
+			Channels.this.shared.remove(this.route, this);
+			notifyWaiters(Waiter::dropped);
+		}
+
+		private void notifyWaiters(Function<Waiter, Runnable> outcome) {
+			this.waiters.forEach((waiter) -> Channels.this.cluster.after(0, outcome.apply(waiter)));
+			this.waiters.clear();
+		}
+
+	}
+
+}
