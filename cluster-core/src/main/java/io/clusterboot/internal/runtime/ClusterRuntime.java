@@ -243,6 +243,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		return this.settings.metadata();
 	}
 
+	/** See {@link ClusterSettings#timeoutFactor}. */
+	public int timeoutFactor() {
+		return this.settings.timeoutFactor();
+	}
+
 	/** Returns whether {@link #join} was called. */
 	public synchronized boolean isJoining() {
 		return this.joining;
