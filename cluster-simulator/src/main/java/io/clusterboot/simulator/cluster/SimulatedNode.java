@@ -395,7 +395,8 @@ public final class SimulatedNode {
 	private void stop() {
 		this.running = false;
 		this.paused = false;
-		this.previousIncarnation = PreviousIncarnation.votedUntil(this.eventLoop.now() + Validity.VOTE_BOUND_MS);
+		this.previousIncarnation = PreviousIncarnation
+			.votedUntil(this.eventLoop.now() + this.settings.timeoutFactor() * Validity.VOTE_BOUND_MS);
 		this.threads.end();
 		this.eventLoop.reset();
 		this.cluster.changed();

@@ -63,8 +63,9 @@ class SimulatorMainTests {
 		JsonNode json = JsonMapper.builder().build().readTree(this.out.toString());
 		assertThat(json.propertyNames()).containsExactly("scenario", "nodes", "seed", "passed", "violations",
 				"virtualSeconds", "wallSeconds", "events", "detectionMillis", "agreementMillis", "incidents",
-				"withoutLeaderMillis", "outOfServiceMillis", "falsePositives", "bytesPerNodePerSecond",
-				"framesPerNodePerSecond", "maxQueueBytes", "distinctSizesSeen", "hash");
+				"withoutLeaderMillis", "outOfServiceMillis", "withoutOwnerMillis", "leaderChanges", "formedClusters",
+				"handshakes", "falsePositives", "bytesPerNodePerSecond", "framesPerNodePerSecond", "maxQueueBytes",
+				"distinctSizesSeen", "hash");
 		assertThat(json.get("scenario").stringValue()).isEqualTo("formation");
 		assertThat(json.get("nodes").intValue()).isEqualTo(3);
 		assertThat(json.get("passed").booleanValue()).isTrue();
