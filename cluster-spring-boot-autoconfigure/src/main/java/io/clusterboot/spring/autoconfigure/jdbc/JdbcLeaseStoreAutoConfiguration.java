@@ -100,16 +100,15 @@ public final class JdbcLeaseStoreAutoConfiguration {
 
 	}
 
-	/**
-	 * The connections are derived from a pool only if these classes are found by name.
-	 */
+	/** The stores use the pool and the driver only if these classes are found by name. */
 	static final class PoolRuntimeHints implements RuntimeHintsRegistrar {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			hints.reflection()
 				.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource")
-				.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariCredentialsProvider");
+				.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariCredentialsProvider")
+				.registerTypeIfPresent(classLoader, "org.postgresql.util.PSQLWarning");
 		}
 
 	}

@@ -363,7 +363,7 @@ class ContactPointsInDatabaseTests {
 		new JdbcLeaseStoreAutoConfiguration.PoolRuntimeHints().registerHints(hints, getClass().getClassLoader());
 		assertThat(hints.reflection().typeHints()).extracting((hint) -> hint.getType())
 			.extracting(TypeReference::getSimpleName)
-			.containsExactlyInAnyOrder("HikariDataSource", "HikariCredentialsProvider");
+			.containsExactlyInAnyOrder("HikariDataSource", "HikariCredentialsProvider", "PSQLWarning");
 	}
 
 	private SpringApplicationBuilder application() {

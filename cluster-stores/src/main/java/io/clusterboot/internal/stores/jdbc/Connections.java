@@ -7,19 +7,20 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.internal.logging.Loggers;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /**
  * The connection of the witness and the contact points, which is outside the pool of the
- * application so that its load cannot take it. One connection is kept between calls. A
- * call that finds it in use or broken opens another, so no call waits for an earlier one.
+ * application so that its load cannot take it. It is {@linkplain KeptConnections kept}
+ * between calls. A call that finds it broken, or in use for too long, opens another.
  * Where no such connection can be had, each call borrows one from the data source.
  */
 public final class Connections implements AutoCloseable {
@@ -28,6 +29,16 @@ public final class Connections implements AutoCloseable {
 	private static final int VALIDATION_TIMEOUT_SECONDS = 1;
 
 	private static final int NETWORK_TIMEOUT_MS = 3000;
+
+	/** How long a call waits for a connection in use before it opens another. */
+	private static final Duration PATIENCE = Duration.ofMillis(500);
+
+	private static final Duration URGENT_PATIENCE = Duration.ofMillis(50);
+
+	/**
+	 * A login adds load to what is late, but a new connection may reach a new primary.
+	 */
+	private static final int MAX_TIMEOUTS = 3;
 
 	/** MySQL applies some new privileges only to new connections. */
 	private static final Duration MAX_AGE_AFTER_REFUSAL = Duration.ofMinutes(1);
@@ -41,13 +52,12 @@ public final class Connections implements AutoCloseable {
 
 	private final AtomicBoolean warningDue;
 
-	private final AtomicReference<@Nullable Own> idle = new AtomicReference<>();
+	private final KeptConnections<Own> kept = new KeptConnections<>((own) -> discard(own.session().connection()),
+			System::nanoTime);
 
 	private volatile @Nullable Comparison comparison;
 
 	private volatile @Nullable RefusedLogin refusedLogin;
-
-	private volatile boolean closed;
 
 	/**
 	 * Creates the connections, and opens none yet.
@@ -72,8 +82,7 @@ public final class Connections implements AutoCloseable {
 
 	/** Returns whether a call has failed for lack of a table or a privilege. */
 	static boolean isRefusal(Exception ex) {
-		Throwable cause = (ex instanceof SQLException) ? ex : ex.getCause();
-		return cause instanceof SQLException failure && SqlFailure.REFUSED.matches(failure);
+		return SqlFailure.REFUSED.isCauseOf(ex);
 	}
 
 	/** See {@link Table#prepare}. */
@@ -85,6 +94,20 @@ public final class Connections implements AutoCloseable {
 	}
 
 	<T> T call(Work<T> work) {
+		return call(work, false);
+	}
+
+	/**
+	 * Takes one round trip and no other thread: the connection is not validated, and no
+	 * timer cancels the statement. A timer also fires if only this process is late,
+	 * whereas a read of the socket then finds the answer. A statement that times out may
+	 * remain on the server, so use {@link #call} after a failure.
+	 */
+	<T> T callUrgently(Work<T> work) {
+		return call((session) -> work.run(session.withoutCancel()), true);
+	}
+
+	private <T> T call(Work<T> work, boolean urgent) {
 		try {
 			Connector connector = Connector.derive(this.dataSource);
 			if (connector == null) {
@@ -92,7 +115,7 @@ public final class Connections implements AutoCloseable {
 			}
 			Own own;
 			try {
-				own = obtain(connector);
+				own = obtain(connector, urgent);
 			}
 			catch (SQLException ex) {
 				if (SqlFailure.AWAY.matches(ex)) {
@@ -112,23 +135,46 @@ public final class Connections implements AutoCloseable {
 	}
 
 	/** Returns null if the connector may lead to other tables than the data source. */
-	private @Nullable Own obtain(Connector connector) throws SQLException {
+	private @Nullable Own obtain(Connector connector, boolean urgent) throws SQLException {
 		if (!connector.isExactFor(this.dataSource) && !hasSameTarget(connector)) {
 			return null;
 		}
-		Own kept = this.idle.getAndSet(null);
-		if (kept != null) {
-			if (kept.connector().equals(connector) && kept.session().connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
-				return kept;
+		Own own = begin(urgent ? URGENT_PATIENCE : PATIENCE);
+		boolean obtained = false;
+		try {
+			if (own != null && !(own.connector().equals(connector)
+					&& (urgent || own.session().connection().isValid(VALIDATION_TIMEOUT_SECONDS)))) {
+				discardAll(own);
+				own = null;
 			}
-			discard(kept.session().connection());
+			own = (own != null) ? own : connect(connector);
+			obtained = true;
+			return own;
 		}
+		finally {
+			if (!obtained) {
+				this.kept.end(null);
+			}
+		}
+	}
+
+	private @Nullable Own begin(Duration patience) {
+		try {
+			return this.kept.begin(patience);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new DataAccessResourceFailureException("the wait for a connection was interrupted");
+		}
+	}
+
+	private Own connect(Connector connector) throws SQLException {
 		Connection connection = open(connector);
 		try {
-			Session session = new Session(connection, Dialect.of(connection.getMetaData()), this.schema);
+			Session session = Session.of(connection, this.schema);
 			connection.setAutoCommit(true);
 			swapNetworkTimeout(connection, NETWORK_TIMEOUT_MS);
-			return new Own(connector, session, System.nanoTime());
+			return new Own(connector, session, System.nanoTime(), new AtomicInteger());
 		}
 		catch (SQLException | RuntimeException ex) {
 			discard(connection);
@@ -166,7 +212,6 @@ public final class Connections implements AutoCloseable {
 		return Arrays.asList(connection.getMetaData().getUserName(), connection.getCatalog(), connection.getSchema());
 	}
 
-	/** After a failure other than a refusal, a new connection may reach a new primary. */
 	private <T> T callOwn(Own own, Work<T> work) throws SQLException {
 		boolean usable = false;
 		try {
@@ -175,22 +220,33 @@ public final class Connections implements AutoCloseable {
 			return result;
 		}
 		catch (SQLException | RuntimeException ex) {
-			usable = isRefusal(ex) && System.nanoTime() - own.openedAt() < MAX_AGE_AFTER_REFUSAL.toNanos();
+			usable = survives(own, ex);
 			throw ex;
 		}
 		finally {
-			if (!usable || !this.idle.compareAndSet(null, own)) {
-				discard(own.session().connection());
+			if (!usable) {
+				discardAll(own);
 			}
-			else if (this.closed) {
-				close();
-			}
+			this.kept.end(usable ? own : null);
 		}
+	}
+
+	/** After other failures, a new connection may reach a new primary. */
+	private static boolean survives(Own own, Exception failure) throws SQLException {
+		if (SqlFailure.LATE.isCauseOf(failure)) {
+			return own.timeouts().incrementAndGet() < MAX_TIMEOUTS && !own.session().connection().isClosed();
+		}
+		return isRefusal(failure) && System.nanoTime() - own.openedAt() < MAX_AGE_AFTER_REFUSAL.toNanos();
+	}
+
+	private void discardAll(Own failed) {
+		discard(failed.session().connection());
+		this.kept.clear();
 	}
 
 	private <T> T callBorrowed(Work<T> work, @Nullable String reason) throws SQLException {
 		try (Connection connection = this.dataSource.getConnection()) {
-			Session session = new Session(connection, Dialect.of(connection.getMetaData()), this.schema);
+			Session session = Session.of(connection, this.schema);
 			if (this.warningDue.getAndSet(false)) {
 				Loggers.MEMBERSHIP.warn(
 						"The witness has no connection of its own: {}. If the application exhausts the "
@@ -224,14 +280,10 @@ public final class Connections implements AutoCloseable {
 		}
 	}
 
-	/** Closes the kept connection. Later calls still work, but keep none. */
+	/** Closes the kept connections. Later calls still work, but keep none. */
 	@Override
 	public void close() {
-		this.closed = true;
-		Own kept = this.idle.getAndSet(null);
-		if (kept != null) {
-			discard(kept.session().connection());
-		}
+		this.kept.close();
 	}
 
 	static void discard(Connection connection) {
@@ -257,7 +309,7 @@ public final class Connections implements AutoCloseable {
 
 	}
 
-	private record Own(Connector connector, Session session, long openedAt) {
+	private record Own(Connector connector, Session session, long openedAt, AtomicInteger timeouts) {
 	}
 
 	private record RefusedLogin(SQLException exception, long at) {

@@ -18,6 +18,9 @@ import org.springframework.util.ClassUtils;
  */
 interface Connector {
 
+	boolean HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+			Connector.class.getClassLoader());
+
 	Connection open() throws SQLException;
 
 	/**
@@ -37,8 +40,7 @@ interface Connector {
 		if (dataSource.isWrapperFor(AbstractRoutingDataSource.class)) {
 			requireTarget(dataSource);
 		}
-		return ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Connector.class.getClassLoader())
-				? HikariConnector.derive(dataSource) : null;
+		return HIKARI_PRESENT ? HikariConnector.derive(dataSource) : null;
 	}
 
 	private static void requireTarget(DataSource routing) throws SQLException {

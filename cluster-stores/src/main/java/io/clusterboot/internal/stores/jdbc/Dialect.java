@@ -27,9 +27,6 @@ enum Dialect {
 			+ "deputies VARCHAR(2000) NOT NULL, short_until_micros BIGINT NOT NULL, token_bound BIGINT NOT NULL, "
 			+ "keys_free BOOLEAN NOT NULL)";
 
-	private static final String SET_ENTRY = "for_token = :token, for_until_micros = :until, entry_version = :version, "
-			+ "deputies = :deputies, short_until_micros = :shortUntil, token_bound = :bound, keys_free = :keysFree";
-
 	private static final String CREATE_NODE_TABLE = "CREATE TABLE IF NOT EXISTS clusterboot_node ("
 			+ "cluster_name VARCHAR(300) NOT NULL, node_id VARCHAR(36) NOT NULL, format_version INTEGER NOT NULL, "
 			+ "node_address VARCHAR(300) NOT NULL, valid_until_micros BIGINT NOT NULL, "
@@ -87,9 +84,10 @@ enum Dialect {
 	}
 
 	String selectNodes() {
-		return "SELECT node_id, format_version, node_address, valid_until_micros, " + now()
-				+ " AS now_micros FROM clusterboot_node WHERE cluster_name = :cluster "
-				+ "ORDER BY valid_until_micros DESC LIMIT " + Limits.MEMBERS;
+		String latestFirst = " ORDER BY valid_until_micros DESC";
+		return onPrimary("SELECT node_id, format_version, node_address, valid_until_micros, " + now()
+				+ " AS now_micros FROM clusterboot_node WHERE cluster_name = :cluster" + latestFirst + " LIMIT "
+				+ Limits.MEMBERS, latestFirst);
 	}
 
 	String deleteExpiredNodes() {
@@ -99,15 +97,28 @@ enum Dialect {
 
 	/** Returns one row with the time, even if the lease does not exist. */
 	String select(boolean withEntry) {
-		return "SELECT " + now() + " AS now_micros, " + "l.lease_owner, l.lease_token, " + micros("l.valid_until")
+		return onPrimary("SELECT " + now() + " AS now_micros, l.lease_owner, l.lease_token, " + micros("l.valid_until")
 				+ " AS until_micros" + (withEntry ? ", e.*" : "")
 				+ " FROM (SELECT 1 AS one) o LEFT JOIN clusterboot_lease l ON l.lease_name = :name"
-				+ (withEntry ? " LEFT JOIN clusterboot_lease_entry e ON e.lease_name = :name" : "");
+				+ (withEntry ? " LEFT JOIN clusterboot_lease_entry e ON e.lease_name = :name" : ""), "");
+	}
+
+	/**
+	 * Proxies such as Pgpool-II, MaxScale and ProxySQL send a plain query to a standby,
+	 * but a locking one to the primary. The clause does not apply to the inner query, so
+	 * it locks no row and waits for none.
+	 */
+	private String onPrimary(String query, String order) {
+		return switch (this) {
+			case POSTGRESQL -> "WITH q AS (" + query + ") SELECT * FROM q" + order + " FOR UPDATE";
+			case MYSQL -> "SELECT * FROM (" + query + ") q" + order + " FOR UPDATE";
+			case H2 -> query;
+		};
 	}
 
 	String insertLease() {
 		return "INSERT INTO clusterboot_lease (lease_name, lease_owner, lease_token, valid_until) "
-				+ "VALUES (:name, :holder, :token, " + until() + ")";
+				+ "VALUES (:name, :holder, :token, " + timestamp(":until") + ")";
 	}
 
 	/** The row belongs to no state of the lease, so it means the same as none. */
@@ -118,29 +129,50 @@ enum Dialect {
 	}
 
 	String updateLease() {
-		return "UPDATE clusterboot_lease l SET " + setLease() + " WHERE " + unchanged();
+		return "UPDATE clusterboot_lease l SET " + setLease(":until") + " WHERE " + unchanged();
+	}
+
+	String updateLeaseAndEntry() {
+		return updateBoth(":until", ":shortUntil", unchanged(), "");
+	}
+
+	/**
+	 * Renews a lease without a reading, if its entry is current and older. If the
+	 * statement has waited for a concurrent write, it sees the new lease, but may still
+	 * see the old entry. These do not match, so it writes nothing.
+	 */
+	String renewLeaseAndEntry() {
+		String until = now() + " + :longLeft";
+		return updateBoth(until, now() + " + :shortLeft",
+				"l.lease_name = :name AND l.lease_owner = :holder AND l.lease_token = :token AND "
+						+ micros("l.valid_until") + " <> " + until,
+				" AND format_version = :format AND entry_version < :version AND for_token = :token"
+						+ " AND for_until_micros = " + micros("l.valid_until"));
 	}
 
 	/**
 	 * One statement for both tables, because a transaction of several would keep its
 	 * locks while its client is frozen.
 	 */
-	String updateLeaseAndEntry() {
-		String updateLease = updateLease()
-				+ " AND EXISTS (SELECT 1 FROM clusterboot_lease_entry WHERE lease_name = :name)";
+	private String updateBoth(String until, String shortUntil, String ifLease, String andIfEntry) {
+		String setEntry = "for_token = :token, for_until_micros = " + until + ", entry_version = :version, "
+				+ "deputies = :deputies, short_until_micros = " + shortUntil
+				+ ", token_bound = :bound, keys_free = :keysFree";
+		String updateLease = "UPDATE clusterboot_lease l SET " + setLease(until) + " WHERE " + ifLease
+				+ " AND EXISTS (SELECT 1 FROM clusterboot_lease_entry WHERE lease_name = :name" + andIfEntry + ")";
 		return switch (this) {
 			case POSTGRESQL -> "WITH w AS (" + updateLease + " RETURNING lease_name) UPDATE clusterboot_lease_entry e"
-					+ " SET " + SET_ENTRY + " FROM w WHERE e.lease_name = w.lease_name";
+					+ " SET " + setEntry + " FROM w WHERE e.lease_name = w.lease_name";
 			case H2 -> "MERGE INTO clusterboot_lease_entry e USING (SELECT lease_name FROM FINAL TABLE (" + updateLease
-					+ ")) w ON e.lease_name = w.lease_name WHEN MATCHED THEN UPDATE SET " + SET_ENTRY;
+					+ ")) w ON e.lease_name = w.lease_name WHEN MATCHED THEN UPDATE SET " + setEntry;
 			case MYSQL ->
 				"UPDATE clusterboot_lease l JOIN clusterboot_lease_entry e ON e.lease_name = l.lease_name SET "
-						+ setLease() + ", " + SET_ENTRY + " WHERE " + unchanged();
+						+ setLease(until) + ", " + setEntry + " WHERE " + ifLease + andIfEntry;
 		};
 	}
 
-	private String setLease() {
-		return "lease_owner = :holder, lease_token = :token, valid_until = " + until();
+	private String setLease(String until) {
+		return "lease_owner = :holder, lease_token = :token, valid_until = " + timestamp(until);
 	}
 
 	private String unchanged() {
@@ -157,10 +189,11 @@ enum Dialect {
 				: "TIMESTAMPDIFF(MICROSECOND, TIMESTAMP '1970-01-01 00:00:00', " + time + ")";
 	}
 
-	private String until() {
+	private String timestamp(String micros) {
 		return (this != MYSQL)
-				? "TIMESTAMP WITH TIME ZONE '1970-01-01 00:00:00+00' + CAST(:until AS BIGINT) * INTERVAL '0.000001' SECOND"
-				: "TIMESTAMPADD(MICROSECOND, :until, TIMESTAMP '1970-01-01 00:00:00.000000')";
+				? "TIMESTAMP WITH TIME ZONE '1970-01-01 00:00:00+00' + CAST(" + micros
+						+ " AS BIGINT) * INTERVAL '0.000001' SECOND"
+				: "TIMESTAMPADD(MICROSECOND, " + micros + ", TIMESTAMP '1970-01-01 00:00:00.000000')";
 	}
 
 }

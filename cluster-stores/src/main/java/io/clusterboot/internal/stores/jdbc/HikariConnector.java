@@ -97,7 +97,8 @@ record HikariConnector(HikariDataSource pool) implements Connector {
 			return Map.of("connectTimeout", "5", "socketTimeout", "5", "prepareThreshold", "0");
 		}
 		if (url.contains(":mysql:") || url.contains(":mariadb:")) {
-			return Map.of("connectTimeout", "5000", "socketTimeout", "5000");
+			// Connector/J would ask before each write whether the session is read-only.
+			return Map.of("connectTimeout", "5000", "socketTimeout", "5000", "readOnlyPropagatesToServer", "false");
 		}
 		return (url.contains(":h2:") && !url.contains("network_timeout")) ? Map.of("NETWORK_TIMEOUT", "5000")
 				: Map.of();

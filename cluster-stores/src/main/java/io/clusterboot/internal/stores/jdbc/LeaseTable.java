@@ -19,10 +19,12 @@ import io.clusterboot.internal.stores.lease.Lease;
 import io.clusterboot.internal.stores.lease.Snapshot;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.DataAccessException;
+
 /**
  * Keeps a lease in the table {@code clusterboot_lease}, and its addition in
- * {@code clusterboot_lease_entry}. An expiry counts from the time that the database has
- * reported with the reading that the write replaces.
+ * {@code clusterboot_lease_entry}. An expiry counts from the time of the database: that
+ * of the reading that a write replaces, or that of a renewal without a reading.
  * <p>
  * Each write changes the token or the expiry of the lease, by whichever version of a
  * node. These two therefore serve for the compare-and-set, and tell whether an addition
@@ -38,6 +40,8 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	private final AtomicBoolean warned = new AtomicBoolean();
 
 	private volatile boolean prepared;
+
+	private volatile boolean renewalFailed;
 
 	/**
 	 * Create a store.
@@ -104,6 +108,64 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	@Override
 	protected Snapshot loadWithoutAddition(String name) {
 		return load(name, false);
+	}
+
+	@Override
+	protected boolean renewUnread(String name, Lease lease, Addition addition) {
+		Map<String, Object> parameters = parameters(addition);
+		parameters.putAll(Map.of("name", name, "holder", lease.holder(), "token", lease.token(), "format",
+				Addition.FORMAT, "longLeft", TimeUnit.MICROSECONDS.convert(lease.left()), "shortLeft",
+				TimeUnit.MICROSECONDS.convert(addition.shortLeft())));
+		Connections.Work<Boolean> renewal = write(Dialect::renewLeaseAndEntry, parameters);
+		try {
+			boolean written = this.renewalFailed ? this.connections.call(renewal) : renewUrgently(renewal);
+			this.renewalFailed = false;
+			return written;
+		}
+		catch (RuntimeException ex) {
+			if (Connections.isRefusal(ex)) {
+				// A reading creates a missing table, or names the missing privileges.
+				return false;
+			}
+			this.renewalFailed = true;
+			throw ex;
+		}
+	}
+
+	/**
+	 * Tries again if the connection was broken, but not if the database is late. If the
+	 * second attempt writes nothing, the first may have, so its outcome stays unknown.
+	 */
+	private boolean renewUrgently(Connections.Work<Boolean> renewal) {
+		try {
+			return this.connections.callUrgently(renewal);
+		}
+		catch (DataAccessException ex) {
+			if (SqlFailure.LATE.isCauseOf(ex) || Connections.isRefusal(ex) || !this.connections.call(renewal)) {
+				throw ex;
+			}
+			return true;
+		}
+	}
+
+	/** The result is whether the statement has written. */
+	private static Connections.Work<Boolean> write(Function<Dialect, String> statement, Map<String, ?> parameters) {
+		return (session) -> {
+			try {
+				return session.updateConfirmed(statement.apply(session.dialect()), parameters);
+			}
+			catch (SQLException ex) {
+				if (SqlFailure.CONFLICT.matches(ex)) {
+					return false;
+				}
+				throw ex;
+			}
+		};
+	}
+
+	private static Map<String, Object> parameters(Addition addition) {
+		return new HashMap<>(Map.of("version", addition.version(), "deputies", addition.deputies(), "bound",
+				addition.tokenBound(), "keysFree", addition.keysFree()));
 	}
 
 	private Snapshot load(String name, boolean withEntry) {
@@ -209,8 +271,8 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 				}
 			}
 			Map<String, Object> parameters = parameters(before, row(lease, lease.left(), before));
-			parameters.putAll(Map.of("version", addition.version(), "deputies", addition.deputies(), "shortUntil",
-					after(addition.shortLeft()), "bound", addition.tokenBound(), "keysFree", addition.keysFree()));
+			parameters.putAll(LeaseTable.parameters(addition));
+			parameters.put("shortUntil", after(addition.shortLeft()));
 			return run(Dialect::updateLeaseAndEntry, parameters);
 		}
 
@@ -236,17 +298,7 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 		}
 
 		private boolean run(Function<Dialect, String> statement, Map<String, ?> parameters) {
-			return LeaseTable.this.connections.call((session) -> {
-				try {
-					return session.update(statement.apply(session.dialect()), parameters);
-				}
-				catch (SQLException ex) {
-					if (SqlFailure.CONFLICT.matches(ex)) {
-						return false;
-					}
-					throw ex;
-				}
-			});
+			return LeaseTable.this.connections.call(LeaseTable.write(statement, parameters));
 		}
 
 	}

@@ -41,6 +41,9 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 	/** The last version of each lease that this node has read or written. */
 	private final Map<String, Sighting> sightings = new ConcurrentHashMap<>();
 
+	/** The last write of each lease with an addition. */
+	private final Map<String, Written> writes = new ConcurrentHashMap<>();
+
 	public KubernetesLeaseStore(KubernetesApi api, LongSupplier nanoTime) {
 		this.api = api;
 		this.nanoTime = nanoTime;
@@ -65,6 +68,14 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 	@Override
 	protected Snapshot loadWithoutAddition(String name) {
 		return load(name, false);
+	}
+
+	/** Expects the version of its last write, as client-go does. */
+	@Override
+	protected boolean renewUnread(String name, Lease lease, Addition addition) {
+		Written last = this.writes.remove(name);
+		return last != null && last.lease().holder().equals(lease.holder()) && last.lease().token() == lease.token()
+				&& last.addition().version() < addition.version() && write(name, last.version(), lease, addition);
 	}
 
 	private Snapshot load(String name, boolean withAddition) {
@@ -134,7 +145,10 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 		if (written == null) {
 			return false;
 		}
-		see(name, written);
+		Sighting sighting = see(name, written);
+		if (addition != null) {
+			this.writes.put(name, new Written(sighting.version(), lease, addition));
+		}
 		return true;
 	}
 
@@ -172,6 +186,9 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 	private static String objectName(String name) {
 		return "clusterboot-" + (name.matches("[a-z0-9-]{0,62}[a-z0-9]") ? name
 				: UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	private record Written(String version, Lease lease, Addition addition) {
 	}
 
 	/** A version of a Lease, and when this node has first received it. */

@@ -2,10 +2,12 @@ package io.clusterboot.internal.stores.lease;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link DeputyLeaseStore} on top of a compare-and-set. Each method reads the lease,
  * decides, and writes if the lease is still the same. Nothing is locked in between, so a
- * node that freezes blocks no other.
+ * node that freezes blocks no other. A renewal first tries to do without the reading.
  */
 public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 
@@ -46,6 +48,16 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 	 * @return the result
 	 */
 	protected abstract Snapshot loadWithoutAddition(String name);
+
+	/**
+	 * Renews a lease in one request, provided that it has this holder and token, and an
+	 * addition with a lower version.
+	 * @param name the name of the lease
+	 * @param lease the new lease
+	 * @param addition the new addition
+	 * @return false if nothing was written, for whichever reason
+	 */
+	protected abstract boolean renewUnread(String name, Lease lease, Addition addition);
 
 	@Override
 	public final OptionalLong acquire(String name, NodeId owner, Duration validity) {
@@ -88,6 +100,9 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 
 	@Override
 	public final boolean renew(String name, long token, Entry entry) {
+		if (renewUnread(name, new Lease(entry.holder().toString(), token, entry.longLease()), Addition.of(entry))) {
+			return true;
+		}
 		return change(name, this::load, (found) -> (found != null && isHeld(found, entry.holder(), token)
 				&& found.addition().version() < entry.version()) ? Change.to(entry, token) : null) != null;
 	}
@@ -106,9 +121,12 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 
 	/** Returns the written lease; null if the rule has refused. */
 	private static @Nullable Lease change(String name, Function<String, Snapshot> loader, Rule rule) {
+		Set<@Nullable String> revisions = new HashSet<>();
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
 			Snapshot snapshot = loader.apply(name);
-			Change change = rule.apply(snapshot.content());
+			Content found = snapshot.content();
+			revisions.add((found != null) ? found.revision() : null);
+			Change change = rule.apply(found);
 			if (change == null) {
 				return null;
 			}
@@ -116,7 +134,10 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 				return change.lease();
 			}
 		}
-		throw new IllegalStateException("the lease " + name + " changes too often to be written");
+		throw new IllegalStateException("the lease " + name + ((revisions.size() > 1)
+				? " changes too often to be written"
+				: " cannot be written, because its readings are outdated. If a proxy sends queries to a standby, "
+						+ "let the witness bypass it"));
 	}
 
 	private OptionalLong granted(String name, @Nullable Lease lease) {

@@ -19,6 +19,7 @@ import io.clusterboot.internal.stores.lease.Addition;
 import io.clusterboot.internal.stores.lease.Lease;
 import io.clusterboot.internal.stores.lease.LeaseStoreContract;
 import io.clusterboot.internal.stores.lease.Snapshot;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -220,6 +221,36 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 	}
 
 	@Test
+	void aRenewalTakesOneRoundTrip() throws IOException {
+		try (Relay relay = new Relay(url())) {
+			LeaseTable table = storeBehind(relay);
+			long token = table.take(NAME, null, entry(A, 1)).orElseThrow();
+			int before = relay.roundTrips();
+			assertThat(table.renew(NAME, token, entry(A, 2))).isTrue();
+			assertThat(relay.roundTrips() - before).isBetween(1, roundTripsOfAStatement());
+			assertThat(read().deputies()).isEqualTo(entry(A, 2).deputies());
+		}
+	}
+
+	int roundTripsOfAStatement() {
+		return 1;
+	}
+
+	@Test
+	void theLatestOfConcurrentRenewalsStays() {
+		long token = create();
+		List<LeaseTable> threads = List.of(newStore(), newStore());
+		for (int round = 1; round <= 10; round++) {
+			long latest = 2L * round + 1;
+			CompletableFuture<Boolean> earlier = CompletableFuture
+				.supplyAsync(() -> threads.get(0).renew(NAME, token, entry(A, latest - 1)));
+			assertThat(threads.get(1).renew(NAME, token, entry(A, latest))).isTrue();
+			assertThat(earlier).succeedsWithin(Patience.LIMIT);
+			assertThat(read()).extracting("version", "deputies").containsExactly(latest, entry(A, 1).deputies());
+		}
+	}
+
+	@Test
 	@Tag("slow")
 	void aSilentConnectionDelaysOneCallAndNoOther() throws IOException {
 		try (Relay relay = new Relay(url())) {
@@ -230,6 +261,19 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 			await().pollInterval(Duration.ofMillis(5)).until(() -> relay.dropped() > 0);
 			assertThat(table.renew(NAME, token, entry(A, 2))).isTrue();
 			assertThat(blocked).succeedsWithin(silenceLimit());
+		}
+	}
+
+	/** For the databases that have such proxies. */
+	final void assertReadsFromThePrimary() throws SQLException {
+		new JdbcContactPoints(connections(dataSource())).verify(newStore());
+		try (ReadWriteSplit proxy = new ReadWriteSplit(jdbc().getDataSource(), true)) {
+			LeaseTable table = store(proxy);
+			long token = create();
+			assertThat(table.take(NAME, table.read(NAME).orElseThrow().revision(), entry(B, 2))).hasValue(token + 1);
+			JdbcContactPoints node = new JdbcContactPoints(table);
+			node.register(NAME, A.address());
+			assertThat(node.contains(NAME, node.id())).isTrue();
 		}
 	}
 
@@ -271,16 +315,20 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 
 	@Test
 	@Tag("slow")
-	void aWriteThatWaitsForALockFailsAndChangesNothing() throws SQLException {
-		long token = create();
+	void aLockDelaysNoReadingAndFailsAWriteWhichKeepsItsConnection() throws SQLException {
+		create();
+		LeaseTable table = store(pool());
+		Connection before = table.connections().call(Session::connection);
 		try (Connection other = new DriverManagerDataSource(url(), administrator(), "").getConnection();
 				Statement statement = other.createStatement()) {
 			other.setAutoCommit(false);
 			statement.execute("SELECT * FROM clusterboot_lease_entry FOR UPDATE");
+			String revision = read().revision();
 			assertThatExceptionOfType(DataAccessException.class)
-				.isThrownBy(() -> this.store.renew(NAME, token, entry(A, 2)));
+				.isThrownBy(() -> table.take(NAME, revision, entry(B, 2)));
 			other.rollback();
 		}
+		assertThat(before.isClosed()).isFalse();
 		assertThat(read()).extracting("version", "deputies").containsExactly(1L, entry(A, 1).deputies());
 	}
 

@@ -54,6 +54,12 @@ class LeaseTableOnH2Tests extends JdbcContactPointsContract {
 		return Duration.ofSeconds(20);
 	}
 
+	/** The driver prepares a statement, and its timeout, before it runs them. */
+	@Override
+	int roundTripsOfAStatement() {
+		return 5;
+	}
+
 	/** H2 repeats each attempt to connect for more than a second. */
 	@Test
 	@Tag("slow")

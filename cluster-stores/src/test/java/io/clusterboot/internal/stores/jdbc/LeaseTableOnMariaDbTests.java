@@ -2,9 +2,18 @@ package io.clusterboot.internal.stores.jdbc;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.internal.stores.lease.ServerProcess;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link LeaseTable} on a MariaDB server. They are skipped if MariaDB is not
@@ -27,7 +36,43 @@ class LeaseTableOnMariaDbTests extends MySqlContract {
 		}
 		// The default since MariaDB 11.6, which reports more conflicts.
 		return new ServerProcess(directory, ServerProcess.find("mariadbd"),
-				options + " --loose-innodb-snapshot-isolation=ON");
+				options + " --loose-innodb-snapshot-isolation=ON --log-bin=binlog --server-id=1");
+	}
+
+	/** The server has no replica, so each commit waits. */
+	@ParameterizedTest
+	@ValueSource(strings = { "AFTER_SYNC", "AFTER_COMMIT" })
+	void aWriteWhoseWaitForAReplicaIsKilledIsNotConfirmed(String waitPoint) {
+		long token = create();
+		jdbc().execute("SET GLOBAL rpl_semi_sync_master_timeout = 3600000, rpl_semi_sync_master_enabled = ON, "
+				+ "rpl_semi_sync_master_wait_point = " + waitPoint);
+		try {
+			CompletableFuture<Boolean> renewal = CompletableFuture
+				.supplyAsync(() -> this.store.renew(NAME, token, entry(A, 2)));
+			await().atMost(Patience.LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> {
+				jdbc()
+					.queryForList("SELECT query_id FROM information_schema.processlist WHERE state LIKE '%semi-sync%'",
+							Long.class)
+					.forEach((query) -> jdbc().execute("KILL QUERY ID " + query));
+				return renewal.isDone();
+			});
+			assertThat(renewal).isCompletedExceptionally();
+		}
+		finally {
+			jdbc().execute("SET GLOBAL rpl_semi_sync_master_enabled = OFF");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "mariadb:%s?useServerPrepStmts=true", "mysql:%s",
+			"mariadb:%s?sessionVariables=sql_mode='STRICT_ALL_TABLES,ANSI_QUOTES'" })
+	void writesWithOtherDriversAndSettings(String url) {
+		HikariDataSource pool = pool();
+		pool.setJdbcUrl("jdbc:" + url.formatted(url().substring(url().indexOf("//"))));
+		LeaseTable table = store(pool);
+		long token = table.take(NAME, null, entry(A, 1)).orElseThrow();
+		assertThat(table.renew(NAME, token, entry(A, 2))).isTrue();
+		assertThat(table.renew(NAME, token, entry(B, 3))).isFalse();
 	}
 
 }

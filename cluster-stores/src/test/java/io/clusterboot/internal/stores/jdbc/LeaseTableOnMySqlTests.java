@@ -24,7 +24,7 @@ class LeaseTableOnMySqlTests extends MySqlContract {
 		try (ServerProcess installation = new ServerProcess(directory, program, options + " --initialize-insecure")) {
 			installation.awaitSuccess();
 		}
-		return new ServerProcess(directory, program, options + " --loose-mysqlx=OFF");
+		return new ServerProcess(directory, program, options + " --loose-mysqlx=OFF --skip-log-bin");
 	}
 
 }

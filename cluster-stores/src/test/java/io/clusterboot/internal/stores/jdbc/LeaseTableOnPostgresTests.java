@@ -23,6 +23,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -174,6 +175,42 @@ class LeaseTableOnPostgresTests extends PostgresContract {
 		HikariDataSource pool = pool();
 		pool.setConnectionInitSql("SET default_transaction_read_only = on");
 		assertThatExceptionOfType(DataAccessException.class).isThrownBy(store(pool)::supportsDeputies);
+	}
+
+	@Test
+	void worksBehindAProxyThatReadsFromAStandby() throws SQLException {
+		assertReadsFromThePrimary();
+	}
+
+	@Test
+	void namesAProxyThatSendsEachQueryToAStandby() throws SQLException {
+		long token = this.store.acquire(NAME, A, LONG).orElseThrow();
+		try (ReadWriteSplit proxy = new ReadWriteSplit(jdbc().getDataSource(), false)) {
+			assertThat(store(proxy).acquire(NAME, A, LONG)).hasValue(token);
+			assertThatIllegalStateException().isThrownBy(() -> store(proxy).acquire(NAME, A, LONG))
+				.withMessageContaining("a proxy sends queries to a standby");
+		}
+	}
+
+	@Test
+	void aWarningOfATriggerDoesNotFailAWrite() {
+		long token = create();
+		jdbc().batchUpdate(
+				"CREATE FUNCTION audit() RETURNS trigger AS 'BEGIN RAISE WARNING ''changed''; RETURN NULL; END' LANGUAGE plpgsql",
+				"CREATE TRIGGER audit AFTER UPDATE ON clusterboot_lease EXECUTE FUNCTION audit()");
+		assertThat(this.store.renew(NAME, token, entry(A, 2))).isTrue();
+		assertThat(this.store.acquire(NAME, A, LONG)).hasValue(token);
+	}
+
+	@Test
+	void aConnectionIsReplacedAfterItsThirdTimeout() throws SQLException {
+		Connections connections = connections(pool());
+		Connection first = connections.call(Session::connection);
+		for (int timeouts = 1; timeouts <= 3; timeouts++) {
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> connections.call((session) -> session
+				.query("SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)", Map.of(), (row, number) -> number)));
+			assertThat(first.isClosed()).isEqualTo(timeouts == 3);
+		}
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.clusterboot.internal.stores.jdbc;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 
 import io.clusterboot.LeaseStore;
@@ -42,7 +43,7 @@ abstract class MySqlContract extends JdbcContactPointsContract {
 		this.server = start(directory,
 				"--no-defaults --datadir=%1$s/data --socket=%1$s/socket --bind-address=127.0.0.1 --port=%2$d --user=%3$s"
 					.formatted(directory, port, System.getProperty("user.name"))
-						+ " --innodb-flush-log-at-trx-commit=0 --skip-log-bin");
+						+ " --innodb-flush-log-at-trx-commit=0");
 		this.server.awaitAnswer(() -> new JdbcTemplate(new DriverManagerDataSource(this.address, "root", ""))
 			.execute("CREATE DATABASE shop"));
 	}
@@ -65,6 +66,11 @@ abstract class MySqlContract extends JdbcContactPointsContract {
 			transaction.executeWithoutResult((status) -> warning.check());
 		}
 		assertThat(output).containsOnlyOnce("A lock is used in").contains("READ: ISOLATION_DEFAULT");
+	}
+
+	@Test
+	void worksBehindAProxyThatReadsFromAStandby() throws SQLException {
+		assertReadsFromThePrimary();
 	}
 
 	@Override

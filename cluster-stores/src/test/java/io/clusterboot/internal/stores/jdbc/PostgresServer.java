@@ -58,17 +58,30 @@ public final class PostgresServer implements AutoCloseable {
 		if (programs.isEmpty()) {
 			return Optional.empty();
 		}
-		Path directory = Files.createTempDirectory("cluster-postgres");
-		if (isRoot()) {
-			Files.setOwner(directory,
-					directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
-		}
-		PostgresServer server = new PostgresServer(programs.get(), directory, address, freePort());
+		PostgresServer server = create(programs.get(), address);
 		server.run("initdb", "-D", server.data(), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync");
 		Files.writeString(Path.of(server.data(), "pg_hba.conf"), "host all all " + address + "/24 trust\n",
 				StandardOpenOption.APPEND);
 		server.resume();
 		return Optional.of(server);
+	}
+
+	private static PostgresServer create(Path programs, String address) throws IOException {
+		Path directory = Files.createTempDirectory("cluster-postgres");
+		if (isRoot()) {
+			Files.setOwner(directory,
+					directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
+		}
+		return new PostgresServer(programs, directory, address, freePort());
+	}
+
+	/** Starts another server that replicates this one. */
+	PostgresServer startStandby() throws IOException, InterruptedException {
+		PostgresServer standby = create(this.programs, this.address);
+		standby.run("pg_basebackup", "-D", standby.data(), "-h", this.address, "-p", String.valueOf(this.port), "-U",
+				"postgres", "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
+		standby.resume();
+		return standby;
 	}
 
 	/** Starts the server with its data and its port. */

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -26,6 +27,10 @@ final class Relay implements AutoCloseable {
 	private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
 
 	private final AtomicInteger dropped = new AtomicInteger();
+
+	private final AtomicInteger roundTrips = new AtomicInteger();
+
+	private final AtomicBoolean asked = new AtomicBoolean();
 
 	private final String target;
 
@@ -44,6 +49,11 @@ final class Relay implements AutoCloseable {
 
 	int connections() {
 		return this.sockets.size() / 2;
+	}
+
+	/** Returns how often the database has begun to answer. */
+	int roundTrips() {
+		return this.roundTrips.get();
 	}
 
 	/** Returns how often bytes were dropped. */
@@ -83,6 +93,10 @@ final class Relay implements AutoCloseable {
 					this.dropped.incrementAndGet();
 				}
 				else {
+					boolean request = from.getLocalPort() == this.server.getLocalPort();
+					if (this.asked.getAndSet(request) && !request) {
+						this.roundTrips.incrementAndGet();
+					}
 					to.getOutputStream().write(bytes, 0, count);
 				}
 			}

@@ -30,6 +30,8 @@ public final class FakeApiServer implements AutoCloseable {
 
 	private int version;
 
+	private int leaseRequests;
+
 	/** Starts the server, and writes the files of a service account. */
 	public FakeApiServer(Path account) throws IOException {
 		Files.writeString(account.resolve("token"), "valid");
@@ -64,6 +66,10 @@ public final class FakeApiServer implements AutoCloseable {
 		this.leases.put(lease.at("/metadata/name").asString(), lease);
 	}
 
+	synchronized int leaseRequests() {
+		return this.leaseRequests;
+	}
+
 	public synchronized void deleteLeases() {
 		this.leases.clear();
 	}
@@ -83,6 +89,7 @@ public final class FakeApiServer implements AutoCloseable {
 	}
 
 	private synchronized void serveLease(HttpExchange exchange) throws IOException {
+		this.leaseRequests++;
 		String method = exchange.getRequestMethod();
 		if (method.equals("DELETE")) {
 			deleteLeases();

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link KubernetesLeaseStore} with the {@link FakeApiServer}, which thereby
@@ -29,6 +32,15 @@ class LeaseOnFakeApiServerTests extends KubernetesLeaseContract {
 	@AfterAll
 	void stopServer() {
 		this.server.close();
+	}
+
+	@Test
+	void aRenewalTakesOneRequest() {
+		long token = create();
+		int before = this.server.leaseRequests();
+		assertThat(this.store.renew(NAME, token, entry(A, 2))).isTrue();
+		assertThat(this.store.renew(NAME, token, entry(A, 3))).isTrue();
+		assertThat(this.server.leaseRequests() - before).isEqualTo(2);
 	}
 
 	@Override
