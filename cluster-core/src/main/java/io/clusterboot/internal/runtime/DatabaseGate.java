@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,7 +44,7 @@ import org.slf4j.event.Level;
  * {@link DatabaseProof}. Each join and each merge begins with a call, so nodes with
  * different databases do neither. Thread-safe.
  */
-final class DatabaseGate {
+public final class DatabaseGate {
 
 	/**
 	 * The key in the metadata of a member that has written its row; the value is its id.
@@ -55,20 +58,14 @@ final class DatabaseGate {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
 
-	/** A call whose search finds no room is refused, and its node repeats it. */
-	private final ThreadPoolExecutor searches = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
-			new ArrayBlockingQueue<>(MAX_SEARCHES), (task) -> {
-				Thread thread = new Thread(task, "cluster-database-proof");
-				thread.setDaemon(true);
-				return thread;
-			});
+	private final Executor searches;
 
 	private final Map<Long, NodeAddress> calls = new HashMap<>();
 
 	/** The addresses whose last answer has passed. */
 	private final Set<NodeAddress> accepted = Collections.newSetFromMap(DatabaseProof.bounded());
 
-	private final Map<NodeAddress, Long> foreignAt = new TreeMap<>();
+	private final Map<NodeAddress, Long> foreignAt = new ConcurrentSkipListMap<>();
 
 	private final ClusterSettings settings;
 
@@ -88,6 +85,19 @@ final class DatabaseGate {
 
 	DatabaseGate(ClusterSettings settings, @Nullable ContactPointRegistry database, Supplier<ClusterState> state,
 			LongSupplier clock, Consumer<Output.Network> network, Consumer<Input> engine, SplitWatch split) {
+		this(settings, database, state, clock, network, engine, split,
+				new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_SEARCHES), (task) -> {
+					Thread thread = new Thread(task, "cluster-database-proof");
+					thread.setDaemon(true);
+					return thread;
+				}));
+	}
+
+	/** Creates a gate that reads rows with an executor, which may reject a search. */
+	public DatabaseGate(ClusterSettings settings, @Nullable ContactPointRegistry database, Supplier<ClusterState> state,
+			LongSupplier clock, Consumer<Output.Network> network, Consumer<Input> engine, SplitWatch split,
+			Executor searches) {
+		this.searches = searches;
 		this.settings = settings;
 		this.database = database;
 		this.proof = new DatabaseProof((database != null) ? database.id() : "");
@@ -99,7 +109,7 @@ final class DatabaseGate {
 	}
 
 	/** Passes an output of the engine to the transport. */
-	void perform(Output.Network output) {
+	public void perform(Output.Network output) {
 		if (output instanceof Output.Call call) {
 			this.network.accept(marked(call));
 		}
@@ -125,7 +135,7 @@ final class DatabaseGate {
 	}
 
 	/** Passes an input of the transport to the engine. Does not block. */
-	void receive(Input input) {
+	public void receive(Input input) {
 		if (input instanceof Input.CallReceived call) {
 			onRequest(call);
 		}
@@ -220,12 +230,17 @@ final class DatabaseGate {
 		Step step;
 		synchronized (this) {
 			step = this.proof.check(mark, this.clock.getAsLong());
-			if (step == Step.SEARCH && this.searches.getQueue().remainingCapacity() > 0) {
+		}
+		if (step == Step.SEARCH) {
+			try {
 				this.searches.execute(() -> search(database, node, mark).ifPresentOrElse(refuse, accept));
-				return;
+			}
+			catch (RejectedExecutionException ex) {
+				// The other node repeats its call.
+				refuse.accept(unproven(self() + " is still looking for other nodes in " + database));
 			}
 		}
-		if (step == Step.ACCEPT) {
+		else if (step == Step.ACCEPT) {
 			accept.run();
 		}
 		else {
@@ -291,23 +306,23 @@ final class DatabaseGate {
 		}
 	}
 
-	private synchronized void onForeign(NodeAddress node) {
+	private void onForeign(NodeAddress node) {
 		this.foreignAt.put(node, this.clock.getAsLong());
 		problems().forEach((problem) -> this.log.log(Level.WARN, "foreign", problem.message()));
 	}
 
-	synchronized List<Problem> problems() {
+	/** Waits for no thread of the node. */
+	public List<Problem> problems() {
 		this.foreignAt.values().removeIf((at) -> this.clock.getAsLong() - at > MEMORY_MS);
-		if (this.foreignAt.isEmpty()) {
+		Set<NodeAddress> foreign = new TreeSet<>(this.foreignAt.keySet());
+		if (foreign.isEmpty()) {
 			return List.of();
 		}
-		boolean member = this.foreignAt.keySet().stream().anyMatch((node) -> this.state.get().member(node).isPresent());
-		return List
-			.of(new Problem(Problem.Type.OTHER_DATABASE, "A node with the same cluster name uses another database: "
-					+ SplitWatch.enumerate(this.foreignAt.keySet())
-					+ (member
-							? ". It is a member, but has no row in the database of this node. Stop it, or repair its connection"
-							: ". It and this node neither join nor merge. If one database is a copy, give its nodes another clusterboot.name and secret. Otherwise correct the DataSource")));
+		boolean member = foreign.stream().anyMatch((node) -> this.state.get().member(node).isPresent());
+		return List.of(new Problem(Problem.Type.OTHER_DATABASE,
+				"A node with the same cluster name uses another database: " + SplitWatch.enumerate(foreign) + (member
+						? ". It is a member, but has no row in the database of this node. Stop it, or repair its connection"
+						: ". It and this node neither join nor merge. If one database is a copy, give its nodes another clusterboot.name and secret. Otherwise correct the DataSource")));
 	}
 
 }
