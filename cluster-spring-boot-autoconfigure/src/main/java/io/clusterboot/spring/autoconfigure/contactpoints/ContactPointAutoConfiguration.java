@@ -2,6 +2,8 @@ package io.clusterboot.spring.autoconfigure.contactpoints;
 
 import java.util.List;
 
+import javax.sql.DataSource;
+
 import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.AotDetector;
 import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -27,6 +30,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ContactPointProvider
@@ -53,17 +57,13 @@ public final class ContactPointAutoConfiguration {
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	@ConditionalOnMissingBean(name = "clusterContactPointsCustomizer")
 	ClusterSettingsCustomizer clusterContactPointsCustomizer(ObjectProvider<ContactPointProvider> providers,
-			ContactPointProperties properties, Environment environment, DefaultQuorumMode defaultMode) {
+			ContactPointProperties properties, Environment environment, DefaultQuorumMode defaultMode,
+			ConfigurableListableBeanFactory beans) {
 		return (settings) -> {
 			List<ContactPointProvider> sources = providers.orderedStream().toList();
 			if (properties.jdbc()) {
 				if (sources.stream().noneMatch(ContactPointRegistry.class::isInstance)) {
-					throw new InvalidSettingException("clusterboot.contact-points.jdbc",
-							"needs spring-boot-starter-jdbc and a DataSource. Found none, or several of which none "
-									+ "is @Primary or @WitnessDataSource"
-									+ (AotDetector.useGeneratedArtifacts()
-											? ". With ahead-of-time processing, the property must also be set at build time"
-											: ""));
+					throw new InvalidSettingException("clusterboot.contact-points.jdbc", whyNoDatabase(beans));
 				}
 				if (!Binder.get(environment).bind("clusterboot.quorum.mode", QuorumMode.class).isBound()) {
 					defaultMode.choose(settings);
@@ -71,6 +71,21 @@ public final class ContactPointAutoConfiguration {
 			}
 			settings.contactPoints(sources);
 		};
+	}
+
+	private static String whyNoDatabase(ConfigurableListableBeanFactory beans) {
+		String[] dataSources = beans.getBeanNamesForType(DataSource.class, true, false);
+		if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", beans.getBeanClassLoader())) {
+			return "needs spring-boot-starter-jdbc and a DataSource. With R2DBC, also declare a DataSource with "
+					+ "@WitnessDataSource";
+		}
+		if (dataSources.length == 0) {
+			return "needs a DataSource, and there is none. Spring Boot creates none in an application with R2DBC, or if "
+					+ "DataSourceAutoConfiguration is missing or excluded. Declare a DataSource with @WitnessDataSource";
+		}
+		return "cannot use a DataSource of " + List.of(dataSources) + ". If there are several, mark one as @Primary or "
+				+ "@WitnessDataSource" + (AotDetector.useGeneratedArtifacts()
+						? ". With ahead-of-time processing, the property must also be set at build time" : "");
 	}
 
 	@Bean

@@ -27,16 +27,19 @@ class InvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<InvalidSetti
 	private static final Map<String, String> ACTIONS = Map.of("clusterboot.quorum.mode",
 			"For clusterboot.quorum.mode=witness, add spring-boot-starter-jdbc and configure the DataSource of a "
 					+ "PostgreSQL, MariaDB or MySQL server that all nodes share, or declare a bean of type io.clusterboot.LeaseStore. If there are several "
-					+ "DataSources, mark one as @Primary or @WitnessDataSource. On Kubernetes, set clusterboot.kubernetes.lease=true. "
-					+ "Without a witness, use clusterboot.quorum.mode=seeds.",
+					+ "DataSources, mark one as @Primary or @WitnessDataSource. With R2DBC, Spring Boot creates no DataSource, so declare one "
+					+ "with @WitnessDataSource. On Kubernetes, set clusterboot.kubernetes.lease=true. "
+					+ "Without a witness, set clusterboot.quorum.mode=seeds, and list three nodes in clusterboot.seed-nodes.",
 			"clusterboot.contact-points",
 			"Set clusterboot.quorum.mode=witness, with clusterboot.kubernetes.lease=true or a shared database, "
 					+ "or list nodes with fixed addresses in clusterboot.seed-nodes. If both sides of a split may "
 					+ "have a leader and run singletons, set clusterboot.quorum.mode=none.",
 			"clusterboot.contact-points.jdbc",
 			"Configure the DataSource of a PostgreSQL, MariaDB or MySQL server that all nodes share. If its user may "
-					+ "not create tables, run the statements above in a migration, and grant the privileges. For "
-					+ "another database, declare a bean of type io.clusterboot.ContactPointProvider instead. "
+					+ "not create tables, run the statements above in a migration, and grant the privileges. Without "
+					+ "such a database, remove the property, and list three nodes in clusterboot.seed-nodes. On Kubernetes, "
+					+ "set clusterboot.contact-points.dns-name, clusterboot.kubernetes.lease=true and "
+					+ "clusterboot.quorum.mode=witness instead. "
 					+ "To run a single node, as in development, set clusterboot.contact-points.jdbc=false.",
 			"clusterboot.host",
 			"Set clusterboot.host to a host name or an IP address of this machine that the other members can reach. "

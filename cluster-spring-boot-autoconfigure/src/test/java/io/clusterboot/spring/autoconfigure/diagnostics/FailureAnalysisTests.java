@@ -136,6 +136,7 @@ class FailureAnalysisTests {
 			.contains("Reason: witness needs a lease store that all nodes share, and there is none")
 			.contains("spring-boot-starter-jdbc")
 			.contains("a bean of type io.clusterboot.LeaseStore")
+			.contains("With R2DBC")
 			.contains("clusterboot.quorum.mode=seeds");
 	}
 

@@ -275,8 +275,9 @@ class ContactPointsInDatabaseTests {
 
 	@Test
 	void failsWithoutOneSharedDatabase() {
-		assertFails(this.withoutNode, "and a DataSource");
-		assertFails(this.withDatabase.withBean("other", DataSource.class, () -> this.database), "or several");
+		assertFails(this.withoutNode, "Spring Boot creates none in an application with R2DBC");
+		assertFails(this.withDatabase.withBean("other", DataSource.class, () -> this.database),
+				"other]. If there are several, mark one");
 		assertFails(this.withDatabase.withClassLoader(new FilteredClassLoader(JdbcTemplate.class)),
 				"needs spring-boot-starter-jdbc");
 		assertFails(this.withoutNode.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own")),

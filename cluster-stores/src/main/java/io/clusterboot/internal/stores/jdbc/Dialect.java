@@ -43,9 +43,11 @@ enum Dialect {
 			case "PostgreSQL" -> POSTGRESQL;
 			case "MySQL", "MariaDB" -> MYSQL;
 			case "H2" -> requireServer(String.valueOf(database.getURL()).toLowerCase(Locale.ROOT));
-			default -> throw new UnsupportedDatabaseException(
-					product + " is not supported, only " + "PostgreSQL, MariaDB, MySQL and H2 servers are. "
-							+ "Declare a bean of type io.clusterboot.LeaseStore for another witness");
+			default -> throw new UnsupportedDatabaseException(product
+					+ " is not supported, only PostgreSQL, MariaDB, MySQL and H2 servers are. The cluster needs no "
+					+ "database if you list three nodes in clusterboot.seed-nodes and set clusterboot.quorum.mode=seeds, or on Kubernetes "
+					+ "with clusterboot.contact-points.dns-name and clusterboot.kubernetes.lease=true. Then leave "
+					+ "clusterboot.contact-points.jdbc unset. You can also give it another database with @WitnessDataSource");
 		};
 	}
 

@@ -38,7 +38,7 @@ class LeaseTableTests {
 		use("Oracle");
 		assertThatExceptionOfType(UnsupportedDatabaseException.class).isThrownBy(this.leases::verify)
 			.withMessageContaining("Oracle is not supported")
-			.withMessageContaining("Declare a bean of type io.clusterboot.LeaseStore");
+			.withMessageContainingAll("clusterboot.seed-nodes", "clusterboot.kubernetes.lease", "@WitnessDataSource");
 	}
 
 	@Test
