@@ -4,6 +4,17 @@
 groups:
   - name: clusterboot
     rules:
+      # Without meters, all other alerts are silent.
+      - alert: ClusterMetersMissing
+        expr: >
+          (count by (namespace, name) (last_over_time(clusterboot_node[60m])) unless count by (namespace, name) (clusterboot_node))
+            or on () absent(clusterboot_node)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus has no meters of {{ or $labels.name $labels.job \"any cluster\" }}, so no other alert fires for it"
+          runbook: docs/reference/troubleshooting.md#clustermetersmissing
+
       - alert: ClusterWithoutLeader
         expr: count by (namespace, name) (clusterboot_node) unless count by (namespace, name) (clusterboot_node{leader!="none"})
         for: 1m

@@ -37,7 +37,8 @@ networkPolicy:
 # Of a Deployment. A StatefulSet replaces one pod at a time.
 rollingUpdate:
   maxSurge: 1
-  maxUnavailable: 1
+  # By default 1, or 0 for a single replica, which then runs until its successor is ready.
+  # maxUnavailable: 1
 
 # Only for a load balancer that needs more than clusterboot.shutdown-delay to notice that a pod stops.
 # Needs Kubernetes 1.30.
@@ -48,6 +49,13 @@ terminationGracePeriodSeconds: 60
 
 # The namespace whose pods may reach the management port.
 monitoringNamespace: monitoring
+
+# The Prometheus Operator ignores the annotations prometheus.io of the pods.
+prometheusOperator:
+  # Adds a PodMonitor, and a PrometheusRule with the alerts for this release.
+  enabled: false
+  # The labels by which your Prometheus selects both, such as "release: kube-prometheus-stack"
+  labels: {}
 
 # Further environment variables of the application, as in a pod.
 env: []

@@ -16,13 +16,13 @@ tests:
       - series: clusterboot_primary{instance="other"}
         values: 1x10
     promql_expr_test:
-      - expr: min_over_time((count(ALERTS{alertstate="firing"}) or vector(0))[7m:30s])
+      - expr: min_over_time((count(ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"}) or vector(0))[7m:30s])
         eval_time: 9m30s
         exp_samples: [ { labels: "{}", value: 1 } ]
-      - expr: max_over_time(count(ALERTS)[10m:30s])
+      - expr: max_over_time(count(ALERTS{alertname!="ClusterMetersMissing"})[10m:30s])
         eval_time: 10m
         exp_samples: [ { labels: "{}", value: 1 } ]
-      - expr: ALERTS
+      - expr: ALERTS{alertname!="ClusterMetersMissing"}
         eval_time: 10m
         exp_samples: []
 
@@ -38,7 +38,7 @@ tests:
       - series: clusterboot_primary{instance="drained"}
         values: 1 0x9
     promql_expr_test:
-      - expr: max_over_time(ALERTS{alertstate="firing"}[10m])
+      - expr: max_over_time(ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"}[10m])
         eval_time: 10m
         exp_samples: []
 
@@ -54,7 +54,7 @@ tests:
       - series: clusterboot_primary{instance="node"}
         values: 1x5
     promql_expr_test:
-      - expr: count by (alertname, job_name) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, job_name) (ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"})
         eval_time: 5m
         exp_samples:
           - { labels: '{alertname="ClusterJobFailed", job_name="a"}', value: 1 }
@@ -73,10 +73,10 @@ tests:
       - series: clusterboot_keys_waiting{instance="b"}
         values: 0 1x4 0x3
     promql_expr_test:
-      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, name) (ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"})
         eval_time: 3m
         exp_samples: [ { labels: '{alertname="ClusterKeysWait", name="shop"}', value: 1 } ]
-      - expr: ALERTS
+      - expr: ALERTS{alertname!="ClusterMetersMissing"}
         eval_time: 8m
         exp_samples: []
 
@@ -90,13 +90,13 @@ tests:
       - series: clusterboot_problems{instance="a", type="slow-work"}
         values: 2x7 0 0
     promql_expr_test:
-      - expr: count by (alertname, name, type) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, name, type) (ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"})
         eval_time: 3m
         exp_samples: [ { labels: '{alertname="ClusterNodeDegraded", name="shop", type="split"}', value: 1 } ]
-      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, name) (ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"})
         eval_time: 6m
         exp_samples: [ { labels: '{alertname="ClusterWorkSlow", name="shop"}', value: 1 } ]
-      - expr: ALERTS
+      - expr: ALERTS{alertname!="ClusterMetersMissing"}
         eval_time: 9m
         exp_samples: []
 
@@ -112,9 +112,9 @@ tests:
       - series: clusterboot_uncallable{instance="other"}
         values: 0x6
     promql_expr_test:
-      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, instance) (ALERTS{alertname!="ClusterMetersMissing", alertstate="firing"})
         eval_time: 3m
         exp_samples: [ { labels: '{alertname="ClusterMembersUncallable", instance="caller"}', value: 1 } ]
-      - expr: ALERTS
+      - expr: ALERTS{alertname!="ClusterMetersMissing"}
         eval_time: 5m
         exp_samples: []

@@ -86,3 +86,27 @@ tests:
       - expr: max_over_time(ALERTS{alertname="ClusterEntityCallsRejected", alertstate="firing"}[9m])
         eval_time: 9m
         exp_samples: []
+
+  - name: a cluster whose meters have ended has an alert, and one that has replaced its nodes has none
+    interval: 1m
+    input_series:
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x1 stale
+      - series: clusterboot_node{job="pods", namespace="prod", instance="b", name="billing", status="UP", cluster_id="2", leader="b"}
+        values: 1x1 stale
+      - series: clusterboot_node{job="pods", namespace="prod", instance="c", name="billing", status="UP", cluster_id="3", leader="c"}
+        values: _x4 1x5
+    promql_expr_test:
+      - expr: count by (alertname, name) (max_over_time(ALERTS{alertstate="firing"}[9m]))
+        eval_time: 9m
+        exp_samples: [ { labels: '{alertname="ClusterMetersMissing", name="shop"}', value: 1 } ]
+
+  - name: a Prometheus that has never had a meter has an alert
+    alert_rule_test:
+      - alertname: ClusterMetersMissing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: Prometheus has no meters of any cluster, so no other alert fires for it
+              runbook: docs/reference/troubleshooting.md#clustermetersmissing

@@ -18,8 +18,14 @@ spec:
   serviceName: {{ $cluster }}-nodes
   podManagementPolicy: Parallel
   {{- else }}
+  {{- $update := .Values.rollingUpdate | default dict | deepCopy }}
+  {{- if not (hasKey $update "maxUnavailable") }}
+  {{- /* Without a surge, no successor can start first. */}}
+  {{- $surges := not (has (toString $update.maxSurge) (list "0" "0%")) }}
+  {{- $_ := set $update "maxUnavailable" (ternary 0 1 (and $surges (eq (int .Values.replicas) 1))) }}
+  {{- end }}
   strategy:
-    rollingUpdate: {{- toYaml .Values.rollingUpdate | nindent 6 }}
+    rollingUpdate: {{- toYaml $update | nindent 6 }}
   {{- end }}
   selector:
     matchLabels: { app: {{ $name }} }

@@ -139,6 +139,7 @@ class AlertsIT {
 		onProvoked("ClusterMembersUncallable");
 		onProvoked("ClusterNodeDegraded");
 		onProvoked("ClusterWorkSlow");
+		onProvoked("ClusterMetersMissing");
 		assertThat(Pattern.compile("alert: (\\w+)")
 			.matcher(Files.readString(MONITORING.resolve("alerts.yaml")))
 			.results()

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import io.clusterboot.internal.stores.lease.ServerProcess;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,43 @@ class ChartTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
+			replicas=1                                | 0
+			replicas=2                                | 1
+			replicas=1,rollingUpdate.maxSurge=0       | 1
+			replicas=1,rollingUpdate.maxUnavailable=1 | 1
+			replicas=3,rollingUpdate.maxUnavailable=0 | 0
+			""")
+	void aSingleReplicaRunsUntilItsSuccessorIsReady(String values, int unavailable) {
+		assertThat(only(Chart.PRESENT.render("--set=" + values), "Deployment")
+			.requiredAt("/spec/strategy/rollingUpdate/maxUnavailable")
+			.intValue()).isEqualTo(unavailable);
+	}
+
+	@Test
+	void theOperatorScrapesAllPodsAndAlertsOnlyForThisRelease(@TempDir Path directory) throws IOException {
+		Path values = Files.writeString(directory.resolve("values.yaml"),
+				Platform.block(Platform.GUIDES.resolve("set-up-alerts.md"), "With the Prometheus Operator", "yaml"));
+		List<JsonNode> resources = Chart.PRESENT.render("--values=" + values, "--set=topology=lighthouses");
+		JsonNode monitor = only(resources, "PodMonitor");
+		JsonNode rules = only(resources, "PrometheusRule");
+		assertThat(List.of(monitor, rules)).extracting((resource) -> resource.at("/metadata/labels"))
+			.containsOnly(yaml("release: kube-prometheus-stack"));
+		for (JsonNode workload : List.of(only(resources, "Deployment"), only(resources, "StatefulSet"))) {
+			assertThat(workload.at("/spec/template/metadata/labels").properties())
+				.containsAll(monitor.requiredAt("/spec/selector/matchLabels").properties());
+			assertThat(workload.at("/spec/template/spec/containers/0/ports").findValues("name"))
+				.contains(monitor.at("/spec/podMetricsEndpoints/0/port"));
+		}
+		assertThat(rules.findValuesAsString("expr")).isNotEmpty()
+			.noneMatch(Pattern.compile("clusterboot_\\w++(?!\\{job=\"prod/shop\")").asPredicate());
+		Files.writeString(directory.resolve("rules.json"), rules.path("spec").toString());
+		Path test = Files.copy(Path.of("src/test/resources/operator-alerts.yaml"), directory.resolve("test.yaml"));
+		assertThat(ClusterProcess.command(ServerProcess.find("promtool").toString(), "test", "rules", test.toString()))
+			.contains("SUCCESS");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
 			secret.name=shop,tls=false                                  | but tls is false
 			secret.key=next                                             | need secret.name
 			secret.acceptedKeys={next}                                  | need secret.name
@@ -118,6 +156,7 @@ class ChartTests {
 			secret=text                                                 | secret
 			secret.name=shop,secret.key=a b                             | key
 			grpcPort=7946                                               | grpcPort
+			prometheusOperator.labels.release=stack                     | prometheusOperator.enabled is false
 			networkPolicy.istio=true                                    | istio
 			networkPolicy.extraIngress[0].form[0].ipBlock.cidr=::1/128  | form
 			networkPolicy.enabled=false,networkPolicy.istioAmbient=true | networkPolicy.enabled is false

@@ -1,0 +1,168 @@
+# Copied from deploy/monitoring/alerts.yaml by deploy/kubernetes/render.
+# Prometheus rules for a scrape interval of up to 30 s.
+# The labels "namespace" and "name" identify a cluster. Add yours if they are not sufficient.
+# A meter without "name" takes it from clusterboot_node. topk leaves one series for each node, as the join requires.
+groups:
+  - name: clusterboot
+    rules:
+      # Without meters, all other alerts are silent.
+      - alert: ClusterMetersMissing
+        expr: >
+          (count by (namespace, name) (last_over_time(clusterboot_node[60m])) unless count by (namespace, name) (clusterboot_node))
+            or on () absent(clusterboot_node)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus has no meters of {{ or $labels.name $labels.job \"any cluster\" }}, so no other alert fires for it"
+          runbook: docs/reference/troubleshooting.md#clustermetersmissing
+
+      - alert: ClusterWithoutLeader
+        expr: count by (namespace, name) (clusterboot_node) unless count by (namespace, name) (clusterboot_node{leader!="none"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Cluster {{ $labels.name }} has no leader, so no singleton runs and no lock is granted"
+          runbook: docs/reference/troubleshooting.md#clusterwithoutleader
+
+      - alert: ClusterKeysWait
+        expr: count by (namespace, name) (clusterboot_node and on (namespace, instance) clusterboot_keys_waiting == 1)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Jobs and locks wait in {{ $labels.name }}. Start the missing seed nodes or, if they have certainly ended, use take-over"
+          runbook: docs/reference/troubleshooting.md#clusterkeyswait
+
+      - alert: ClusterSplit
+        expr: count by (namespace, name) (count by (namespace, name, cluster_id, leader) (clusterboot_node{cluster_id!="none"})) > 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The nodes of {{ $labels.name }} are in {{ $value }} clusters or groups"
+          runbook: docs/reference/troubleshooting.md#clustersplit
+
+      # Slow work can be healthy, so it has an alert of its own.
+      - alert: ClusterNodeDegraded
+        expr: >
+          (clusterboot_problems{type!="slow-work"} > 0)
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.name }} has the problem {{ $labels.type }}. clusterctl status explains it"
+          runbook: docs/reference/troubleshooting.md#clusternodedegraded
+
+      - alert: ClusterWorkSlow
+        expr: count by (namespace, name, instance) (clusterboot_node and on (namespace, instance) clusterboot_problems{type="slow-work"} > 0)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A run, a hold or an entity call on {{ $labels.instance }} of {{ $labels.name }} takes unusually long"
+          runbook: docs/reference/troubleshooting.md#clusterworkslow
+
+      - alert: ClusterNodeOutside
+        expr: count by (namespace, name, instance) (clusterboot_node{status!~"UP|WEAKLY_UP"})
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is not a member of {{ $labels.name }}"
+          runbook: docs/reference/troubleshooting.md#clusternodeoutside
+
+      - alert: ClusterMembersUnreachable
+        expr: >
+          max by (namespace, job, name) (increase(clusterboot_events_total{type="MemberUnreachableEvent"}[30m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 2.5
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Members of {{ $labels.name }} become unreachable repeatedly"
+          runbook: docs/reference/troubleshooting.md#clustermembersunreachable
+
+      - alert: ClusterMembersUncallable
+        expr: count by (namespace, name, instance) (clusterboot_node and on (namespace, instance) clusterboot_uncallable > 0)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot connect to reachable members of {{ $labels.name }}, so its messages to them fail"
+          runbook: docs/reference/troubleshooting.md#clustermembersuncallable
+
+      - alert: ClusterJoinsRejected
+        expr: >
+          sum by (namespace, job, name, reason) (increase(clusterboot_joins_rejected_total[2m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} keeps rejecting a node, with the reason {{ $labels.reason }}"
+          runbook: docs/reference/troubleshooting.md#clusterjoinsrejected
+
+      - alert: ClusterNodeStalls
+        expr: rate(clusterboot_eventloop_lag_seconds_sum[10m]) > 0.1
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is paused or overloaded for more than a tenth of the time"
+          runbook: docs/reference/troubleshooting.md#clusternodestalls
+
+      - alert: ClusterCertificateExpires
+        expr: clusterboot_certificate_expiry_seconds < 7 * 86400
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          runbook: docs/reference/troubleshooting.md#clustercertificateexpires
+
+      # Outside the primary group a node is always behind, and other alerts report that.
+      - alert: ClusterTopicBehind
+        expr: >
+          (clusterboot_topic_behind_seconds > 30 and on (namespace, instance) clusterboot_primary == 1)
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.name }} is {{ $value | humanizeDuration }} behind on the topic {{ $labels.topic }}"
+          runbook: docs/reference/troubleshooting.md#clustertopicbehind
+
+      # "for" is more than twice the range, so two bursts, as after a crash and a restart, cause no alert.
+      - alert: ClusterEntityCallsRejected
+        expr: >
+          sum by (namespace, job, name, type) (increase(clusterboot_entity_rejections_total[2m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} keeps rejecting calls to entities of the type {{ $labels.type }}"
+          runbook: docs/reference/troubleshooting.md#clusterentitycallsrejected
+
+  # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
+  # A node that has been outside the primary group for a minute does not count, because its view is outdated.
+  - name: clusterboot-jobs
+    rules:
+      - alert: ClusterJobFailed
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem=~"failed|interrupted"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.job_name }} in {{ $labels.name }} has failed or was interrupted"
+          runbook: docs/reference/troubleshooting.md#clusterjobfailed
+
+      - alert: ClusterJobOverdue
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem="overdue"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A run of {{ $labels.job_name }} in {{ $labels.name }} is due, but has not started"
+          runbook: docs/reference/troubleshooting.md#clusterjoboverdue
+
+      - alert: ClusterJobWithoutMember
+        expr: >
+          max by (namespace, name, job_name) (clusterboot_job_problems{problem="no-member"}
+            and on (namespace, instance) max_over_time(clusterboot_primary[1m]) == 1) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "No member of {{ $labels.name }} can run {{ $labels.job_name }}"
+          runbook: docs/reference/troubleshooting.md#clusterjobwithoutmember
