@@ -3,8 +3,8 @@ package io.clusterboot.internal.transport;
 import io.clusterboot.NodeAddress;
 
 /**
- * Opens and accepts conversations between members. They have separate connections, so
- * that application messages never delay a probe.
+ * Opens and accepts conversations between members. Each has its own flow control, so one
+ * whose receiver does not read delays neither the others nor the probes.
  */
 public interface Conversations {
 

@@ -37,18 +37,23 @@ final class AcceptingSide implements PeerStream.Side {
 
 	private final StreamStatusTracer tracer = StreamStatusTracer.current();
 
+	private final @Nullable SocketStream socketStream;
+
 	private boolean pending = true;
 
 	/**
 	 * Creates the side of a stream that grpc is accepting on the current thread.
 	 * {@link UnverifiedConnections#addStream} has admitted it as pending.
 	 * @param call the stream
+	 * @param socketStream its stream of HTTP/2; null if it is unknown
 	 * @param loop the event loop of its connection
 	 * @param refusal the kind of refusal to report if this side ends the stream
 	 * @param connections the connections without an accepted handshake
 	 */
-	AcceptingSide(ServerCall<byte[], byte[]> call, EventLoop loop, Refusal refusal, UnverifiedConnections connections) {
+	AcceptingSide(ServerCall<byte[], byte[]> call, @Nullable SocketStream socketStream, EventLoop loop, Refusal refusal,
+			UnverifiedConnections connections) {
 		this.call = call;
+		this.socketStream = socketStream;
 		this.loop = loop;
 		this.refusal = refusal;
 		this.connections = connections;
@@ -73,6 +78,11 @@ final class AcceptingSide implements PeerStream.Side {
 	@Override
 	public Attributes attributes() {
 		return this.call.getAttributes();
+	}
+
+	@Override
+	public @Nullable SocketStream socketStream() {
+		return this.socketStream;
 	}
 
 	@Override
@@ -105,7 +115,8 @@ final class AcceptingSide implements PeerStream.Side {
 	@Override
 	public void abort(Disconnect reason, String detail) {
 		endPending();
-		this.connections.report(this.refusal, this.remote, detail);
+		this.connections.report(this.refusal, this.remote,
+				(reason == Disconnect.UNREACHABLE) ? UnverifiedConnections.withLateness(detail) : detail);
 		Status status = (reason == Disconnect.PROTOCOL) ? Status.INVALID_ARGUMENT : Status.UNAVAILABLE;
 		this.call.close(status.withDescription(detail), new Metadata());
 	}

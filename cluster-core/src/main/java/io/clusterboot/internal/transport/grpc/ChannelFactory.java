@@ -12,11 +12,11 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,10 @@ final class ChannelFactory {
 	/** Short enough to distinguish a host that drops packets from a slow one. */
 	private static final int CONNECT_TIMEOUT_MS = 2000;
 
-	/** Fixed, so that grpc sends no pings to measure the connection. */
+	/**
+	 * Fixed, so that grpc sends no pings to measure the connection. The streams of a
+	 * connection take turns, so this is also the most that a probe waits behind.
+	 */
 	static final int FLOW_CONTROL_WINDOW = 256 * 1024;
 
 	static final int HEADER_BYTES = 8 * 1024;
@@ -62,14 +65,21 @@ final class ChannelFactory {
 		this.customizer = customizer;
 	}
 
+	Sockets sockets() {
+		return this.sockets;
+	}
+
 	boolean usesSecret() {
 		return this.tls != null && this.tls.usesSecret();
 	}
 
-	/** Creates a channel that connects at its first use, and runs on one event loop. */
-	ManagedChannel create(Route route, EventLoop loop) {
+	/**
+	 * Creates a channel that connects at its first use, and runs on one event loop.
+	 * @param observer is added to each socket of the channel, below TLS
+	 */
+	ManagedChannel create(Route route, EventLoop loop, ChannelHandler observer) {
 		NettyChannelBuilder builder = builder(route).eventLoopGroup(loop)
-			.channelFactory(() -> this.sockets.add(new NioSocketChannel()), InetSocketAddress.class)
+			.channelFactory(() -> newSocket(observer), InetSocketAddress.class)
 			.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
 			.directExecutor()
 			.offloadExecutor(EventLoops.LOOKUPS)
@@ -100,12 +110,17 @@ final class ChannelFactory {
 		return builder.build();
 	}
 
+	private NioSocketChannel newSocket(ChannelHandler observer) {
+		NioSocketChannel socket = new NioSocketChannel();
+		socket.pipeline().addLast(observer, Handshakes.DIALLED);
+		return this.sockets.add(socket);
+	}
+
 	// gRPC has no other way to set the resolver of a single channel.
 	@SuppressWarnings("deprecation")
 	private static NettyChannelBuilder builder(Route route) {
 		NodeAddress address = route.address();
-		byte[] literal = NetUtil.createByteArrayFromIpAddressString(address.host());
-		if (literal == null) {
+		if (route.isByName()) {
 			return NettyChannelBuilder.forTarget(HostResolver.TARGET_PREFIX + address)
 				.nameResolverFactory(new HostResolver.Factory(route));
 		}

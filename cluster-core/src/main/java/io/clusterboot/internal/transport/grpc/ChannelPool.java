@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.grpc.ManagedChannel;
@@ -12,17 +13,21 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 
 /**
- * The connections that this node dialled. All links and calls on a route share one, which
- * is closed soon after its last use. After any failure, the next use opens a new
- * connection. So a new attempt neither repeats an old failure nor waits for the back-off
- * of grpc.
+ * The connections that this node dialled. All links, calls and conversations on a route
+ * share one {@link PeerConnection}, also while it is being opened. Once that takes no
+ * further streams, the next use opens a new one. So a new attempt neither repeats an old
+ * failure nor waits for the back-off of gRPC. Thread-safe.
+ * <p>
+ * An attempt that follows one without an answer is not delayed, but waits twice as long.
+ * A slow node thus gets fewer handshakes, and a crash still shows at once.
  */
 final class ChannelPool {
 
-	/**
-	 * How long an unused connection stays open, so that a link can follow a join on it.
-	 */
-	private static final long IDLE_GRACE_MS = 1000;
+	/** How long an attempt waits for the first answer. */
+	static final long ATTEMPT_TIMEOUT_MS = 15_000;
+
+	/** How long an attempt without an answer is remembered. */
+	private static final long BACK_OFF_MS = 60_000;
 
 	/** Time for the last frames, without which a peer takes the end for a failure. */
 	private static final long CLOSE_GRACE_MS = 200;
@@ -31,49 +36,69 @@ final class ChannelPool {
 
 	private final EventLoopGroup loops;
 
-	private final Map<Route, Connection> shared = new HashMap<>();
+	private final long attemptTimeoutMs;
 
-	private final Set<ManagedChannel> open = new HashSet<>();
+	private final Map<Route, PeerConnection> shared = new HashMap<>();
+
+	private final Set<PeerConnection> open = new HashSet<>();
+
+	/** The last attempt on each route that has recently timed out. */
+	private final Map<Route, PeerConnection> timedOut = new HashMap<>();
 
 	private boolean closed;
 
-	ChannelPool(ChannelFactory factory, EventLoopGroup loops) {
+	ChannelPool(ChannelFactory factory, EventLoopGroup loops, long attemptTimeoutMs) {
 		this.factory = factory;
 		this.loops = loops;
+		this.attemptTimeoutMs = attemptTimeoutMs;
 	}
 
 	/**
 	 * Starts to use the shared connection of a route.
 	 * @throws IllegalStateException if the pool is closed
 	 */
-	synchronized Handle acquire(Route route) {
-		Connection connection = this.shared.get(route);
-		if (connection == null) {
-			connection = connect(route);
-			this.shared.put(route, connection);
+	synchronized PeerConnection.Handle acquire(Route route) {
+		PeerConnection present = this.shared.get(route);
+		PeerConnection.Handle handle = (present != null) ? present.tryUse() : null;
+		if (handle != null) {
+			return handle;
 		}
-		connection.users++;
-		return new Handle(connection);
+		PeerConnection connection = create(route);
+		this.shared.put(route, connection);
+		long timeoutMs = this.attemptTimeoutMs * ((this.timedOut.remove(route) != null) ? 2 : 1);
+		return connection.openShared(timeoutMs, () -> onTimeout(route, connection));
 	}
 
 	/**
-	 * Opens a connection that is not shared.
+	 * Opens a connection for one stream.
 	 * @throws IllegalStateException if the pool is closed
 	 */
-	synchronized Handle open(Route route) {
-		Connection connection = connect(route);
-		connection.users++;
-		return new Handle(connection);
+	synchronized PeerConnection.Handle open(Route route) {
+		return create(route).openForOneStream();
 	}
 
-	private Connection connect(Route route) {
+	private PeerConnection create(Route route) {
 		if (this.closed) {
 			throw new IllegalStateException("The transport is closed");
 		}
-		EventLoop loop = (EventLoop) this.loops.next();
-		Connection connection = new Connection(route, loop, this.factory.create(route, loop));
-		this.open.add(connection.channel);
+		PeerConnection connection = new PeerConnection(route, (EventLoop) this.loops.next(), this.factory,
+				(ended) -> onClosed(route, ended));
+		this.open.add(connection);
 		return connection;
+	}
+
+	private synchronized void onTimeout(Route route, PeerConnection attempt) {
+		this.timedOut.put(route, attempt);
+		Future<?> unused = this.loops.schedule(() -> forgetTimeout(route, attempt), BACK_OFF_MS, TimeUnit.MILLISECONDS);
+	}
+
+	private synchronized void forgetTimeout(Route route, PeerConnection attempt) {
+		this.timedOut.remove(route, attempt);
+	}
+
+	private synchronized void onClosed(Route route, PeerConnection connection) {
+		this.shared.remove(route, connection);
+		this.open.remove(connection);
 	}
 
 	/**
@@ -81,15 +106,15 @@ final class ChannelPool {
 	 * @return those that are ending
 	 */
 	List<ManagedChannel> close() throws InterruptedException {
-		List<ManagedChannel> ending;
+		List<PeerConnection> connections;
 		synchronized (this) {
 			this.closed = true;
-			ending = List.copyOf(this.open);
+			connections = List.copyOf(this.open);
 			this.open.clear();
 			this.shared.clear();
 		}
 		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_GRACE_MS);
-		ending.forEach(ManagedChannel::shutdown);
+		List<ManagedChannel> ending = connections.stream().map(PeerConnection::shutdown).toList();
 		try {
 			for (ManagedChannel channel : ending) {
 				channel.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -99,90 +124,6 @@ final class ChannelPool {
 			ending.forEach(ManagedChannel::shutdownNow);
 		}
 		return ending;
-	}
-
-	/** Ends one use, and returns whether the connection must be closed now. */
-	private synchronized boolean release(Connection connection, boolean failed) {
-		connection.users--;
-		if (failed) {
-			this.shared.remove(connection.route, connection);
-		}
-		if (connection.users > 0) {
-			return false;
-		}
-		if (this.shared.get(connection.route) != connection) {
-			return this.open.remove(connection.channel);
-		}
-		connection.lastUse++;
-		long use = connection.lastUse;
-		connection.loop.schedule(() -> {
-			if (removeIdle(connection, use)) {
-				connection.channel.shutdownNow();
-			}
-		}, IDLE_GRACE_MS, TimeUnit.MILLISECONDS);
-		return false;
-	}
-
-	private synchronized boolean removeIdle(Connection connection, long use) {
-		boolean idle = connection.users == 0 && connection.lastUse == use;
-		return idle && this.shared.remove(connection.route, connection) && this.open.remove(connection.channel);
-	}
-
-	/** One use of a connection, by one thread at a time. */
-	final class Handle {
-
-		private final Connection connection;
-
-		private boolean released;
-
-		private Handle(Connection connection) {
-			this.connection = connection;
-		}
-
-		ManagedChannel channel() {
-			return this.connection.channel;
-		}
-
-		/** Returns the event loop of the connection. */
-		EventLoop loop() {
-			return this.connection.loop;
-		}
-
-		boolean usesSecret() {
-			return ChannelPool.this.factory.usesSecret();
-		}
-
-		/** Ends the use. Only the first call counts. */
-		void release(boolean failed) {
-			if (!this.released) {
-				this.released = true;
-				if (ChannelPool.this.release(this.connection, failed)) {
-					// Without the lock, as this calls the listeners of streams.
-					this.connection.channel.shutdownNow();
-				}
-			}
-		}
-
-	}
-
-	private static final class Connection {
-
-		private final Route route;
-
-		private final EventLoop loop;
-
-		private final ManagedChannel channel;
-
-		private int users;
-
-		private long lastUse;
-
-		private Connection(Route route, EventLoop loop, ManagedChannel channel) {
-			this.route = route;
-			this.loop = loop;
-			this.channel = channel;
-		}
-
 	}
 
 }

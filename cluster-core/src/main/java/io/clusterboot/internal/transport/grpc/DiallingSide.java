@@ -2,14 +2,12 @@ package io.clusterboot.internal.transport.grpc;
 
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.protocol.Disconnect;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -24,13 +22,13 @@ final class DiallingSide implements PeerStream.Side {
 	/** How long the other side can read sent messages before the stream is cancelled. */
 	private static final long LINGER_MS = 2000;
 
-	private final ChannelPool.Handle connection;
+	private final PeerConnection.Handle connection;
 
 	private final EventLoop loop;
 
 	private final ClientCall<byte[], byte[]> call;
 
-	private final ByteCounter received = new ByteCounter();
+	private boolean accepted;
 
 	private boolean sendingStopped;
 
@@ -43,17 +41,15 @@ final class DiallingSide implements PeerStream.Side {
 	 * @param method the method to call
 	 * @param maxMessageBytes the largest message that may come in
 	 */
-	DiallingSide(ChannelPool.Handle connection, MethodDescriptor<byte[], byte[]> method, int maxMessageBytes) {
+	DiallingSide(PeerConnection.Handle connection, MethodDescriptor<byte[], byte[]> method, int maxMessageBytes) {
 		this.connection = connection;
 		this.loop = connection.loop();
 		// grpc reports failures without network access, such as an unknown host name, on
 		// other threads.
-		this.call = connection.channel()
-			.newCall(method,
-					CallOptions.DEFAULT.withExecutor(EventLoops.inlineExecutor(this.loop))
-						.withMaxInboundMessageSize(maxMessageBytes)
-						.withStreamTracerFactory(this.received)
-						.withOnReadyThreshold(PeerStream.READY_BYTES));
+		this.call = connection.newCall(method,
+				CallOptions.DEFAULT.withExecutor(EventLoops.inlineExecutor(this.loop))
+					.withMaxInboundMessageSize(maxMessageBytes)
+					.withOnReadyThreshold(PeerStream.READY_BYTES));
 	}
 
 	/**
@@ -81,6 +77,7 @@ final class DiallingSide implements PeerStream.Side {
 			stream.started(handshakeTimeoutMs);
 			this.call.start(new Listener(stream), new Metadata());
 			this.call.request(1);
+			this.connection.expectAnswer(() -> stream.fail(Disconnect.UNREACHABLE, "no answer on an open connection"));
 		});
 	}
 
@@ -92,6 +89,11 @@ final class DiallingSide implements PeerStream.Side {
 	@Override
 	public Attributes attributes() {
 		return this.call.getAttributes();
+	}
+
+	@Override
+	public @Nullable SocketStream socketStream() {
+		return this.connection.socketStream();
 	}
 
 	@Override
@@ -113,7 +115,7 @@ final class DiallingSide implements PeerStream.Side {
 
 	@Override
 	public long receivedBytes() {
-		return this.received.bytes.get();
+		return this.connection.receivedBytes();
 	}
 
 	@Override
@@ -126,6 +128,7 @@ final class DiallingSide implements PeerStream.Side {
 
 	@Override
 	public void accepted() {
+		this.accepted = true;
 		endHandshake(null);
 	}
 
@@ -140,7 +143,11 @@ final class DiallingSide implements PeerStream.Side {
 	@Override
 	public void abort(Disconnect reason, String detail) {
 		endHandshake(detail);
-		this.connection.release(true);
+		if (reason == Disconnect.UNREACHABLE && this.accepted) {
+			// the stream has fallen silent, and its connection may be the cause
+			this.connection.retireConnection();
+		}
+		this.connection.release(Status.CANCELLED);
 		this.call.cancel(detail, null);
 		discardUnread();
 	}
@@ -152,25 +159,6 @@ final class DiallingSide implements PeerStream.Side {
 	 */
 	private void discardUnread() {
 		this.call.request(Integer.MAX_VALUE);
-	}
-
-	/** Counts bytes as they arrive, long before a large message is complete. */
-	private static final class ByteCounter extends ClientStreamTracer.Factory {
-
-		private final AtomicLong bytes = new AtomicLong();
-
-		@Override
-		public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
-			return new ClientStreamTracer() {
-
-				@Override
-				public void inboundWireSize(long bytes) {
-					ByteCounter.this.bytes.addAndGet(bytes);
-				}
-
-			};
-		}
-
 	}
 
 	/** Forwards the events of grpc. */
@@ -202,7 +190,7 @@ final class DiallingSide implements PeerStream.Side {
 		@Override
 		public void onClose(Status status, Metadata trailers) {
 			// First, so that a new attempt does not use the broken connection.
-			DiallingSide.this.connection.release(!status.isOk());
+			DiallingSide.this.connection.release(status);
 			StreamEnd end = StreamEnd.of(status);
 			endHandshake(end.detail());
 			this.stream.gone(end);

@@ -1,19 +1,22 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.Http2CodecUtil;
-import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AttributeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +35,23 @@ final class DirectWriter {
 	/**
 	 * A receiver renews a window when half of it is used. So a quarter of the smallest
 	 * usual window can stay unused, and the encoder still gets that far. It also fits
-	 * into one frame for any peer.
+	 * into one frame for any peer. All writers of a connection share one allowance of its
+	 * window.
 	 */
 	private static final int ALLOWANCE_BYTES = Http2CodecUtil.DEFAULT_WINDOW_SIZE / 4;
 
 	/** What gRPC puts before a message: whether it is compressed, and its length. */
 	private static final int PREFIX_BYTES = 5;
 
+	private static final AttributeKey<Connection> CONNECTION = AttributeKey.valueOf(DirectWriter.class, "connection");
+
 	private final ChannelHandlerContext context;
 
 	private final Http2ConnectionHandler http2;
 
-	private final Http2RemoteFlowController windows;
-
 	private final Http2Stream stream;
+
+	private final Connection connection;
 
 	private final SharedSocket socket;
 
@@ -59,35 +65,40 @@ final class DirectWriter {
 	/** Guarded by the lock of the socket. */
 	private int allowance;
 
-	private DirectWriter(ChannelHandlerContext context, Http2Stream stream, Runnable onReady) {
-		this.context = context;
-		this.http2 = (Http2ConnectionHandler) context.handler();
-		this.windows = this.http2.encoder().flowController();
-		this.stream = stream;
+	/** Whether senders may write. Guarded by the lock of the socket. */
+	private boolean idle;
+
+	private DirectWriter(SocketStream stream, Connection connection, Runnable onReady) {
+		this.context = stream.context();
+		this.http2 = stream.http2();
+		this.stream = stream.stream();
+		this.connection = connection;
+		this.socket = connection.socket;
 		this.onReady = onReady;
-		this.socket = new SharedSocket((NioSocketChannel) context.channel(), this::prepareForSenders);
-		this.socket.share(context.name());
 	}
 
 	/**
-	 * Creates the writer of the only stream of a connection, on its event loop. gRPC must
-	 * have written its part of the handshake.
+	 * Creates the writer of a stream, on its event loop. The queue of gRPC must hold no
+	 * message of the stream. One that waits in the encoder for a window stays ahead.
 	 * @param onReady is called on the event loop when the writer is {@link #isReady
 	 * ready} again
-	 * @return null if the connection carries or has carried other streams, as that of a
-	 * proxy may
+	 * @return null if the stream is not open, or its window is unusually small
 	 */
-	static @Nullable DirectWriter of(NioSocketChannel channel, Runnable onReady) {
-		ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
-		if (context == null || !(context.handler() instanceof Http2ConnectionHandler http2)
-				|| channel.pipeline().get(SharedSocket.class) != null || http2.connection().numActiveStreams() != 1
-				|| http2.encoder().flowController().initialWindowSize() < Http2CodecUtil.DEFAULT_WINDOW_SIZE) {
+	static @Nullable DirectWriter of(SocketStream stream, Runnable onReady) {
+		Channel channel = stream.context().channel();
+		if (!channel.isActive() || !stream.stream().isHeadersSent()
+				|| stream.http2().encoder().flowController().initialWindowSize() < Http2CodecUtil.DEFAULT_WINDOW_SIZE) {
 			return null;
 		}
-		Http2Connection connection = http2.connection();
-		Http2Stream stream = connection
-			.stream((connection.isServer() ? connection.remote() : connection.local()).lastStreamCreated());
-		return (stream != null && stream.isHeadersSent()) ? new DirectWriter(context, stream, onReady) : null;
+		Connection connection = channel.attr(CONNECTION).get();
+		if (connection == null) {
+			connection = new Connection(stream);
+			channel.attr(CONNECTION).set(connection);
+		}
+		DirectWriter writer = new DirectWriter(stream, connection, onReady);
+		connection.writers.add(writer);
+		writer.socket.takeTurn();
+		return writer;
 	}
 
 	/** Returns whether the other side reads. */
@@ -134,10 +145,11 @@ final class DirectWriter {
 	boolean trySend(byte[] message, Runnable beforeWrite) {
 		int length = PREFIX_BYTES + message.length;
 		return Http2CodecUtil.FRAME_HEADER_LENGTH + length <= WriteBuffer.MAX_BYTES && this.socket.tryWrite(() -> {
-			if (length > this.allowance) {
+			if (!this.idle || length > Math.min(this.allowance, this.connection.allowance)) {
 				return null;
 			}
 			this.allowance -= length;
+			this.connection.allowance -= length;
 			beforeWrite.run();
 			return frame(message, length);
 		});
@@ -155,26 +167,13 @@ final class DirectWriter {
 			.flip();
 	}
 
-	/** Renews the allowance, and returns whether senders may write. */
-	private boolean prepareForSenders() {
-		if (this.stopped || this.waitingBytes.get() > 0 || !this.stream.state().localSideOpen()
-				|| this.stream.isResetSent() || this.http2.connection().numActiveStreams() != 1) {
-			return false;
+	/** Decides whether senders may write, and renews the allowance. */
+	private void prepareForSenders() {
+		this.idle = !this.stopped && this.waitingBytes.get() == 0 && this.stream.state().localSideOpen()
+				&& !this.stream.isResetSent() && !this.connection.windows.hasFlowControlled(this.stream);
+		if (this.idle) {
+			this.allowance = this.connection.renew(this.stream, this.allowance);
 		}
-		Http2Stream connection = this.http2.connection().connectionStream();
-		int more = Math.min(ALLOWANCE_BYTES - this.allowance,
-				Math.min(this.windows.windowSize(this.stream), this.windows.windowSize(connection)));
-		if (more > ALLOWANCE_BYTES / 4) {
-			try {
-				this.windows.incrementWindowSize(this.stream, -more);
-				this.windows.incrementWindowSize(connection, -more);
-			}
-			catch (Http2Exception ex) {
-				throw new IllegalStateException("Only a window that grows can overflow", ex);
-			}
-			this.allowance += more;
-		}
-		return true;
 	}
 
 	/**
@@ -184,6 +183,50 @@ final class DirectWriter {
 	void stop() {
 		this.stopped = true;
 		this.socket.takeTurn();
+		this.connection.writers.remove(this);
+	}
+
+	/** What the writers of one connection share. */
+	private static final class Connection {
+
+		private final List<DirectWriter> writers = new ArrayList<>();
+
+		private final Http2RemoteFlowController windows;
+
+		private final Http2Stream whole;
+
+		private final SharedSocket socket;
+
+		/** Guarded by the lock of the socket. */
+		private int allowance;
+
+		private Connection(SocketStream first) {
+			this.windows = first.http2().encoder().flowController();
+			this.whole = first.http2().connection().connectionStream();
+			this.socket = new SharedSocket((NioSocketChannel) first.context().channel(), this::prepareForSenders);
+			this.socket.share(first.context().name());
+		}
+
+		private void prepareForSenders() {
+			this.allowance = renew(this.whole, this.allowance);
+			this.writers.forEach(DirectWriter::prepareForSenders);
+		}
+
+		/** Returns an allowance after adding to it from a window. */
+		private int renew(Http2Stream window, int allowance) {
+			int more = Math.min(ALLOWANCE_BYTES - allowance, this.windows.windowSize(window));
+			if (more <= ALLOWANCE_BYTES / 4) {
+				return allowance;
+			}
+			try {
+				this.windows.incrementWindowSize(window, -more);
+			}
+			catch (Http2Exception ex) {
+				throw new IllegalStateException("Only a window that grows can overflow", ex);
+			}
+			return allowance + more;
+		}
+
 	}
 
 }

@@ -85,6 +85,11 @@ final class EventLoops {
 		return Thread.currentThread() instanceof LoopThread;
 	}
 
+	/** Returns a factory of further threads of the network. */
+	static DefaultThreadFactory threadFactory(String name) {
+		return new ThreadFactory(name);
+	}
+
 	private static final class ThreadFactory extends DefaultThreadFactory {
 
 		ThreadFactory(String name) {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.protocol.Disconnect;
@@ -17,7 +18,6 @@ import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.v1.Wire;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -42,8 +42,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	/** The weight of the largest message that {@link #trySend} encodes. */
 	private static final int DIRECT_WEIGHT = 8 * 1024;
-
-	private final Sockets sockets;
 
 	private final int ownPayloadBytes;
 
@@ -74,26 +72,19 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private boolean introduced;
 
-	private boolean writerSought;
-
-	/** Null as long as gRPC writes. */
-	private volatile @Nullable DirectWriter writer;
-
 	private @Nullable Listener listener;
 
 	/**
 	 * Creates a conversation.
 	 * @param side this node's side
-	 * @param sockets the sockets of this node
 	 * @param ownPayloadBytes the largest payload that this node accepts
 	 * @param acceptor accepts or rejects the other node; null if this node dialled
 	 * @param listener handles the events; null until the acceptor accepts the other node
 	 * @param atEnd is called once the conversation has ended
 	 */
-	GrpcConversation(Side side, Sockets sockets, int ownPayloadBytes, Conversations.@Nullable Acceptor acceptor,
+	GrpcConversation(Side side, int ownPayloadBytes, Conversations.@Nullable Acceptor acceptor,
 			@Nullable Listener listener, Consumer<PeerStream> atEnd) {
 		super(side, atEnd);
-		this.sockets = sockets;
 		this.ownPayloadBytes = ownPayloadBytes;
 		this.acceptor = acceptor;
 		this.listener = listener;
@@ -172,8 +163,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public boolean isReady() {
-		DirectWriter writer = this.writer;
-		return isAccepted() && super.isReady() && (writer == null || writer.isReady());
+		return isAccepted() && super.isReady();
 	}
 
 	@Override
@@ -187,38 +177,22 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	}
 
 	private void write(List<Envelope> envelopes) {
-		DirectWriter writer = this.writer;
-		if (writer != null) {
-			writer.send(this.encoder.write(envelopes));
-		}
-		else {
-			transmit(this.encoder.write(envelopes));
-		}
+		transmit(this.encoder.write(envelopes));
 	}
 
 	@Override
 	public boolean trySend(Envelope envelope, Runnable beforeWrite) {
-		DirectWriter writer = this.writer;
-		return writer != null && envelope.weight() <= DIRECT_WEIGHT
-				&& writer.trySend(new MessageBatchEncoder().write(List.of(envelope)), beforeWrite);
+		return writesDirectly() && envelope.weight() <= DIRECT_WEIGHT
+				&& tryTransmit(new MessageBatchEncoder().write(List.of(envelope)), beforeWrite);
 	}
 
 	/**
-	 * Takes the writing over from gRPC, once the other side has answered what gRPC wrote.
-	 * Without a window, that side is of the first release, whose {@link SilenceWatch}
-	 * must see each frame.
+	 * Without a window, the other side is of the first release, whose
+	 * {@link SilenceWatch} must see each frame.
 	 */
-	private void seekWriter() {
-		this.writerSought = true;
-		NioSocketChannel socket = (this.windowBytes > 0) ? this.sockets.find(attributes()) : null;
-		this.writer = (socket != null) ? DirectWriter.of(socket, this::onReady) : null;
-	}
-
-	@Override
-	void beforeEnd() {
-		DirectWriter writer = this.writer;
-		if (writer != null) {
-			writer.stop();
+	private void seekWriterIfAllowed() {
+		if (this.windowBytes > 0) {
+			seekWriter();
 		}
 	}
 
@@ -228,7 +202,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			if (this.watch != null) {
 				this.watch.onSendingStopped();
 			}
-			beforeEnd();
 			super.stopSending();
 		});
 	}
@@ -266,8 +239,10 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void endSilent(long seconds) {
 		String reason = "nothing arrived for " + seconds + " s although the member is reachable";
-		log.log(Level.WARN, "silent", "Closed a silent connection for messages to " + this.dialled + ": " + reason
-				+ ". The next message opens a new one. If this repeats, look for a firewall that drops connections");
+		log.log(Level.WARN, "silent",
+				"Closed a silent connection for messages to " + this.dialled + ": " + reason
+						+ ". The next message opens a new one. "
+						+ Lateness.PROCESS.explainOr("If this repeats, look for a firewall that drops connections"));
 		fail(Disconnect.UNREACHABLE, reason);
 	}
 
@@ -284,9 +259,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	void onMessage(byte[] message) throws MalformedFrameException {
 		if (isAccepted() && this.listener != null) {
-			if (!this.writerSought) {
-				seekWriter();
-			}
+			seekWriterIfAllowed();
 			onBatch(this.decoder.read(message), this.listener);
 			return;
 		}
@@ -308,7 +281,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
 		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0, this.toleratedPause);
 		this.watch = watch;
-		seekWriter();
+		seekWriterIfAllowed();
 		accept();
 		this.receivedAtLastTick = receivedBytes();
 		repeat(() -> onTick(watch), 1);

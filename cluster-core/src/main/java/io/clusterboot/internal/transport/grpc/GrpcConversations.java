@@ -15,7 +15,7 @@ import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.transport.NodeMonitor;
 
 /**
- * The conversations of a node, each over a separate HTTP/2 connection.
+ * The conversations of a node.
  */
 final class GrpcConversations implements Conversations {
 
@@ -29,8 +29,6 @@ final class GrpcConversations implements Conversations {
 
 	private final Routes routes;
 
-	private final Sockets sockets;
-
 	private final NodeMonitor monitor;
 
 	private final int payloadBytes;
@@ -41,10 +39,9 @@ final class GrpcConversations implements Conversations {
 
 	private volatile Duration toleratedPause = Duration.ZERO;
 
-	GrpcConversations(ChannelPool channels, Routes routes, Sockets sockets, NodeMonitor monitor, int payloadBytes) {
+	GrpcConversations(ChannelPool channels, Routes routes, NodeMonitor monitor, int payloadBytes) {
 		this.channels = channels;
 		this.routes = routes;
-		this.sockets = sockets;
 		this.monitor = monitor;
 		this.payloadBytes = payloadBytes;
 	}
@@ -65,9 +62,9 @@ final class GrpcConversations implements Conversations {
 
 	@Override
 	public Conversation dial(NodeAddress address, ConversationHello hello, Conversation.Listener listener) {
-		DiallingSide side = new DiallingSide(this.channels.open(this.routes.to(address)), Methods.CONVERSE,
+		DiallingSide side = new DiallingSide(this.channels.acquire(this.routes.to(address)), Methods.CONVERSE,
 				frameBytes());
-		GrpcConversation conversation = new GrpcConversation(side, this.sockets, this.payloadBytes, null, listener,
+		GrpcConversation conversation = new GrpcConversation(side, this.payloadBytes, null, listener,
 				this.open::remove);
 		this.open.add(conversation);
 		side.afterHandshake((failure) -> {
@@ -92,7 +89,7 @@ final class GrpcConversations implements Conversations {
 
 	/** Creates the conversation of the accepting side. */
 	PeerStream accept(PeerStream.Side side) {
-		GrpcConversation conversation = new GrpcConversation(side, this.sockets, this.payloadBytes, this.acceptor, null,
+		GrpcConversation conversation = new GrpcConversation(side, this.payloadBytes, this.acceptor, null,
 				this.open::remove);
 		this.open.add(conversation);
 		return conversation;

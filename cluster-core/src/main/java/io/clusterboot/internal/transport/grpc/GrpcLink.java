@@ -44,10 +44,13 @@ final class GrpcLink extends PeerStream {
 
 	private int waitingBytes;
 
-	/** The sequence number of the last probe that was sent. */
-	private long probe = -1;
+	/** Number of frames that the node has passed to the event loop, and are not sent. */
+	private final AtomicInteger unsent = new AtomicInteger();
 
-	private long probeSentNanos;
+	/** The sequence number of the last probe that was sent. */
+	private volatile long probe = -1;
+
+	private volatile long probeSentNanos;
 
 	/** Number of handled frames that have not been replaced by a request yet. */
 	private final AtomicInteger handled = new AtomicInteger();
@@ -74,7 +77,20 @@ final class GrpcLink extends PeerStream {
 	/** Sends a frame, or keeps it until the peer reads. Called by the node's thread. */
 	void send(Frame frame) {
 		byte[] message = this.codec.encode(frame);
-		onLoop(() -> send(frame, message));
+		if (this.unsent.get() > 0 || !tryTransmit(message, () -> beforeWrite(frame))) {
+			this.unsent.incrementAndGet();
+			onLoop(() -> send(frame, message));
+		}
+		else {
+			this.monitor.onFrameSent(message.length);
+		}
+	}
+
+	private void beforeWrite(Frame frame) {
+		if (frame instanceof Frame.Probe sent) {
+			this.probeSentNanos = System.nanoTime();
+			this.probe = sent.sequence();
+		}
 	}
 
 	private void send(Frame frame, byte[] message) {
@@ -86,10 +102,7 @@ final class GrpcLink extends PeerStream {
 			return;
 		}
 		this.monitor.onFrameSent(message.length);
-		if (frame instanceof Frame.Probe sent) {
-			this.probe = sent.sequence();
-			this.probeSentNanos = System.nanoTime();
-		}
+		beforeWrite(frame);
 		if (frame instanceof Frame.Accepted) {
 			accept();
 			openWindow();
@@ -112,6 +125,7 @@ final class GrpcLink extends PeerStream {
 			byte[] message = this.waiting.remove();
 			this.waitingBytes -= message.length;
 			transmit(message);
+			this.unsent.decrementAndGet();
 		}
 	}
 
@@ -139,9 +153,17 @@ final class GrpcLink extends PeerStream {
 	 * thread.
 	 */
 	void handled(int frames) {
-		int count = this.handled.addAndGet(frames);
+		this.handled.addAndGet(frames);
 		// Half a window at a time, as each request wakes the event loop.
-		if (count >= WINDOW / 2 && this.handled.compareAndSet(count, 0)) {
+		replaceHandled(WINDOW / 2);
+	}
+
+	private void replaceHandled(int atLeast) {
+		int count = this.handled.get();
+		while (count >= atLeast && !this.handled.compareAndSet(count, 0)) {
+			count = this.handled.get();
+		}
+		if (count >= atLeast) {
 			request(count);
 		}
 	}
@@ -175,6 +197,11 @@ final class GrpcLink extends PeerStream {
 		}
 		if (!hasEnded()) {
 			this.inputs.accept(new Input.FrameReceived(this.number, frame));
+			if (isAccepted()) {
+				seekWriter();
+				// the event loop is awake now, so a quiet link never wakes it for this
+				replaceHandled(WINDOW / 4);
+			}
 		}
 	}
 

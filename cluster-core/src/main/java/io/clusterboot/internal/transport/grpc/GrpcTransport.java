@@ -43,9 +43,10 @@ import io.netty.util.concurrent.EventExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of a node over gRPC. Links are bidirectional streams, calls are unary, and
- * both share one HTTP/2 connection to each peer that this node dials. Conversations have
- * separate connections. The node listens on one port for all of them.
+ * The network of a node over gRPC. Links and conversations are bidirectional streams, and
+ * calls are unary. All that this node opens to a peer share one HTTP/2 connection. Only
+ * the side that dialled can open a stream, so two nodes have up to two connections. The
+ * node listens on one port for all of them.
  */
 public final class GrpcTransport implements Transport {
 
@@ -78,7 +79,7 @@ public final class GrpcTransport implements Transport {
 
 	final UnverifiedConnections unverified;
 
-	private final Map<Long, GrpcLink> links = new ConcurrentHashMap<>();
+	final Map<Long, GrpcLink> links = new ConcurrentHashMap<>();
 
 	private final Map<Long, IncomingCall> calls = new ConcurrentHashMap<>();
 
@@ -143,10 +144,9 @@ public final class GrpcTransport implements Transport {
 		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
 				this.monitors);
 		this.factory = new ChannelFactory(this.tls, this.sockets, channelCustomizer);
-		this.channels = new ChannelPool(this.factory, this.loops);
+		this.channels = new ChannelPool(this.factory, this.loops, ChannelPool.ATTEMPT_TIMEOUT_MS);
 		this.routes = new Routes(this.channels, names);
-		this.conversations = new GrpcConversations(this.channels, this.routes, this.sockets, this.monitors,
-				payloadBytes);
+		this.conversations = new GrpcConversations(this.channels, this.routes, this.monitors, payloadBytes);
 		GrpcLogs.quieten();
 	}
 
@@ -164,8 +164,8 @@ public final class GrpcTransport implements Transport {
 	}
 
 	/**
-	 * Lets gRPC write all messages, so that interceptors see them. Otherwise
-	 * conversations write their messages past it. Call this before {@link #bind}.
+	 * Lets gRPC write all messages, so that interceptors see them. Otherwise links and
+	 * conversations write past it. Call this before {@link #bind}.
 	 */
 	public void disableDirectWrites() {
 		this.sockets.hide();
@@ -225,12 +225,13 @@ public final class GrpcTransport implements Transport {
 	private ServerCall.Listener<byte[]> accept(ServerCall<byte[], byte[]> call, Refusal refusal,
 			Function<PeerStream.Side, PeerStream> streams) {
 		EventLoop loop = EventLoops.current(this.loops);
+		SocketStream socketStream = this.sockets.identifyStream(call.getAttributes());
 		if (!this.unverified.addStream(call)) {
 			call.close(Status.UNAVAILABLE.withDescription("Too many pending streams"), new Metadata());
 			return new ServerCall.Listener<>() {
 			};
 		}
-		AcceptingSide side = new AcceptingSide(call, loop, refusal, this.unverified);
+		AcceptingSide side = new AcceptingSide(call, socketStream, loop, refusal, this.unverified);
 		return side.start(streams.apply(side));
 	}
 
@@ -344,7 +345,7 @@ public final class GrpcTransport implements Transport {
 	}
 
 	private void call(Output.Call call) {
-		ChannelPool.Handle connection;
+		PeerConnection.Handle connection;
 		try {
 			connection = this.channels.acquire(this.routes.to(call.address()));
 		}
@@ -358,7 +359,7 @@ public final class GrpcTransport implements Transport {
 	@Override
 	public CompletableFuture<Input> callDetached(Output.Call call) {
 		CompletableFuture<Input> outcome = new CompletableFuture<>();
-		ChannelPool pool = new ChannelPool(this.factory, EventLoops.acquire());
+		ChannelPool pool = new ChannelPool(this.factory, EventLoops.acquire(), ChannelPool.ATTEMPT_TIMEOUT_MS);
 		try {
 			OutgoingCall.start(call, pool.open(this.routes.to(call.address())), outcome::complete);
 		}

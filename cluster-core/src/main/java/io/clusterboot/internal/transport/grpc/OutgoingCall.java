@@ -20,13 +20,13 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 
 	private final long number;
 
-	private final ChannelPool.Handle connection;
+	private final PeerConnection.Handle connection;
 
 	private final Consumer<Input> inputs;
 
 	private byte @Nullable [] response;
 
-	private OutgoingCall(long number, ChannelPool.Handle connection, Consumer<Input> inputs) {
+	private OutgoingCall(long number, PeerConnection.Handle connection, Consumer<Input> inputs) {
 		this.number = number;
 		this.connection = connection;
 		this.inputs = inputs;
@@ -36,14 +36,17 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	 * Sends a request. The call releases the connection and reports the result to the
 	 * node.
 	 */
-	static void start(Output.Call output, ChannelPool.Handle connection, Consumer<Input> inputs) {
-		ClientCall<byte[], byte[]> call = connection.channel()
-			.newCall(Methods.CALL, CallOptions.DEFAULT.withMaxInboundMessageSize(Limits.WELCOME_BYTES)
-				.withDeadlineAfter(output.timeoutMillis(), TimeUnit.MILLISECONDS));
+	static void start(Output.Call output, PeerConnection.Handle connection, Consumer<Input> inputs) {
+		ClientCall<byte[], byte[]> call = connection.newCall(Methods.CALL,
+				CallOptions.DEFAULT.withMaxInboundMessageSize(Limits.WELCOME_BYTES)
+					.withDeadlineAfter(output.timeoutMillis(), TimeUnit.MILLISECONDS));
 		call.start(new OutgoingCall(output.call(), connection, inputs), new Metadata());
 		call.request(2);
 		call.sendMessage(CallCodec.encode(output.request(), output.mark()));
 		call.halfClose();
+		connection.expectAnswer(() -> {
+			// The call has its own timeout.
+		});
 	}
 
 	@Override
@@ -53,7 +56,7 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 
 	@Override
 	public void onClose(Status status, Metadata trailers) {
-		this.connection.release(!status.isOk());
+		this.connection.release(status);
 		if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
 			boolean otherSecret = TlsFailures.showsOtherSecret(status.getCause(), this.connection.usesSecret());

@@ -34,6 +34,13 @@ abstract class PeerStream {
 
 	private @Nullable Future<?> handshakeTimeout;
 
+	/** Null as long as gRPC writes. */
+	private volatile @Nullable DirectWriter writer;
+
+	private long writtenByGrpc;
+
+	private boolean sendingStopped;
+
 	private boolean accepted;
 
 	private volatile boolean ended;
@@ -64,10 +71,6 @@ abstract class PeerStream {
 
 	/** The other side reads again. */
 	void onReady() {
-	}
-
-	/** This side is about to end the stream, or has learned of its end. */
-	void beforeEnd() {
 	}
 
 	/** The dialling side has stopped sending. */
@@ -124,11 +127,60 @@ abstract class PeerStream {
 
 	/** Returns whether the other side reads. May be called by any thread. */
 	public boolean isReady() {
-		return this.side.isReady();
+		DirectWriter writer = this.writer;
+		return this.side.isReady() && (writer == null || writer.isReady());
 	}
 
 	final void transmit(byte[] message) {
-		this.side.send(message);
+		DirectWriter writer = this.writer;
+		if (writer != null) {
+			writer.send(message);
+		}
+		else {
+			this.writtenByGrpc++;
+			this.side.send(message);
+		}
+	}
+
+	/** See {@link DirectWriter#trySend}. May be called by any thread. */
+	final boolean tryTransmit(byte[] message, Runnable beforeWrite) {
+		DirectWriter writer = this.writer;
+		return writer != null && writer.trySend(message, beforeWrite);
+	}
+
+	/** Returns whether a {@link DirectWriter} writes. May be called by any thread. */
+	final boolean writesDirectly() {
+		return this.writer != null;
+	}
+
+	/**
+	 * Lets a {@link DirectWriter} take the writing over, unless a message still waits in
+	 * gRPC. The task that empties the queue of gRPC runs before the one of this method.
+	 */
+	final void seekWriter() {
+		SocketStream stream = (this.writer == null) ? this.side.socketStream() : null;
+		if (stream != null) {
+			long written = this.writtenByGrpc;
+			this.loop.execute(() -> {
+				if (this.writer == null && !this.sendingStopped && written == this.writtenByGrpc) {
+					this.writer = DirectWriter.of(stream, this::onWriterReady);
+				}
+			});
+		}
+	}
+
+	private void onWriterReady() {
+		if (!this.ended) {
+			onReady();
+		}
+	}
+
+	private void stopWriter() {
+		this.sendingStopped = true;
+		DirectWriter writer = this.writer;
+		if (writer != null) {
+			writer.stop();
+		}
 	}
 
 	final Attributes attributes() {
@@ -154,6 +206,7 @@ abstract class PeerStream {
 	public void stopSending() {
 		onLoop(() -> {
 			if (!this.ended) {
+				stopWriter();
 				this.side.stopSending();
 			}
 		});
@@ -224,7 +277,7 @@ abstract class PeerStream {
 		}
 		this.ended = true;
 		cancelHandshakeTimeout();
-		beforeEnd();
+		stopWriter();
 		this.atEnd.accept(this);
 		return true;
 	}
@@ -236,6 +289,9 @@ abstract class PeerStream {
 
 		/** Returns what gRPC knows about the connection, such as its addresses. */
 		Attributes attributes();
+
+		/** Returns the stream of HTTP/2; null if it is unknown or hidden. */
+		@Nullable SocketStream socketStream();
 
 		boolean isReady();
 

@@ -34,24 +34,18 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 
 	private static final Set<String> WILDCARDS = Set.of("*", "0.0.0.0", "::");
 
-	/** Time for TLS, if {@link UnverifiedConnections} has not ended it before. */
-	private static final int HANDSHAKE_TIMEOUT_SECONDS = 10;
-
 	/** Timeout of a connection without a stream, longer than on the dialling side. */
-	private static final int IDLE_TIMEOUT_SECONDS = 10;
+	static final int IDLE_TIMEOUT_SECONDS = 10;
 
-	/**
-	 * Enough for a link, a join and an indirect probe. Further streams wait on the
-	 * dialling side.
-	 */
-	private static final int MAX_STREAMS = 8;
+	/** Enough for a link, two conversations and some calls. */
+	static final int MAX_STREAMS = 8;
 
 	/**
 	 * Maximum number of cancelled streams, far more than a node causes (CVE-2023-44487).
 	 */
-	private static final int MAX_RESETS = 200;
+	static final int MAX_RESETS = 200;
 
-	private static final int RESETS_WINDOW_SECONDS = 30;
+	static final int RESETS_WINDOW_SECONDS = 30;
 
 	/**
 	 * Starts to listen.
@@ -74,7 +68,8 @@ record PortListener(EventLoopGroup loops, @Nullable SslContext tls, UnverifiedCo
 			.maxRstFramesPerWindow(MAX_RESETS, RESETS_WINDOW_SECONDS)
 			// gRPC forgives a ping only after a write of its own, not after a direct one.
 			.permitKeepAliveTime(0, TimeUnit.SECONDS)
-			.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+			// UnverifiedConnections ends a handshake before, and logs why.
+			.handshakeTimeout(2 * UnverifiedConnections.SLOW_START_TIMEOUT_MS, TimeUnit.MILLISECONDS)
 			.maxConnectionIdle(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.decompressorRegistry(ChannelFactory.NO_COMPRESSION)
 			.addStreamTracerFactory(new StreamStatusTracer.Factory())

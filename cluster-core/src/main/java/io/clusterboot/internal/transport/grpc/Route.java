@@ -3,6 +3,7 @@ package io.clusterboot.internal.transport.grpc;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.transport.MemberLookup;
+import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param lookup finds the IP addresses, if the host is a name
  */
 record Route(NodeAddress address, @Nullable NodeId member, MemberLookup lookup) {
+
+	boolean isByName() {
+		return NetUtil.createByteArrayFromIpAddressString(this.address.host()) == null;
+	}
 }

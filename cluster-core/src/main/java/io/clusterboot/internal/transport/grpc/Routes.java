@@ -202,7 +202,7 @@ final class Routes implements MemberLookup {
 			result.accept(List.of());
 			return;
 		}
-		ChannelPool.Handle connection;
+		PeerConnection.Handle connection;
 		try {
 			connection = this.channels.open(new Route(member.address(), member, (address) -> at));
 		}

@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -22,8 +22,6 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
-
-import io.clusterboot.internal.logging.Loggers;
 
 /**
  * Lets other threads write to the socket of a Netty channel while Netty has nothing to
@@ -46,7 +44,7 @@ final class SharedSocket extends ChannelDuplexHandler {
 	/** Null for plain text. */
 	private final @Nullable SSLEngine engine;
 
-	private final BooleanSupplier quiet;
+	private final Runnable afterTurn;
 
 	private final BelowTls belowTls = new BelowTls();
 
@@ -63,15 +61,15 @@ final class SharedSocket extends ChannelDuplexHandler {
 
 	/**
 	 * Prepares to share a socket whose TLS handshake is complete.
-	 * @param quiet whether the protocol allows other threads to write. The event loop
-	 * asks it under the lock, at the end of each of its turns
+	 * @param afterTurn lets the protocol decide what other threads may write. The event
+	 * loop runs it under the lock, at the end of each of its turns
 	 */
-	SharedSocket(NioSocketChannel channel, BooleanSupplier quiet) {
+	SharedSocket(NioSocketChannel channel, Runnable afterTurn) {
 		SslHandler tls = channel.pipeline().get(SslHandler.class);
 		this.channel = channel;
 		this.socket = (SocketChannel) channel.unsafe().ch();
 		this.engine = (tls != null) ? tls.engine() : null;
-		this.quiet = quiet;
+		this.afterTurn = afterTurn;
 	}
 
 	/**
@@ -156,10 +154,9 @@ final class SharedSocket extends ChannelDuplexHandler {
 		try {
 			ChannelOutboundBuffer waiting = this.channel.unsafe().outboundBuffer();
 			this.idle = !this.closing && this.belowTls.context != null && waiting != null
-					&& waiting.totalPendingWriteBytes() == 0
-					&& (this.engine == null
-							|| this.engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING)
-					&& this.quiet.getAsBoolean();
+					&& waiting.totalPendingWriteBytes() == 0 && (this.engine == null
+							|| this.engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING);
+			this.afterTurn.run();
 		}
 		finally {
 			this.lock.unlock();

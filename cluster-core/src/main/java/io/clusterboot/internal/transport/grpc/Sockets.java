@@ -13,7 +13,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open sockets of a node, among which a conversation finds its own for a
+ * The open sockets of a node, among which a stream finds its own for a
  * {@link DirectWriter}. gRPC reveals only the addresses of a stream. Thread-safe.
  */
 @ChannelHandler.Sharable
@@ -30,18 +30,24 @@ final class Sockets extends ChannelInboundHandlerAdapter {
 		return socket;
 	}
 
-	/** Adds each socket that the listening one accepts. */
+	/** Adds each socket that the listening one accepts, and prepares its handshake. */
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object accepted) {
 		if (accepted instanceof NioSocketChannel socket) {
-			add(socket);
+			add(socket).pipeline().addLast(Handshakes.ACCEPTED);
 		}
 		context.fireChannelRead(accepted);
 	}
 
-	/** No further conversation finds its socket. */
+	/** No further stream finds its socket. */
 	void hide() {
 		this.hidden = true;
+	}
+
+	/** See {@link SocketStream#beingRead}. */
+	@Nullable SocketStream identifyStream(Attributes stream) {
+		NioSocketChannel socket = find(stream);
+		return (socket != null) ? SocketStream.beingRead(socket) : null;
 	}
 
 	/** Returns the socket of a stream; null if it is unknown or hidden. */

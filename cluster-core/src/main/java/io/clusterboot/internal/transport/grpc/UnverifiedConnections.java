@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLSession;
 
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.grpc.Grpc;
@@ -43,6 +44,13 @@ final class UnverifiedConnections {
 
 	/** Timeout from the connection to its first stream, including TLS. */
 	private static final long FIRST_STREAM_TIMEOUT_MS = 5000;
+
+	/**
+	 * The same for a connection that has begun TLS, or that this process may have kept
+	 * waiting. It applies while less than a quarter of the allowed connections is open,
+	 * so a flood does not get it.
+	 */
+	static final long SLOW_START_TIMEOUT_MS = 30_000;
 
 	/**
 	 * Timeout of a connection from the start of its last stream. Longer than that of the
@@ -116,6 +124,12 @@ final class UnverifiedConnections {
 		this.log.log(Level.WARN, kind.topic(), kind.topic() + " from " + remote + ": " + reason);
 	}
 
+	/** Adds to the reason of a timeout that this process was late, if it was. */
+	static String withLateness(String reason) {
+		String lateness = Lateness.PROCESS.explainOr("");
+		return lateness.isEmpty() ? reason : reason + ". " + lateness;
+	}
+
 	/** Returns a handler for the listening socket, which receives each new connection. */
 	ChannelHandler acceptor() {
 		return new ChannelInboundHandlerAdapter() {
@@ -159,6 +173,11 @@ final class UnverifiedConnections {
 			this.countByHost.put(connection.host, ofHost + 1);
 		}
 		return true;
+	}
+
+	private synchronized boolean isCrowded(String host) {
+		return this.connections.size() >= MAX_CONNECTIONS / 4
+				|| this.countByHost.getOrDefault(host, 0) >= MAX_CONNECTIONS_PER_HOST / 4;
 	}
 
 	/** A handshake was accepted: removes all limits of the connection. */
@@ -230,6 +249,10 @@ final class UnverifiedConnections {
 
 		private boolean paused;
 
+		private boolean hasSent;
+
+		private long waitedMs;
+
 		private Connection(String host) {
 			this.host = host;
 		}
@@ -246,18 +269,31 @@ final class UnverifiedConnections {
 			}
 			long left = HANDSHAKE_TIMEOUT_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.lastStreamAt);
 			if (!this.hasStream) {
-				close(context, "it opened no stream within " + FIRST_STREAM_TIMEOUT_MS + " ms");
+				awaitFirstStream(context);
 			}
 			else if (left <= 0) {
-				close(context, "it did not complete a handshake within " + HANDSHAKE_TIMEOUT_MS + " ms");
+				close(context, withLateness("it did not complete a handshake within " + HANDSHAKE_TIMEOUT_MS + " ms"));
 			}
 			else {
 				context.executor().schedule(() -> checkProgress(context), left, TimeUnit.MILLISECONDS);
 			}
 		}
 
+		private void awaitFirstStream(ChannelHandlerContext context) {
+			this.waitedMs += FIRST_STREAM_TIMEOUT_MS;
+			boolean slow = this.hasSent && (isSecure() || Lateness.PROCESS.recentMs() > 0);
+			if (slow && this.waitedMs < SLOW_START_TIMEOUT_MS && !isCrowded(this.host)) {
+				context.executor()
+					.schedule(() -> checkProgress(context), FIRST_STREAM_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+			}
+			else {
+				close(context, withLateness("it opened no stream within " + this.waitedMs + " ms"));
+			}
+		}
+
 		@Override
 		public void channelRead(ChannelHandlerContext context, Object message) {
+			this.hasSent = true;
 			int bytes = (message instanceof ByteBuf buffer) ? buffer.readableBytes() : 0;
 			context.fireChannelRead(message);
 			if (this.verified) {

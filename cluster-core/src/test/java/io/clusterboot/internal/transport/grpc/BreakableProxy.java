@@ -8,14 +8,17 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.testsupport.Patience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A TCP proxy that can reset its connections, as the kernel does for a killed process.
+ * A TCP proxy that can reset its connections, as the kernel does for a killed process,
+ * and hold back what is sent to its target.
  */
 final class BreakableProxy implements AutoCloseable {
 
@@ -24,6 +27,13 @@ final class BreakableProxy implements AutoCloseable {
 	private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
 	private final CountDownLatch ended = new CountDownLatch(1);
+
+	private final List<ServerSocket> silent = new CopyOnWriteArrayList<>();
+
+	/** The bytes that may still pass to the target. */
+	private final Semaphore allowed = new Semaphore(Integer.MAX_VALUE);
+
+	private final AtomicLong bytes = new AtomicLong();
 
 	private final int target;
 
@@ -38,6 +48,36 @@ final class BreakableProxy implements AutoCloseable {
 
 	int connections() {
 		return this.sockets.size() / 2;
+	}
+
+	/** Returns the number of bytes that have arrived for the target. */
+	long bytes() {
+		return this.bytes.get();
+	}
+
+	/** Passes no further bytes to the target. */
+	void hold() {
+		this.allowed.drainPermits();
+	}
+
+	/** Passes a number of bytes, after {@link #hold}. */
+	void pass(int bytes) {
+		this.allowed.release(bytes);
+	}
+
+	/** Returns a further port, which accepts connections and never answers. */
+	int silentPort() throws IOException {
+		ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+		this.silent.add(port);
+		return port.getLocalPort();
+	}
+
+	/** Waits until the next connection to the first silent port is closed. */
+	void awaitEndOfASilentConnection() throws IOException {
+		try (Socket socket = this.silent.get(0).accept()) {
+			socket.setSoTimeout(Patience.MILLIS);
+			socket.getInputStream().readAllBytes();
+		}
 	}
 
 	/** Breaks all connections. */
@@ -58,20 +98,38 @@ final class BreakableProxy implements AutoCloseable {
 	@Override
 	public void close() throws IOException {
 		this.listener.close();
+		for (ServerSocket port : this.silent) {
+			port.close();
+		}
 		reset();
+		hold();
+		pass(Integer.MAX_VALUE);
 	}
 
 	private void accept() throws IOException {
 		while (true) {
 			Socket client = this.listener.accept();
 			Socket server = new Socket(InetAddress.getLoopbackAddress(), this.target);
+			client.setTcpNoDelay(true);
+			server.setTcpNoDelay(true);
 			this.sockets.add(client);
 			this.sockets.add(server);
 			start(() -> {
-				client.getInputStream().transferTo(server.getOutputStream());
+				forward(client, server);
 				this.ended.countDown();
 			});
 			start(() -> server.getInputStream().transferTo(client.getOutputStream()));
+		}
+	}
+
+	private void forward(Socket client, Socket server) throws IOException {
+		byte[] buffer = new byte[8192];
+		int length = client.getInputStream().read(buffer);
+		while (length >= 0) {
+			this.bytes.addAndGet(length);
+			this.allowed.acquireUninterruptibly(length);
+			server.getOutputStream().write(buffer, 0, length);
+			length = client.getInputStream().read(buffer);
 		}
 	}
 

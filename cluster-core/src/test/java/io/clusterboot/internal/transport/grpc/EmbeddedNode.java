@@ -318,7 +318,7 @@ final class EmbeddedNode {
 			new StreamStatusTracer.Factory().newServerStreamTracer("", new Metadata())
 				.filterContext(Context.current())
 				.run(() -> {
-					AcceptingSide side = new AcceptingSide(stream, (EventLoop) EmbeddedNode.this.time.eventLoop(),
+					AcceptingSide side = new AcceptingSide(stream, null, (EventLoop) EmbeddedNode.this.time.eventLoop(),
 							Refusal.LINK, EmbeddedNode.this.connections);
 					this.link = new GrpcLink(side, this.number, EmbeddedNode.this::handle, NO_MONITOR,
 							(ended) -> EmbeddedNode.this.inboundLinks.remove(this.number));

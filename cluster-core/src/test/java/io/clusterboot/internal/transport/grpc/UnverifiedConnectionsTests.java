@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests which bytes that a node writes are reported as a violation of HTTP/2.
+ * Tests for {@link UnverifiedConnections}.
  */
 class UnverifiedConnectionsTests {
 
@@ -33,19 +34,51 @@ class UnverifiedConnectionsTests {
 	void onlyAGoAwayWithAnErrorIsReported(String what, boolean secure, String bytes, long reports) {
 		RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
 		ReloadableTls tls = secure ? new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())) : null;
-		EmbeddedChannel connection = new EmbeddedChannel() {
-
-			@Override
-			protected SocketAddress remoteAddress0() {
-				return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-			}
-
-		};
-		new EmbeddedChannel(new UnverifiedConnections(tls, log, new NodeMonitors()).acceptor())
-			.writeInbound(connection);
+		EmbeddedChannel connection = connect(new UnverifiedConnections(tls, log, new NodeMonitors()), 1);
 		connection.writeOutbound(Unpooled.wrappedBuffer(HexFormat.of().parseHex(bytes)));
 		connection.finishAndReleaseAll();
 		assertThat(log.count(Refusal.CONNECTION.topic())).as(what).isEqualTo(reports);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# connection     | begins TLS | others | seconds
+			silent           | false      | 0      | 5
+			slow             | true       | 0      | 30
+			slow in a flood  | true       | 128    | 5
+			""")
+	void slowHandshakeGetsMoreTimeWhileThereIsRoom(String what, boolean beginsTls, int others, int seconds) {
+		UnverifiedConnections connections = new UnverifiedConnections(
+				new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())), new RateLimitedLog(Loggers.NETWORK),
+				new NodeMonitors());
+		for (int i = 0; i < others; i++) {
+			connect(connections, 2 + i);
+		}
+		EmbeddedChannel connection = connect(connections, 1);
+		connection.freezeTime();
+		connection.pipeline().fireChannelActive();
+		if (beginsTls) {
+			connection.writeInbound(Unpooled.wrappedBuffer(new byte[] { 0x16 }));
+		}
+		int waited = 0;
+		while (connection.isOpen() && waited < 60) {
+			connection.advanceTimeBy(1, TimeUnit.SECONDS);
+			connection.runPendingTasks();
+			waited++;
+		}
+		connection.finishAndReleaseAll();
+		assertThat(waited).as(what).isEqualTo(seconds);
+	}
+
+	private static EmbeddedChannel connect(UnverifiedConnections connections, int port) {
+		EmbeddedChannel connection = new EmbeddedChannel() {
+			@Override
+			protected SocketAddress remoteAddress0() {
+				return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+			}
+		};
+		new EmbeddedChannel(connections.acceptor()).writeInbound(connection);
+		return connection;
 	}
 
 }
