@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ import org.slf4j.event.Level;
  * Reports work that takes unusually long, interrupts it after its longest time, and
  * declares it stuck if it outlasts an interrupt by the grace period. It never releases a
  * key.
+ * <p>
+ * The loss of a key counts only while another member could take the work. Otherwise a
+ * restart would stop the only replica, and prevent no second run.
  */
 final class LongWork {
 
@@ -34,6 +38,13 @@ final class LongWork {
 	private Map<WatchedWork, Finding> findings = Map.of();
 
 	private long lines;
+
+	private volatile BooleanSupplier alone = () -> false;
+
+	/** Sets what tells whether no other node could take the work of this one. */
+	void setAlone(BooleanSupplier alone) {
+		this.alone = alone;
+	}
 
 	/** Returns the problems of the work that runs at a time in ns, the worst first. */
 	List<Problem> check(List<WatchedWork> running, WatchdogSettings settings, long now) {
@@ -69,12 +80,13 @@ final class LongWork {
 		return problems;
 	}
 
-	private static @Nullable Stage stage(WatchedWork work, @Nullable Finding before, WatchdogSettings settings,
-			long now) {
-		if (before != null && before.stage() != Stage.SLOW) {
-			return (now - before.since() >= settings.gracePeriod().toNanos()) ? Stage.STUCK : before.stage();
+	private @Nullable Stage stage(WatchedWork work, @Nullable Finding before, WatchdogSettings settings, long now) {
+		Stage last = (before != null) ? before.stage() : null;
+		boolean lost = (last == Stage.LOST || work.hasLostKey()) && !this.alone.getAsBoolean();
+		if (before != null && last != Stage.SLOW && (last != Stage.LOST || lost)) {
+			return (now - before.since() >= settings.gracePeriod().toNanos()) ? Stage.STUCK : last;
 		}
-		if (work.hasLostKey()) {
+		if (lost) {
 			return Stage.LOST;
 		}
 		if (exceeds(work, work.longestTime(settings))) {

@@ -41,7 +41,7 @@ public final class Watchdog implements AutoCloseable {
 
 	private final List<Problem> deadThreads = new CopyOnWriteArrayList<>();
 
-	private final LongWork longWork = new LongWork();
+	final LongWork longWork = new LongWork();
 
 	private final Thread thread = new Thread(this::run, "cluster-watchdog");
 

@@ -42,6 +42,25 @@ class LongWorkTests {
 	}
 
 	@Test
+	void theLossOfAKeyCountsOnlyWhileAnotherMemberCouldTakeTheWork() {
+		new Work("job", 60, null).lost = true;
+		assertThat(at(1)).isEmpty();
+		this.longWork.setAlone(() -> true);
+		assertThat(at(1000)).extracting(Problem::type).containsExactly(Problem.Type.SLOW_WORK);
+		this.longWork.setAlone(() -> false);
+		assertThat(at(1001)).extracting(Problem::type).containsExactly(Problem.Type.SLOW_WORK);
+		assertThat(at(1031)).extracting(Problem::type).containsExactly(Problem.Type.STUCK_WORK);
+	}
+
+	@Test
+	void theLongestTimeAlsoAppliesToTheOnlyMember() {
+		new Work("job", 60, null).lost = true;
+		this.longWork.setAlone(() -> true);
+		at(20_000);
+		assertThat(at(20_030)).extracting(Problem::type).containsExactly(Problem.Type.STUCK_WORK);
+	}
+
+	@Test
 	void aLockWithinALongJobIsSlowOnlyWithThatJob() {
 		Work job = new Work("job", 7200, Thread.currentThread());
 		Work lock = new Work("lock", 60, job.thread());
