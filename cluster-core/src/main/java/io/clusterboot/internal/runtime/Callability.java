@@ -57,7 +57,8 @@ public final class Callability implements NodeMonitor {
 
 	private long round;
 
-	private boolean running;
+	/** Whether there are rounds, as a dial has failed. */
+	private volatile boolean running;
 
 	/**
 	 * Creates a monitor.
@@ -102,7 +103,12 @@ public final class Callability implements NodeMonitor {
 		return (failure != null && !failure.answered) ? failure.cause : null;
 	}
 
-	synchronized List<UncallableMember> reported() {
+	/** Takes no lock while all dials succeed, as the health calls it. */
+	List<UncallableMember> reported() {
+		return this.running ? findReported() : List.of();
+	}
+
+	private synchronized List<UncallableMember> findReported() {
 		ClusterState state = this.state.get();
 		return this.failures.values()
 			.stream()
@@ -140,8 +146,10 @@ public final class Callability implements NodeMonitor {
 					actions.add(() -> this.dial.accept(new ConversationHello(cluster, state.self(), failure.member)));
 				}
 			}
-			this.running = false;
-			scheduleRound();
+			this.running = !this.failures.isEmpty();
+			if (this.running) {
+				this.nextRound.execute(this::onRound);
+			}
 		}
 		actions.forEach(Runnable::run);
 	}

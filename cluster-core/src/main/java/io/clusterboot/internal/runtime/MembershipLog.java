@@ -10,6 +10,7 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecidedEvent;
 import io.clusterboot.DowningDecision;
+import io.clusterboot.Evidence;
 import io.clusterboot.LeaderChangedEvent;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
@@ -17,6 +18,7 @@ import io.clusterboot.MemberReachableEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MembershipEndedEvent;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +99,9 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 					(previous != null) ? ", was " + previous : "");
 		}
 		else if (event instanceof MemberUnreachableEvent change) {
-			this.logger.warn("{} is unreachable: {}, reported by {}", change.member().id(),
-					change.unreachability().evidence(), change.unreachability().observedBy());
+			this.logger.warn("{} is unreachable: {}, reported by {}{}", change.member().id(),
+					change.unreachability().evidence(), change.unreachability().observedBy(),
+					(change.unreachability().evidence() == Evidence.CRASHED) ? "" : ownDelay());
 		}
 		else if (event instanceof MemberReachableEvent change) {
 			this.logger.info("{} is reachable again", change.member().id());
@@ -111,7 +114,14 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 
 	/** Logs a notice of the node. The lines of each topic are rate-limited. */
 	void write(Output.Notice notice) {
-		this.notices.log(Level.valueOf(notice.severity().name()), notice.topic(), notice.message());
+		this.notices.log(Level.valueOf(notice.severity().name()), notice.topic(),
+				notice.message() + (notice.topic().equals("waiting") ? ownDelay() : ""));
+	}
+
+	/** Returns the sentences for a warning that a late process causes itself. */
+	private static String ownDelay() {
+		String delay = Lateness.PROCESS.explainOr("");
+		return delay.isEmpty() ? "" : ". " + delay;
 	}
 
 	/**
@@ -126,9 +136,9 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 			case REMOVED, DISSOLVED -> {
 				if (rejoinPauseMs != null) {
 					boolean removed = termination.cause() == Output.Cause.REMOVED;
-					this.logger.warn("{}. Rejoining in {} s",
+					this.logger.warn("{}. Rejoining in {} s{}",
 							removed ? "Removed from the cluster: " + message : capitalize(message),
-							rejoinPauseMs / 1000);
+							rejoinPauseMs / 1000, removed ? ownDelay() : "");
 				}
 				else {
 					this.logger.warn("No longer a member of the cluster: {}", message);

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Lateness;
 
 /**
  * A reachable member to which this node cannot open a connection for messages. Its text
@@ -26,7 +27,8 @@ public record UncallableMember(NodeId member, Instant since, String cause) {
 	public String describe() {
 		return "This node cannot connect to " + this.member.address() + ", although that member is reachable: "
 				+ this.cause + ". Messages to it fail, and so do locks and jobs here while it is the leader. "
-				+ "Check the firewall, the host name and the certificate for this direction, or make the member leave";
+				+ Lateness.PROCESS.explainOr(
+						"Check the firewall, the host name and the certificate for this direction, or make the member leave");
 	}
 
 }
