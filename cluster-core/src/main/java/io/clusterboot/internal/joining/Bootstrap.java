@@ -25,20 +25,28 @@ import org.jspecify.annotations.Nullable;
  * soon as all other seed nodes have answered that they are starting too, or when one of
  * them has waited for the formation timeout. Forming a group too early is harmless: a
  * group does not act without a majority of the votes, and groups that meet merge. Without
- * seed nodes, any node that has found contact points may form a group after the formation
- * timeout. {@link Objections} decides whether rejections prevent this. Times are
- * monotonic ms.
+ * seed nodes, the lowest node that has found contact points forms a group after the
+ * formation timeout. {@link Objections} decides whether rejections prevent this, and
+ * {@link Awaited} whether signs of life do.
+ *
+ * <p>
+ * Each new peer costs a handshake on both sides. So a node that waits for certain nodes
+ * queries only one of them, and otherwise few contacts at a time. It repeats no query
+ * that is under way, and gives slow nodes more time. Times are monotonic ms.
  */
 public final class Bootstrap {
 
 	/** Timeout of a call. */
 	public static final long CALL_TIMEOUT_MS = 1500;
 
+	/** The timeout doubles up to this limit while nodes are slow. */
+	private static final long LONGEST_CALL_TIMEOUT_MS = 4 * CALL_TIMEOUT_MS;
+
 	/**
-	 * Timeout of a join, which may take two calls: the second one with a higher
-	 * incarnation.
+	 * Timeout of a join as a multiple of that of a call. It may take two requests: the
+	 * second one with a higher incarnation.
 	 */
-	private static final long JOIN_TIMEOUT_MS = 5 * CALL_TIMEOUT_MS;
+	private static final int CALL_TIMEOUTS_PER_JOIN = 5;
 
 	/**
 	 * How long a round still waits for the primary group after another group has
@@ -46,7 +54,15 @@ public final class Bootstrap {
 	 */
 	private static final long LAST_ANSWERS_MS = 300;
 
-	private static final int CONTACTS_PER_ROUND = 10;
+	/** Limit of the queries to contacts that are under way. */
+	private static final int CONTACTS_AT_A_TIME = 3;
+
+	/**
+	 * The same while queries fail and nothing seems to run, which costs no handshakes.
+	 */
+	private static final int DEAD_CONTACTS_AT_A_TIME = 10;
+
+	private static final int DISTRUSTING_PER_ROUND = 10;
 
 	/** Limit of a round that completes the queries before a group is formed. */
 	private static final int CONTACTS_PER_LAST_ROUND = 100;
@@ -58,6 +74,9 @@ public final class Bootstrap {
 
 	/** Limit of the pause while a seed node is starting, as it may soon be a member. */
 	private static final long LONGEST_PAUSE_WHILE_STARTING_MS = 300;
+
+	/** Raises that limit for the nodes that all wait for the same one. */
+	private static final long PAUSE_PER_CONTACT_MS = 25;
 
 	private final NodeAddress self;
 
@@ -81,6 +100,18 @@ public final class Bootstrap {
 
 	private int nextContact;
 
+	/** Which of the awaited nodes is queried. Each node begins with another one. */
+	private int nextAwaited;
+
+	private final Awaited awaited;
+
+	private final Set<NodeAddress> underWay = new HashSet<>();
+
+	/** The nodes whose last call was accepted, but not answered in time. */
+	private final Set<NodeAddress> slow = new HashSet<>();
+
+	private long callTimeout = CALL_TIMEOUT_MS;
+
 	/** The contacts that have been queried at least once. */
 	private final Set<NodeAddress> queried = new HashSet<>();
 
@@ -93,6 +124,7 @@ public final class Bootstrap {
 	/** The nodes that did not answer their last query. No round waits long for them. */
 	private final SortedSet<NodeAddress> silent = new TreeSet<>();
 
+	/** The seed nodes and contacts that have answered in this round that they start. */
 	private final SortedSet<NodeAddress> starting = new TreeSet<>();
 
 	private final SeedFailures failures = new SeedFailures();
@@ -114,7 +146,7 @@ public final class Bootstrap {
 	/**
 	 * Creates a bootstrap that waits for {@link #start}.
 	 * @param settings the seed nodes and timeouts
-	 * @param contacts the last known members, ten of which are queried in each round
+	 * @param contacts the last known members, some of which are queried in each round
 	 * @param self the address of this node
 	 * @param random the source of jitter
 	 */
@@ -131,6 +163,8 @@ public final class Bootstrap {
 				: List.of("the lookup of contact points has not finished");
 		this.random = random;
 		this.objections = new Objections(self);
+		this.awaited = new Awaited(self, this.seeds, !this.formerMembers.isEmpty());
+		this.nextAwaited = self.hashCode();
 	}
 
 	/**
@@ -158,6 +192,14 @@ public final class Bootstrap {
 	 */
 	public long waited(long now) {
 		return (this.phase != Phase.NEW) ? now - this.startedAt : 0;
+	}
+
+	/**
+	 * Returns the timeout for the next query.
+	 * @return the time in ms
+	 */
+	public long callTimeout() {
+		return this.callTimeout;
 	}
 
 	private boolean isLooking() {
@@ -201,6 +243,9 @@ public final class Bootstrap {
 	public List<BootstrapAction> onResponse(NodeAddress from, Response response, long now) {
 		this.failures.clear(from);
 		this.silent.remove(from);
+		this.slow.remove(from);
+		this.underWay.remove(from);
+		this.awaited.onResponse(from, response);
 		String alias = this.seeds.contains(from) ? SeedAlias.explain(from, response) : null;
 		if (alias != null) {
 			this.failures.put(from, alias);
@@ -211,10 +256,10 @@ public final class Bootstrap {
 		}
 		if (response instanceof Response.Rejected rejected) {
 			this.failures.put(from, rejected.message());
+			this.nextAwaited++;
 		}
 		if (response instanceof Response.Starting other && this.waitingFor.contains(from)) {
-			// a contact point may be another name of a node, even of this one
-			this.starting.add(this.seedless ? other.self().address() : from);
+			this.starting.add(from);
 			if (this.seeds.contains(from)) {
 				this.waitedElsewhere = Math.max(this.waitedElsewhere, other.waited());
 			}
@@ -237,10 +282,13 @@ public final class Bootstrap {
 	 * A lookup of contact points has ended.
 	 * @param addresses the contact points
 	 * @param problems the reasons why sources returned none
+	 * @param signs the evidence that other nodes run
 	 * @param now the time
 	 * @return the next steps
 	 */
-	public List<BootstrapAction> onContactPoints(List<NodeAddress> addresses, List<String> problems, long now) {
+	public List<BootstrapAction> onContactPoints(List<NodeAddress> addresses, List<String> problems, SignsOfLife signs,
+			long now) {
+		this.awaited.onSigns(signs);
 		this.lookupProblems = addresses.isEmpty() ? problems : List.of();
 		List<NodeAddress> before = this.contacts;
 		this.contacts = Stream.concat(this.formerMembers.stream(), addresses.stream().sorted())
@@ -256,6 +304,8 @@ public final class Bootstrap {
 			if (!this.contacts.contains(contact) && !this.seeds.contains(contact)) {
 				this.failures.clear(contact);
 				this.silent.remove(contact);
+				this.slow.remove(contact);
+				this.awaited.forget(contact);
 			}
 		}
 		return (this.phase == Phase.PAUSING) ? nextRound(now) : List.of();
@@ -286,8 +336,37 @@ public final class Bootstrap {
 	 * @return the next steps
 	 */
 	public List<BootstrapAction> onFailure(NodeAddress from, String detail, long now) {
+		this.slow.remove(from);
+		this.nextAwaited++;
+		return onUnanswered(from, detail, now);
+	}
+
+	/**
+	 * A query has timed out, although the other node accepts connections.
+	 * @param from the address that was queried
+	 * @param detail the reason as text
+	 * @param now the time
+	 * @return the next steps
+	 */
+	public List<BootstrapAction> onSlow(NodeAddress from, String detail, long now) {
+		// The first handshake may soon end. After that, the node may be frozen.
+		if (!this.slow.add(from)) {
+			this.nextAwaited++;
+		}
+		allowMoreTime();
+		return onUnanswered(from, detail, now);
+	}
+
+	/** Doubles the timeout of calls, as a node accepts connections but is slow. */
+	public void allowMoreTime() {
+		this.callTimeout = Math.min(LONGEST_CALL_TIMEOUT_MS, 2 * this.callTimeout);
+	}
+
+	private List<BootstrapAction> onUnanswered(NodeAddress from, String detail, long now) {
 		this.failures.put(from, detail);
 		this.silent.add(from);
+		this.underWay.remove(from);
+		this.awaited.forget(from);
 		this.objections.onFailure(from);
 		return onQueryDone(from, now);
 	}
@@ -346,6 +425,40 @@ public final class Bootstrap {
 		return (reasons.isEmpty() && isLooking()) ? List.of("no " + kind + " is in a cluster yet") : reasons;
 	}
 
+	/**
+	 * Returns the nodes because of which this one forms no group.
+	 * @param now the time
+	 * @return nodes that run; empty if there is no such evidence
+	 */
+	public List<NodeAddress> awaitedNodes(long now) {
+		List<NodeAddress> followed = followed(now);
+		return followed.isEmpty() ? unanswered(now) : followed;
+	}
+
+	/**
+	 * Returns whether all failures are those of nodes that accept connections.
+	 * @return true if only a lack of processor time explains the wait
+	 */
+	public boolean isOnlySlow() {
+		return this.lookupProblems.isEmpty() && !this.slow.isEmpty() && this.slow.containsAll(this.failures.nodes());
+	}
+
+	/**
+	 * Returns the nodes that have a group or will form one, so that one query suffices.
+	 */
+	private List<NodeAddress> followed(long now) {
+		if (!this.seedless) {
+			return this.seed ? List.of() : this.awaited.runningSeeds(waited(now));
+		}
+		List<NodeAddress> members = this.awaited.leaseHolders(this.contacts, waited(now));
+		return members.isEmpty() ? this.awaited.lowerNode(this.contacts, waited(now)) : members;
+	}
+
+	private List<NodeAddress> unanswered(long now) {
+		return this.seedless ? this.awaited.unanswered(this.contacts, waited(now))
+				: this.awaited.unansweredSeeds(waited(now));
+	}
+
 	private List<BootstrapAction> nextRound(long now) {
 		this.waitingFor.clear();
 		this.starting.clear();
@@ -358,14 +471,45 @@ public final class Bootstrap {
 		this.objections.distrusting()
 			.stream()
 			.filter(this.contacts::contains)
-			.limit(CONTACTS_PER_ROUND)
+			.limit(DISTRUSTING_PER_ROUND)
 			.forEach(this.waitingFor::add);
 		this.waitingFor.addAll(this.seeds);
-		for (int i = 0; i < Math.min(CONTACTS_PER_ROUND, this.contacts.size()); i++) {
-			this.waitingFor.add(this.contacts.get(this.nextContact));
-			this.nextContact = (this.nextContact + 1) % this.contacts.size();
+		List<NodeAddress> followed = followed(now);
+		if (followed.isEmpty()) {
+			boolean deserted = !this.silent.isEmpty() && this.slow.isEmpty() && !this.awaited.anyRuns();
+			addContacts(deserted ? DEAD_CONTACTS_AT_A_TIME : CONTACTS_AT_A_TIME, unanswered(now));
+		}
+		else {
+			if (followed.stream().noneMatch(this.underWay::contains)) {
+				this.waitingFor.add(followed.get(Math.floorMod(this.nextAwaited, followed.size())));
+			}
+			// Their ports may be closed, or they may be frozen, unless they renew the
+			// lease.
+			boolean mayBeFrozen = this.callTimeout == LONGEST_CALL_TIMEOUT_MS
+					&& this.awaited.leaseHolders(this.contacts, waited(now)).isEmpty();
+			if (this.silent.containsAll(followed)
+					&& (mayBeFrozen || followed.stream().noneMatch(this.slow::contains))) {
+				addContacts(CONTACTS_AT_A_TIME - 1, List.of());
+			}
 		}
 		return this.waitingFor.isEmpty() ? evaluate(now) : query(now);
+	}
+
+	/** Adds the next contacts to the round, as far as there is room for their queries. */
+	private void addContacts(int limit, List<NodeAddress> preferred) {
+		long room = limit - this.underWay.stream().filter((contact) -> !this.seeds.contains(contact)).count();
+		for (NodeAddress contact : preferred) {
+			if (room > 0 && !this.queried.contains(contact) && this.waitingFor.add(contact)) {
+				room--;
+			}
+		}
+		for (int i = 0; i < this.contacts.size() && room > 0; i++) {
+			NodeAddress contact = this.contacts.get(this.nextContact);
+			this.nextContact = (this.nextContact + 1) % this.contacts.size();
+			if (!this.underWay.contains(contact) && this.waitingFor.add(contact)) {
+				room--;
+			}
+		}
 	}
 
 	private List<BootstrapAction> query(long now) {
@@ -373,7 +517,11 @@ public final class Bootstrap {
 		this.queried.addAll(this.waitingFor);
 		this.deadline = now + (this.silent.containsAll(this.waitingFor) ? LAST_ANSWERS_MS : CALL_TIMEOUT_MS);
 		List<BootstrapAction> steps = new ArrayList<>();
-		this.waitingFor.forEach((other) -> steps.add(new BootstrapAction.Query(other)));
+		for (NodeAddress other : this.waitingFor) {
+			if (this.underWay.add(other)) {
+				steps.add(new BootstrapAction.Query(other));
+			}
+		}
 		return steps;
 	}
 
@@ -392,7 +540,7 @@ public final class Bootstrap {
 			return joinAt(this.offer.contact, now);
 		}
 		boolean first = this.starting.stream()
-			.noneMatch((other) -> (this.seedless || this.seeds.contains(other)) && other.compareTo(this.self) < 0);
+			.noneMatch((other) -> this.seeds.contains(other) && other.compareTo(this.self) < 0);
 		long waited = waited(now);
 		long timeout = this.settings.formationTimeout().toMillis();
 		// the other seed node may have different settings and wait for this one
@@ -400,7 +548,7 @@ public final class Bootstrap {
 		boolean waitedLongEnough = Math.max(waited, this.waitedElsewhere) >= timeout;
 		boolean enoughAnswers = this.seedless ? waitedLongEnough && this.lookupProblems.isEmpty()
 				: waitedLongEnough || this.starting.containsAll(this.seeds);
-		if (this.seed && first && enoughAnswers && !this.objections.preventFormation()) {
+		if (this.seed && first && enoughAnswers && !this.objections.preventFormation() && awaitedNodes(now).isEmpty()) {
 			return formOrQueryTheRest(now);
 		}
 		return pauseBeforeNextRound(now);
@@ -428,13 +576,15 @@ public final class Bootstrap {
 	private List<BootstrapAction> joinAt(NodeAddress contact, long now) {
 		this.phase = Phase.JOINING;
 		this.offer = null;
-		this.deadline = now + JOIN_TIMEOUT_MS;
+		this.deadline = now + CALL_TIMEOUTS_PER_JOIN * this.callTimeout;
 		return List.of(new BootstrapAction.JoinAt(contact));
 	}
 
 	private List<BootstrapAction> pauseBeforeNextRound(long now) {
 		this.phase = Phase.PAUSING;
-		long pause = this.backoff.next(this.starting.isEmpty() ? LONGEST_PAUSE_MS : LONGEST_PAUSE_WHILE_STARTING_MS);
+		long whileStarting = Math.max(LONGEST_PAUSE_WHILE_STARTING_MS,
+				followed(now).isEmpty() ? 0 : Math.min(LONGEST_PAUSE_MS, PAUSE_PER_CONTACT_MS * this.contacts.size()));
+		long pause = this.backoff.next(this.starting.isEmpty() ? LONGEST_PAUSE_MS : whileStarting);
 		// Jitter, so that nodes that start together do not send their queries at the same
 		// time.
 		this.deadline = now + pause / 2 + this.random.nextLong(pause);

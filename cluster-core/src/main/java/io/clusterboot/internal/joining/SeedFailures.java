@@ -2,6 +2,7 @@ package io.clusterboot.internal.joining;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import io.clusterboot.NodeAddress;
@@ -19,6 +20,10 @@ final class SeedFailures {
 
 	void clear(NodeAddress seed) {
 		this.problems.remove(seed);
+	}
+
+	Set<NodeAddress> nodes() {
+		return this.problems.keySet();
 	}
 
 	/** One line for each failing seed node, for operators. */

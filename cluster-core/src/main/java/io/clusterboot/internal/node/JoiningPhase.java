@@ -86,7 +86,7 @@ final class JoiningPhase {
 
 	void start(long now) {
 		this.startedAt = now;
-		// without seed nodes, a cluster always forms after the timeout
+		// without seed nodes, a node usually waits for another one to form a cluster
 		int timeouts = this.settings.seedNodes().isEmpty() ? 2 : 1;
 		this.reportAt = now + timeouts * this.settings.formationTimeout().toMillis() + FIRST_REPORT_MS;
 		perform(this.bootstrap.start(now), now);
@@ -101,7 +101,7 @@ final class JoiningPhase {
 	}
 
 	void onContactPoints(Input.ContactPointsFound found, long now) {
-		perform(this.bootstrap.onContactPoints(found.addresses(), found.problems(), now), now);
+		perform(this.bootstrap.onContactPoints(found.addresses(), found.problems(), found.signs(), now), now);
 	}
 
 	private void reportWaiting(long now) {
@@ -110,10 +110,15 @@ final class JoiningPhase {
 		String role = (seedNodes.isEmpty() || seedNodes.contains(self().address())) ? ""
 				: ". This node is not a seed node, as its address " + self().address()
 						+ " is not in the list, so it cannot form a cluster itself";
+		List<NodeAddress> awaited = this.bootstrap.awaitedNodes(now);
+		String evidence = (awaited.isEmpty() || !role.isEmpty()) ? ""
+				: ". This node forms no cluster of its own, as " + awaited.get(0) + " is running";
 		long waited = now - this.startedAt;
 		this.output.accept(new Output.Notice((waited < REPORT_PAUSE_MS) ? Output.Severity.WARN : Output.Severity.ERROR,
-				"waiting", "Not in a cluster after " + waited / 1000 + " s: " + String.join("; ", blockedBy()) + role
-						+ ". Retrying. If this continues, check " + property + " and the network"));
+				"waiting",
+				"Not in a cluster after " + waited / 1000 + " s: " + String.join("; ", blockedBy()) + role + evidence
+						+ ". Retrying. If this continues, check "
+						+ (this.bootstrap.isOnlySlow() ? "the load of these nodes" : property + " and the network")));
 	}
 
 	long deadline() {
@@ -173,7 +178,7 @@ final class JoiningPhase {
 	}
 
 	private void ask(NodeAddress seed, Request request) {
-		this.calls.call(seed, request, Bootstrap.CALL_TIMEOUT_MS, new Calls.Callback() {
+		this.calls.call(seed, request, this.bootstrap.callTimeout(), new Calls.Callback() {
 
 			@Override
 			public void onResponse(Response response, long now) {
@@ -192,8 +197,11 @@ final class JoiningPhase {
 					warn(seed, Output.Severity.WARN, detail);
 				}
 				Bootstrap bootstrap = JoiningPhase.this.bootstrap;
-				perform((reason == Disconnect.OTHER_SECRET) ? bootstrap.onOtherSecret(seed, detail, now)
-						: bootstrap.onFailure(seed, detail, now), now);
+				perform(switch (reason) {
+					case OTHER_SECRET -> bootstrap.onOtherSecret(seed, detail, now);
+					case SLOW -> bootstrap.onSlow(seed, detail, now);
+					default -> bootstrap.onFailure(seed, detail, now);
+				}, now);
 			}
 
 		});
@@ -203,7 +211,7 @@ final class JoiningPhase {
 		JoinAttempt.Host host = this.attempt.ask(contact, now);
 		Request join = new Request.Join(greeting(), host.clusterId(), host.id(), this.settings.roles(),
 				this.settings.appVersion(), metadata(), this.settings.groupSettings());
-		this.calls.call(contact, join, 2 * Bootstrap.CALL_TIMEOUT_MS, new Calls.Callback() {
+		this.calls.call(contact, join, 2 * this.bootstrap.callTimeout(), new Calls.Callback() {
 
 			@Override
 			public void onResponse(Response response, long now) {
@@ -212,6 +220,9 @@ final class JoiningPhase {
 
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
+				if (reason == Disconnect.SLOW) {
+					JoiningPhase.this.bootstrap.allowMoreTime();
+				}
 				perform(JoiningPhase.this.bootstrap.onJoinUnanswered(contact, detail, now), now);
 			}
 

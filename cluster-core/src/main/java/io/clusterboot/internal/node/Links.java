@@ -219,7 +219,7 @@ final class Links implements Peers {
 			case CLOSED -> REOPEN_PAUSE_MS;
 			case RESET -> QUICK_REDIAL_MS;
 			// the time spent connecting is part of the pause
-			case UNREACHABLE -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
+			case UNREACHABLE, SLOW -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
 			case REFUSED, PROTOCOL, SECURITY, OTHER_SECRET -> REDIAL_PAUSE_MS;
 		};
 	}

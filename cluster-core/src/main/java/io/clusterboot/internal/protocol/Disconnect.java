@@ -30,6 +30,13 @@ public enum Disconnect {
 	 * TLS failed, and the other side is certainly a node with a shared secret that does
 	 * not fit this node. Only calls tell this apart from {@link #SECURITY}.
 	 */
-	OTHER_SECRET
+	OTHER_SECRET,
+
+	/**
+	 * No answer in time, although the host has accepted the connection. So the network
+	 * works, and one of the processes is busy or frozen. Only calls tell this apart from
+	 * {@link #UNREACHABLE}.
+	 */
+	SLOW
 
 }

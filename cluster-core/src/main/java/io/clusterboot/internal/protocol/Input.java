@@ -7,6 +7,7 @@ import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,8 +141,13 @@ public sealed interface Input {
 	 *
 	 * @param addresses the contact points
 	 * @param problems the reasons why sources returned none
+	 * @param signs the evidence that other nodes run
 	 */
-	record ContactPointsFound(List<NodeAddress> addresses, List<String> problems) implements Input {
+	record ContactPointsFound(List<NodeAddress> addresses, List<String> problems, SignsOfLife signs) implements Input {
+
+		public ContactPointsFound(List<NodeAddress> addresses, List<String> problems) {
+			this(addresses, problems, SignsOfLife.NONE);
+		}
 	}
 
 	/** A command of the application or an operator. */

@@ -30,6 +30,7 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.MembershipProtocol;
@@ -163,12 +164,15 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
 		ContactPointRegistry database = ContactPointLookup.database(settings, registry);
-		this.split = new SplitWatch(settings.seedNodes(), this.publisher::state, this::now);
+		this.split = new SplitWatch(settings.seedNodes(), this.publisher::state, this::now, this.publisher,
+				Lateness.PROCESS);
+		this.watchdog.longWork.setAlone(this.split::isAlone);
 		this.gate = new DatabaseGate(settings, database, this.publisher::state, this::now, transport::perform,
 				this.loop::offer, this.split);
-		this.contactPoints = new ContactPointLookup(settings, database, leases, this, this.loop::offer, this.gate,
-				this.split, this::now);
+		this.contactPoints = new ContactPointLookup(settings, database, leases, this.publisher::state,
+				this::tryToPutMetadata, this.loop::offer, this.gate, this.split, this::now);
 		this.publisher.subscribe(this.split::onEvent);
+		this.publisher.subscribe(this.contactPoints::onEvent);
 		this.lateWrites = new LateWrites(this, transport, this.publisher, settings.onRemoved());
 		this.publisher.subscribe(this.lateWrites::onEvent);
 		this.problems.add(this.split::problems);
@@ -363,6 +367,10 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	public CompletableFuture<Void> putMetadata(Map<String, String> entries) {
 		Map<String, String> copy = Map.copyOf(entries);
 		return submit((command) -> new Input.PutMetadata(command, copy));
+	}
+
+	private void tryToPutMetadata(Map<String, String> entries) {
+		Future<?> unused = putMetadata(entries);
 	}
 
 	@Override

@@ -9,18 +9,24 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.ContactPointProvider;
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.LeaseStore;
+import io.clusterboot.LoadChangedEvent;
+import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.protocol.Input;
@@ -33,10 +39,18 @@ import org.slf4j.event.Level;
  * Looks up the contact points of a node on a dedicated thread. A node needs them to join,
  * and its group needs them to find other groups. Each member looks them up, because each
  * must know of a split. It also keeps its entry in a {@link ContactPointRegistry}.
+ * <p>
+ * The thread sleeps until a lookup or a renewal is due, or the members change. While they
+ * do not, followers leave the sources other than the registry to the leader: a new
+ * address there is no evidence of a node, and the list grows with the cluster.
  */
-final class ContactPointLookup {
+public final class ContactPointLookup {
 
+	/** The pause of a node that has no leader, or whose last attempt has failed. */
 	private static final long INTERVAL_MS = 1000;
+
+	/** How often a follower asks the other sources while the members do not change. */
+	private static final long CALM_INTERVAL_MS = 60_000;
 
 	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
 
@@ -49,7 +63,10 @@ final class ContactPointLookup {
 	/** The witness, if it is the only voter of nodes that look for each other. */
 	private final @Nullable DeputyLeaseStore witness;
 
-	private final Cluster node;
+	private final Supplier<ClusterState> state;
+
+	/** Adds to the metadata of this member. The next tick repeats it if it fails. */
+	private final Consumer<Map<String, String>> metadata;
 
 	private final DatabaseGate gate;
 
@@ -63,6 +80,15 @@ final class ContactPointLookup {
 
 	private @Nullable Future<?> ticks;
 
+	private volatile boolean stopped;
+
+	/** Whether the members have changed since the last tick. */
+	private final AtomicBoolean changed = new AtomicBoolean();
+
+	private final Semaphore wakeUps = new Semaphore(0);
+
+	private long listedAt = Validity.NEVER;
+
 	/** What each source has listed last. A failure says nothing about the nodes. */
 	private final Map<ContactPointProvider, Collection<NodeAddress>> listed = new HashMap<>();
 
@@ -70,13 +96,15 @@ final class ContactPointLookup {
 
 	private boolean registered = true;
 
-	ContactPointLookup(ClusterSettings settings, @Nullable ContactPointRegistry database, @Nullable LeaseStore leases,
-			Cluster node, Consumer<Input> inputs, DatabaseGate gate, SplitWatch split, LongSupplier clock) {
+	public ContactPointLookup(ClusterSettings settings, @Nullable ContactPointRegistry database,
+			@Nullable LeaseStore leases, Supplier<ClusterState> state, Consumer<Map<String, String>> metadata,
+			Consumer<Input> inputs, DatabaseGate gate, SplitWatch split, LongSupplier clock) {
 		this.providers = settings.contactPoints();
 		this.database = database;
 		this.witness = (settings.quorum().mode() == QuorumMode.WITNESS && settings.groupSettings().seedNodes().isEmpty()
 				&& leases instanceof DeputyLeaseStore store) ? store : null;
-		this.node = node;
+		this.state = state;
+		this.metadata = metadata;
 		this.inputs = inputs;
 		this.gate = gate;
 		this.split = split;
@@ -106,16 +134,30 @@ final class ContactPointLookup {
 		boolean looksUp = !this.providers.isEmpty() || this.database != null;
 		this.split.start(looksUp);
 		if (looksUp) {
-			this.ticks = this.timer.scheduleWithFixedDelay(() -> tick(cluster, self), 0, INTERVAL_MS,
-					TimeUnit.MILLISECONDS);
+			this.ticks = this.timer.submit(() -> run(cluster, self));
 		}
+	}
+
+	/** Returns whether the event makes the next tick due within a second. */
+	public boolean onEvent(ClusterEvent event) {
+		boolean relevant = !(event instanceof LoadChangedEvent || event instanceof MetadataChangedEvent);
+		if (relevant && !this.changed.getAndSet(true)) {
+			this.wakeUps.release();
+		}
+		return relevant;
 	}
 
 	/** Interrupts the lookup, and begins to remove the entries of this node. */
 	synchronized void stop() {
 		this.split.stop();
-		if (this.ticks != null && this.ticks.cancel(true) && this.database != null) {
-			this.timer.execute(this.database::deregister);
+		// in case that a source swallows the interrupt
+		this.stopped = true;
+		this.wakeUps.release();
+		if (this.ticks != null && !this.timer.isShutdown()) {
+			this.ticks.cancel(true);
+			if (this.database != null) {
+				this.timer.execute(this.database::deregister);
+			}
 		}
 		this.timer.shutdown();
 	}
@@ -133,9 +175,34 @@ final class ContactPointLookup {
 		}
 	}
 
-	private void tick(String cluster, NodeAddress self) {
+	private void run(String cluster, NodeAddress self) {
+		while (!this.stopped) {
+			try {
+				sleep(tick(cluster, self));
+			}
+			catch (InterruptedException ex) {
+				Loggers.NETWORK.trace("The lookup of contact points was interrupted", ex);
+			}
+		}
+	}
+
+	/** Changes end the sleep, but cause no more than one tick in each interval. */
+	private void sleep(long millis) throws InterruptedException {
+		// a source may have left the flag set
+		Thread.interrupted();
+		long earliest = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, INTERVAL_MS));
+		if (this.wakeUps.tryAcquire(millis, TimeUnit.MILLISECONDS) && !this.stopped) {
+			TimeUnit.NANOSECONDS.sleep(earliest - System.nanoTime());
+		}
+	}
+
+	/** Does what is due, and returns the ms until the next tick. */
+	public long tick(String cluster, NodeAddress self) {
+		if (this.changed.getAndSet(false)) {
+			this.listedAt = Validity.NEVER;
+		}
 		List<String> problems = new ArrayList<>();
-		ClusterState state = this.node.state();
+		ClusterState state = this.state.get();
 		boolean member = state.clusterId() != null;
 		if (this.database != null) {
 			register(this.database, cluster, self, problems);
@@ -145,28 +212,40 @@ final class ContactPointLookup {
 		}
 		// Measured on the clock, because a registry that is away may block each tick.
 		long now = this.clock.getAsLong();
-
-		if (!member || now - this.lookedUpAt >= this.split.lookupIntervalMs()) {
+		if (!member || now >= nextLookup(state)) {
 			this.lookedUpAt = now;
-			this.inputs.accept(new Input.ContactPointsFound(lookUp(state, problems), problems));
+			this.inputs.accept(lookUp(state, problems));
 		}
 		// a node that is not a member reports the problems as the reason
 		if (member && !problems.isEmpty() && !this.timer.isShutdown()) {
 			this.log.log(Level.WARN, "contact-points", "The lookup of contact points failed: "
 					+ String.join("; ", problems) + ". New nodes may not find the cluster");
 		}
+		if (!state.isPrimary() || !this.registered || !problems.isEmpty()) {
+			return INTERVAL_MS;
+		}
+		long untilRenewal = (this.database != null) ? this.database.untilRenewal().toMillis() : Long.MAX_VALUE;
+		return 1 + Math.max(0, Math.min(untilRenewal, nextLookup(state) - this.clock.getAsLong()));
+	}
+
+	private long nextLookup(ClusterState state) {
+		long next = this.lookedUpAt + this.split.lookupIntervalMs();
+		return (this.database == null && mayKeepList(state)) ? Math.max(next, this.listedAt + CALM_INTERVAL_MS) : next;
+	}
+
+	private boolean mayKeepList(ClusterState state) {
+		return state.isPrimary() && !state.self().equals(state.leader()) && this.split.isWhole();
 	}
 
 	private void register(ContactPointRegistry database, String cluster, NodeAddress self, List<String> problems) {
 		try {
 			database.register(cluster, self);
 			this.registered = true;
-			if (this.node.state()
+			if (this.state.get()
 				.selfMember()
 				.filter((own) -> !own.metadata().containsKey(DatabaseGate.FLAG))
 				.isPresent()) {
-				// The next tick repeats it if it fails.
-				Future<?> unused = this.node.putMetadata(Map.of(DatabaseGate.FLAG, database.id()));
+				this.metadata.accept(Map.of(DatabaseGate.FLAG, database.id()));
 			}
 		}
 		catch (Throwable ex) {
@@ -199,10 +278,28 @@ final class ContactPointLookup {
 		}
 	}
 
-	private List<NodeAddress> lookUp(ClusterState state, List<String> problems) {
+	private Input.ContactPointsFound lookUp(ClusterState state, List<String> problems) {
 		Set<NodeAddress> addresses = new TreeSet<>();
 		List<Entry> rows = (this.database != null && this.registered)
 				? readRows(this.database, state, addresses, problems) : null;
+		if (this.database != null && rows == null) {
+			// only a query tells a slow member from one that is cut off
+			state.unreachable().forEach((lost) -> addresses.add(lost.member().address()));
+		}
+		if (!mayKeepList(state) || this.lookedUpAt - this.listedAt >= CALM_INTERVAL_MS) {
+			list(addresses, problems);
+			this.listedAt = problems.isEmpty() ? this.lookedUpAt : Validity.NEVER;
+		}
+		SignsOfLife signs = this.split.onLookup(this.listed.values().stream().flatMap(Collection::stream).toList(),
+				rows, this.lookedUpAt, problems.isEmpty());
+		if (state.isPrimary() && !state.self().equals(state.leader())) {
+			// It suffices that the leader checks the other addresses of members again.
+			addresses.removeIf(this.split::isInside);
+		}
+		return new Input.ContactPointsFound(List.copyOf(addresses), problems, signs);
+	}
+
+	private void list(Set<NodeAddress> addresses, List<String> problems) {
 		for (ContactPointProvider provider : this.providers) {
 			if (provider instanceof ContactPointRegistry) {
 				continue;
@@ -219,13 +316,6 @@ final class ContactPointLookup {
 				problems.add(problem(provider, ex));
 			}
 		}
-		this.split.onLookup(this.listed.values().stream().flatMap(Collection::stream).toList(), rows, this.lookedUpAt,
-				problems.isEmpty());
-		if (state.isPrimary() && !state.self().equals(state.leader())) {
-			// It suffices that the leader checks the other addresses of members again.
-			addresses.removeIf(this.split::isInside);
-		}
-		return List.copyOf(addresses);
 	}
 
 	/** Returns null if rows of running nodes may be missing. */

@@ -15,13 +15,18 @@ import org.jspecify.annotations.Nullable;
 public interface ContactPointRegistry extends ContactPointProvider {
 
 	/**
-	 * Enters this node, or renews its entry if that is due. Called every second on each
-	 * node, from the time at which it looks for a cluster.
+	 * Enters this node, or renews its entry if that is due. Called on each node from the
+	 * time at which it looks for a cluster, after {@link #untilRenewal} at the latest.
 	 * @param cluster the name of the cluster
 	 * @param self the address at which other nodes reach this one
 	 * @throws Exception if the entry is not written; operators see the message
 	 */
 	void register(String cluster, NodeAddress self) throws Exception;
+
+	/** Returns the time after which {@link #register} has work. */
+	default Duration untilRenewal() {
+		return Duration.ofSeconds(1);
+	}
 
 	/**
 	 * Returns whether the source has been away so recently that running nodes may be

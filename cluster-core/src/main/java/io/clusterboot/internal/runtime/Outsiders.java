@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
+import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
@@ -18,6 +21,7 @@ import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.joining.Bootstrap;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +29,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which nodes may run outside the group of this node, and whether that is a
  * split. A node counts for the caches as soon as it <em>may</em> run. It causes an alarm
- * only when a start or a stop no longer explains it.
+ * only when it runs and the two cannot meet. A node that starts, answers or accepts
+ * connections is merely slow, until it has been outside for {@link #START_MS}.
  * <p>
  * A row is the best evidence, and counts until it expires. Nothing tells a crash from a
- * cut for any other node, so that counts for a limited time. Times are monotonic ms. Not
- * thread-safe.
+ * cut for any other node, so that counts for a limited time. An address that is only
+ * listed is no evidence. Times are monotonic ms. Not thread-safe.
  */
 final class Outsiders {
 
 	/** Covers a lookup, the merge that follows, and the pause before a rejoin. */
 	static final long MERGE_MS = 10_000;
 
-	/** How long an address may be listed before its application listens. */
+	/** How long a start or a load explains that a node is outside. */
 	static final long START_MS = 120_000;
 
 	/** How long a node counts without a sign of life. */
@@ -62,13 +67,20 @@ final class Outsiders {
 
 	private Collection<NodeAddress> listed = List.of();
 
+	/** The addresses that were listed when this node started; null before a lookup. */
+	private @Nullable Set<NodeAddress> listedAtStart;
+
 	private Map<NodeAddress, Entry> rows = Map.of();
 
 	private long readAt;
 
 	private boolean readable;
 
-	private @Nullable NodeAddress leaseHolder;
+	private LeaseActivity lease = new LeaseActivity();
+
+	private @Nullable ClusterState state;
+
+	private long quickJoinMs = 1000;
 
 	private long losses;
 
@@ -76,8 +88,16 @@ final class Outsiders {
 		this.seeds = seeds;
 	}
 
+	/** Sets within which time a node may join without counting as a loss. */
+	void setQuickJoin(long millis) {
+		this.quickJoinMs = millis;
+	}
+
 	void onListed(Collection<NodeAddress> addresses) {
 		this.listed = addresses;
+		if (this.listedAtStart == null && !addresses.isEmpty()) {
+			this.listedAtStart = Set.copyOf(addresses);
+		}
 	}
 
 	/** Takes the rows of the other processes, of which the latest is the first. */
@@ -92,12 +112,16 @@ final class Outsiders {
 		this.readable = false;
 	}
 
-	/** Takes the node that renews the lease; null if there is none. */
-	void onLeaseHolder(@Nullable NodeAddress holder, long renewedAt) {
-		this.leaseHolder = holder;
-		if (holder != null) {
-			track(holder, renewedAt).onSign(renewedAt);
+	/**
+	 * Takes a reading of the lease, and returns its holder if that has just renewed it.
+	 */
+	Optional<NodeAddress> onLease(Reading reading, long now) {
+		Optional<NodeAddress> renewing = this.lease.onReading(reading, now);
+		NodeAddress holder = this.lease.holder();
+		if (holder != null && this.lease.changedAt() == now) {
+			track(holder, now).onSign(now);
 		}
+		return renewing;
 	}
 
 	void onLeft(NodeAddress member, long now) {
@@ -109,7 +133,7 @@ final class Outsiders {
 			this.aliases.put(address, clustered.self().address());
 		}
 		Outsider node = track(resolve(address), now);
-		node.answer = (response instanceof Response.Starting) ? Answer.STARTING : Answer.RUNNING;
+		node.answer = classify(response);
 		node.detail = "answers, but is not in this group";
 		if (response instanceof Response.Rejected rejected) {
 			node.detail = "is not accepted (" + rejected.message() + ")";
@@ -125,11 +149,23 @@ final class Outsiders {
 		node.onSign(now);
 	}
 
+	private Answer classify(Response response) {
+		if (response instanceof Response.Rejected rejected) {
+			return rejected.reason().isTemporary() ? Answer.NOT_YET : Answer.FOREIGN;
+		}
+		ClusterId own = (this.state != null) ? this.state.clusterId() : null;
+		if (response instanceof Response.Clustered other && own != null && !own.equals(other.summary().clusterId())) {
+			return Answer.FOREIGN;
+		}
+		return (response instanceof Response.Starting) ? Answer.STARTING : Answer.MEMBER;
+	}
+
 	void onFailure(NodeAddress address, Disconnect reason, String detail, long now) {
 		Outsider node = track(resolve(address), now);
 		node.detail = "does not answer (" + detail + ")";
 		node.answer = switch (reason) {
 			case OTHER_SECRET -> Answer.DISTRUSTS;
+			case SLOW -> Answer.SLOW;
 			case UNREACHABLE -> Answer.SILENT;
 			// These may come from a sidecar in front of a process that does not run.
 			case REFUSED, RESET, CLOSED, PROTOCOL, SECURITY -> Answer.REFUSES;
@@ -144,6 +180,10 @@ final class Outsiders {
 
 	/** Applies the state and the time. Precedes each question. */
 	void update(ClusterState state, long now) {
+		this.state = state;
+		if (state.isPrimary()) {
+			this.lease = new LeaseActivity();
+		}
 		Set<NodeAddress> before = this.inside;
 		NodeAddress self = state.self().address();
 		this.inside = new HashSet<>(Set.of(self));
@@ -157,27 +197,33 @@ final class Outsiders {
 		this.listed.stream()
 			.filter((address) -> address.host().contains(":") == self.host().contains(":"))
 			.forEach((address) -> listed.add(resolve(address)));
-		Set<NodeAddress> named = new HashSet<>(listed);
+		Set<NodeAddress> voters = new HashSet<>();
 		((state.clusterId() == null) ? this.seeds.stream() : state.group().missingVoters().stream().map(Voter::address))
-			.forEach((voter) -> named.add(resolve(voter)));
-		state.expiredVoters().stream().map(Voter::address).filter(this.outsiders::containsKey).forEach(named::add);
+			.forEach((voter) -> voters.add(resolve(voter)));
+		state.expiredVoters().stream().map(Voter::address).filter(this.outsiders::containsKey).forEach(voters::add);
+		Set<NodeAddress> named = new HashSet<>(listed);
+		named.addAll(voters);
 		named.addAll(this.rows.keySet());
-		Optional.ofNullable(this.leaseHolder).ifPresent(named::add);
+		Optional.ofNullable(this.lease.holder()).ifPresent(named::add);
 		before.stream()
 			.filter((address) -> !this.inside.contains(address) && address.port() != 0)
 			.forEach((address) -> this.outsiders.putIfAbsent(address, new Outsider(Origin.LOST, now)));
 		named.stream().filter((address) -> !this.inside.contains(address)).forEach((address) -> track(address, now));
-		// Topics answer for the messages of a node only from its join on.
+		// Topics answer for the messages of a node only from its join on. After a quick
+		// join, the earlier ones still arrive in time.
 		this.losses += this.outsiders.entrySet()
 			.stream()
-			.filter((entry) -> this.inside.contains(entry.getKey()) && entry.getValue().unheard)
+			.filter((entry) -> this.inside.contains(entry.getKey()) && entry.getValue().unheard
+					&& now - entry.getValue().outsideSince >= this.quickJoinMs)
 			.count();
 		this.outsiders.keySet().removeAll(this.inside);
 		this.outsiders.forEach((address, node) -> {
 			Optional.ofNullable(this.rows.get(address))
 				.ifPresent((row) -> node.onRow(row.id(), this.readAt - row.age().toMillis(), now));
 			node.wasNamed |= named.contains(address);
-			Verdict verdict = judge(address, node, named.contains(address), listed.contains(address), now);
+			node.voter = voters.contains(address);
+			node.listed = listed.contains(address);
+			Verdict verdict = judge(address, node, named.contains(address), state.isPrimary(), now);
 			if (verdict == Verdict.ENDED && node.verdict != Verdict.ENDED && node.mayHaveRun(address)) {
 				this.losses++;
 			}
@@ -191,9 +237,9 @@ final class Outsiders {
 					&& now - entry.getValue().since > MERGE_MS);
 	}
 
-	private Verdict judge(NodeAddress address, Outsider node, boolean named, boolean listed, long now) {
+	private Verdict judge(NodeAddress address, Outsider node, boolean named, boolean primary, long now) {
 		boolean silent = node.answer == Answer.SILENT;
-		boolean recent = now - Math.max(node.since, node.lastSign) < ((listed && silent && !this.readable)
+		boolean recent = now - Math.max(node.since, node.lastSign) < ((node.listed && silent && !this.readable)
 				? LISTED_DOUBT_MS : DOUBT_MS);
 		if (node.origin == Origin.EXCUSED) {
 			// Its successor may have started behind a closed port.
@@ -205,18 +251,41 @@ final class Outsiders {
 			return (node.origin == Origin.LOST && !node.wasNamed && recent && !address.isLoopback()) ? Verdict.POSSIBLE
 					: Verdict.ENDED;
 		}
+		if (node.isOnlyListed()) {
+			// It may have been cut off before this node started, and still serve.
+			boolean older = this.listedAtStart != null && this.listedAtStart.contains(address);
+			return (older && silent && recent) ? Verdict.POSSIBLE : Verdict.ENDED;
+		}
 		boolean byRow = node.rowId != null && this.readable;
 		boolean runs = byRow ? this.rows
-			.containsKey(address) || (now - node.lastSign < MERGE_MS && node.answer == Answer.RUNNING) : recent
-					&& !(node.answer == Answer.REFUSES && address.isLoopback() && !address.equals(this.leaseHolder));
+			.containsKey(address) || (now - node.lastSign < MERGE_MS && node.answer.answers()) : recent
+					&& !(node.answer == Answer.REFUSES && address.isLoopback() && !address.equals(this.lease.holder()));
 		if (!runs) {
 			return Verdict.ENDED;
 		}
 		boolean proven = node.lastSign > node.since && node.lastSign - node.firstSign >= SIGNS_SPAN_MS;
+		if (!proven && hasCrashed(node, primary, now)) {
+			return Verdict.POSSIBLE;
+		}
 		boolean overdue = node.verdict != Verdict.ENDED
 				&& now - Math.max(node.outsideSince, node.excusedUntil) >= START_MS;
-		return (overdue || (now - node.since >= MERGE_MS && (proven || (node.origin == Origin.LOST && !byRow))))
-				? Verdict.SPLIT : Verdict.POSSIBLE;
+		boolean lost = node.origin == Origin.LOST && !byRow;
+		boolean apart = node.answer.keepsApart() ? proven || lost : lost && node.answer == Answer.NONE;
+		return (overdue || (apart && now - node.since >= MERGE_MS)) ? Verdict.SPLIT : Verdict.POSSIBLE;
+	}
+
+	/** Whether a crash is the likely reason why a member shows no sign of life. */
+	private boolean hasCrashed(Outsider node, boolean primary, long now) {
+		if (node.origin != Origin.LOST) {
+			return false;
+		}
+		if (node.rowId != null) {
+			// One failed lookup does not outweigh the last one, nor a row that has
+			// stopped.
+			return now - this.readAt < MERGE_MS || this.readAt - node.lastSign > RENEWED_MS;
+		}
+		// If a firewall refuses in its name, the side without a leader raises the alarm.
+		return primary && !node.voter && node.answer == Answer.REFUSES;
 	}
 
 	private Outsider track(NodeAddress address, long now) {
@@ -241,6 +310,16 @@ final class Outsiders {
 			.orElse(now);
 	}
 
+	/** Returns whether no address is tracked, so that time changes nothing. */
+	boolean isEmpty() {
+		return this.outsiders.isEmpty();
+	}
+
+	/** Returns whether no node is known that may run outside. */
+	boolean isWhole() {
+		return this.outsiders.values().stream().allMatch((node) -> node.verdict == Verdict.ENDED);
+	}
+
 	/** Returns how many nodes no longer count, although their messages may be missing. */
 	long losses() {
 		return this.losses;
@@ -251,17 +330,67 @@ final class Outsiders {
 		return describe((address, node) -> node.verdict == Verdict.SPLIT);
 	}
 
+	/** Returns the strongest evidence against the nodes that make a split. */
+	Cause cause() {
+		List<Answer> answers = this.outsiders.values()
+			.stream()
+			.filter((node) -> node.verdict == Verdict.SPLIT)
+			.map((node) -> (node.answer == Answer.NONE && node.origin == Origin.LOST) ? Answer.SILENT : node.answer)
+			.filter(Answer::keepsApart)
+			.toList();
+		if (answers.isEmpty()) {
+			return Cause.SLOWNESS;
+		}
+		return answers.stream().allMatch(Answer.SILENT::equals) ? Cause.SILENCE : Cause.REFUSAL;
+	}
+
+	/**
+	 * Describes the listed addresses that have long been silent, and have never answered.
+	 * Unless rows would show it, a node may run there behind a closed port.
+	 */
+	List<String> silentListed(long now) {
+		return describe((address, node) -> node.listed && node.isOnlyListed() && node.answer == Answer.SILENT
+				&& !this.readable && now - node.since >= START_MS);
+	}
+
 	/** Describes the nodes that seem to run, and that a new node has to meet. */
 	List<String> unmet(long now) {
 		return describe((address, node) -> {
-			boolean writes = address.equals(this.leaseHolder) || renewsRow(address);
+			boolean writes = address.equals(this.lease.holder()) || renewsRow(address);
 			return node.verdict != Verdict.ENDED && switch (node.answer) {
 				case STARTING -> false;
 				case DISTRUSTS -> writes || !this.rows.containsKey(address);
 				case NONE -> writes || now - node.since < Bootstrap.CALL_TIMEOUT_MS;
-				case RUNNING, SILENT, REFUSES -> writes;
+				case MEMBER, NOT_YET, SLOW, FOREIGN, SILENT, REFUSES -> writes;
 			};
 		});
+	}
+
+	/** Returns the nodes that a starting node waits for, instead of forming a group. */
+	SignsOfLife signsOfLife(long now) {
+		return new SignsOfLife(
+				this.lease.runningMembers(now).stream().filter((member) -> !this.inside.contains(member)).toList(),
+				this.outsiders.entrySet()
+					.stream()
+					.filter((entry) -> entry.getValue().origin != Origin.EXCUSED
+							&& isWorthWaitingFor(entry.getKey(), entry.getValue().answer))
+					.map(Map.Entry::getKey)
+					.collect(Collectors.toSet()));
+	}
+
+	/**
+	 * A connection is also accepted for a frozen process, and a row outlasts a crash. So
+	 * neither counts if the rows or the lease show such an end.
+	 */
+	private boolean isWorthWaitingFor(NodeAddress address, Answer answer) {
+		Entry row = this.rows.get(address);
+		return switch (answer) {
+			case STARTING, MEMBER -> true;
+			case SLOW -> this.readable ? renewsRow(address) : !this.lease.names(address);
+			case NONE, NOT_YET, SILENT ->
+				row != null && renewsRow(address) && !this.lease.wasValidAt(this.readAt - row.age().toMillis());
+			case FOREIGN, DISTRUSTS, REFUSES -> false;
+		};
 	}
 
 	boolean renewsRow(NodeAddress address) {
@@ -275,6 +404,20 @@ final class Outsiders {
 			.filter((entry) -> filter.test(entry.getKey(), entry.getValue()))
 			.map((entry) -> entry.getKey() + " " + entry.getValue().detail)
 			.toList();
+	}
+
+	/** Why the nodes of a split do not meet. */
+	enum Cause {
+
+		/** They may only be slow. */
+		SLOWNESS,
+
+		/** Connections time out. */
+		SILENCE,
+
+		/** Connections or requests are refused. */
+		REFUSAL
+
 	}
 
 	private enum Verdict {
@@ -296,9 +439,44 @@ final class Outsiders {
 
 	}
 
+	/** The result of the last call. */
 	private enum Answer {
 
-		NONE, STARTING, RUNNING, DISTRUSTS, REFUSES, SILENT
+		/** It has not been called. */
+		NONE,
+
+		/** It looks for a group. */
+		STARTING,
+
+		/** It is a member of this cluster, or of one that this node is about to join. */
+		MEMBER,
+
+		/** It rejects this node for a reason that passes. */
+		NOT_YET,
+
+		/** It accepts connections, but does not answer in time. */
+		SLOW,
+
+		/** It is a member of another cluster, or rejects this node permanently. */
+		FOREIGN,
+
+		/** It has another secret. */
+		DISTRUSTS,
+
+		/** Connections are refused or broken. */
+		REFUSES,
+
+		/** Connections time out. */
+		SILENT;
+
+		boolean answers() {
+			return this == MEMBER || this == NOT_YET || this == FOREIGN;
+		}
+
+		/** Whether waiting alone does not bring the two nodes together. */
+		boolean keepsApart() {
+			return this == FOREIGN || this == DISTRUSTS || this == REFUSES || this == SILENT;
+		}
 
 	}
 
@@ -321,6 +499,10 @@ final class Outsiders {
 		private @Nullable String rowId;
 
 		private boolean wasNamed;
+
+		private boolean listed;
+
+		private boolean voter;
 
 		/** Whether it may have run while this node was a member, and it was not. */
 		private boolean unheard;
@@ -355,6 +537,11 @@ final class Outsiders {
 		void onSign(long at) {
 			this.firstSign = Math.min(this.firstSign, at);
 			this.lastSign = Math.max(this.lastSign, at);
+		}
+
+		/** Whether nothing shows that a node has ever run at the address. */
+		boolean isOnlyListed() {
+			return this.origin == Origin.NEW && this.lastSign == Validity.NEVER && !this.voter;
 		}
 
 		boolean mayHaveRun(NodeAddress address) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -18,8 +19,12 @@ import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.joining.Bootstrap;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes what a node observes to {@link Outsiders}, and reports the result to the log,
  * the health indicator, the caches and the readiness. Thread-safe; no method blocks.
+ * While no node is outside, the health takes no lock.
  */
 public final class SplitWatch {
-
-	/** A holder renews its lease at least twice in this time. */
-	private static final long LEASE_SILENCE_MS = 5000;
 
 	/** How long the readiness waits for the first lookup that succeeds. */
 	private static final long FIRST_LOOKUP_MS = 10_000;
@@ -53,11 +56,19 @@ public final class SplitWatch {
 
 	private static final int MAX_NAMED = 5;
 
+	private static final String LIGHTHOUSE_ROLE = "lighthouse";
+
+	private static final long NO_VIEW = -1;
+
 	private final Outsiders outsiders;
 
 	private final Supplier<ClusterState> state;
 
 	private final LongSupplier clock;
+
+	private final Executor logging;
+
+	private final Lateness lateness;
 
 	private boolean running;
 
@@ -69,7 +80,7 @@ public final class SplitWatch {
 
 	private boolean lookedUp;
 
-	private boolean wasPrimary;
+	private volatile boolean wasPrimary;
 
 	/** The row of another running process that advertises the address of this one. */
 	private @Nullable Entry rival;
@@ -80,16 +91,29 @@ public final class SplitWatch {
 
 	private long lastView;
 
-	private @Nullable String leaseRevision;
-
-	private long leaseChangedAt;
+	/** The view in which no node was outside, unless anything has happened since. */
+	private volatile long wholeView = NO_VIEW;
 
 	private long reportedAt = Validity.NEVER;
 
 	private int reportedNodes;
 
+	private int reportedSilent;
+
 	SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock) {
+		this(seeds, state, clock, Runnable::run, Lateness.PROCESS);
+	}
+
+	/**
+	 * Creates a watch.
+	 * @param logging runs the tasks that write to the log, which may block
+	 */
+	public SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock, Executor logging,
+			Lateness lateness) {
 		this.outsiders = new Outsiders(seeds);
+		this.outsiders.setQuickJoin(this.lookupIntervalMs);
+		this.logging = logging;
+		this.lateness = lateness;
 		this.state = state;
 		this.clock = clock;
 	}
@@ -100,20 +124,21 @@ public final class SplitWatch {
 				: new SplitWatch(List.of(), cluster::state, () -> 0);
 	}
 
-	synchronized void start(boolean looksUp) {
+	public synchronized void start(boolean looksUp) {
 		this.running = true;
 		this.looksUp = looksUp;
 		this.startedAt = this.clock.getAsLong();
 	}
 
-	synchronized void stop() {
+	public synchronized void stop() {
 		this.running = false;
 	}
 
-	synchronized void onEvent(ClusterEvent event) {
+	public synchronized void onEvent(ClusterEvent event) {
 		if (event instanceof MemberRemovedEvent removal && (removal.previousStatus() == MemberStatus.LEAVING
 				|| removal.previousStatus() == MemberStatus.EXITING)) {
 			this.outsiders.onLeft(removal.member().address(), this.clock.getAsLong());
+			this.wholeView = NO_VIEW;
 		}
 		if (!(event instanceof LoadChangedEvent) && event.state().view() != this.lastView) {
 			this.lastView = event.state().view();
@@ -123,17 +148,23 @@ public final class SplitWatch {
 
 	synchronized void onAnswer(NodeAddress address, Response response) {
 		this.outsiders.onAnswer(address, response, update());
+		this.wholeView = NO_VIEW;
 	}
 
 	synchronized void onFailure(NodeAddress address, Input.CallFailed failure) {
-		this.outsiders.onFailure(address, failure.reason(), failure.detail(), update());
+		// A process that is later than its timeout learns nothing from that timeout.
+		if (failure.reason() != Disconnect.UNREACHABLE || this.lateness.recentMs() < Bootstrap.CALL_TIMEOUT_MS) {
+			this.outsiders.onFailure(address, failure.reason(), failure.detail(), update());
+			this.wholeView = NO_VIEW;
+		}
 	}
 
 	/**
 	 * Takes the result of a lookup.
 	 * @param rows those of the other processes; null if they cannot be read
+	 * @return the evidence for a node that looks for a group
 	 */
-	synchronized void onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt,
+	synchronized SignsOfLife onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt,
 			boolean complete) {
 		this.lookedUp |= complete;
 		this.outsiders.onListed(listed);
@@ -146,13 +177,14 @@ public final class SplitWatch {
 			// started.
 			Entry rival = rows.stream()
 				.filter((row) -> row.valid() && row.address().equals(this.state.get().self().address())
-						&& startedAt - row.age().toMillis() > this.startedAt + LEASE_SILENCE_MS)
+						&& startedAt - row.age().toMillis() > this.startedAt + LeaseActivity.SILENCE_MS)
 				.findFirst()
 				.orElse(null);
 			this.rivalLosses += (rival == null && this.rival != null) ? 1 : 0;
 			this.rival = rival;
 		}
-		update();
+		this.wholeView = NO_VIEW;
+		return this.outsiders.signsOfLife(update());
 	}
 
 	/**
@@ -160,20 +192,8 @@ public final class SplitWatch {
 	 */
 	synchronized Optional<NodeAddress> onLease(Reading lease) {
 		long now = update();
-		boolean first = this.leaseRevision == null;
-		boolean changed = !lease.revision().equals(this.leaseRevision);
-		this.leaseRevision = lease.revision();
-		int end = lease.holder().lastIndexOf('#');
-		if (changed && end > 0 && lease.shortLeft().toMillis() > -LEASE_SILENCE_MS) {
-			NodeAddress holder = NodeAddress.parse(lease.holder().substring(0, end));
-			this.leaseChangedAt = now;
-			this.outsiders.onLeaseHolder(holder, now);
-			return first ? Optional.empty() : Optional.of(holder);
-		}
-		if (now - this.leaseChangedAt >= LEASE_SILENCE_MS) {
-			this.outsiders.onLeaseHolder(null, now);
-		}
-		return Optional.empty();
+		this.wholeView = NO_VIEW;
+		return this.outsiders.onLease(lease, now);
 	}
 
 	/** Returns whether no earlier notice still counts. */
@@ -192,6 +212,23 @@ public final class SplitWatch {
 		return this.outsiders.isInside(address);
 	}
 
+	synchronized boolean isWhole() {
+		update();
+		return this.outsiders.isWhole();
+	}
+
+	/**
+	 * Returns whether no other node could run the jobs, locks or entities of this one.
+	 */
+	boolean isAlone() {
+		ClusterState state = this.state.get();
+		return state.clusterId() != null && state.members()
+			.stream()
+			.allMatch((member) -> member.id().equals(state.self()) || member.isStandby()
+					|| member.hasRole(LIGHTHOUSE_ROLE))
+				&& isWhole();
+	}
+
 	synchronized long lookupIntervalMs() {
 		return Math.max(this.lookupIntervalMs, INTERVAL_PER_MEMBER_MS * this.state.get().members().size());
 	}
@@ -199,6 +236,9 @@ public final class SplitWatch {
 	/** Makes the node look up contact points often enough for a bound of staleness. */
 	public synchronized void detectWithin(Duration bound) {
 		this.lookupIntervalMs = Math.min(this.lookupIntervalMs, Math.max(1, bound.toSeconds() / 3) * 1000);
+		// a third of the bound to notice a node, one for its join, and one for its
+		// messages
+		this.outsiders.setQuickJoin(this.lookupIntervalMs);
 	}
 
 	/** Returns for how long a node may have been running outside this group. */
@@ -217,7 +257,11 @@ public final class SplitWatch {
 	}
 
 	/** Returns why this node, if it does not serve yet, must not begin to. */
-	public synchronized Optional<String> notReadyBecause() {
+	public Optional<String> notReadyBecause() {
+		return this.wasPrimary ? Optional.empty() : findUnmet();
+	}
+
+	private synchronized Optional<String> findUnmet() {
 		long now = update();
 		if (!this.running || this.wasPrimary) {
 			return Optional.empty();
@@ -234,7 +278,11 @@ public final class SplitWatch {
 				: Optional.of("This node is not ready until it has joined the running nodes: " + enumerate(unmet));
 	}
 
-	synchronized List<Problem> problems() {
+	public List<Problem> problems() {
+		return (this.state.get().view() == this.wholeView) ? List.of() : findProblems();
+	}
+
+	private synchronized List<Problem> findProblems() {
 		update();
 		return this.running
 				? describe().map((nodes) -> new Problem(Problem.Type.SPLIT, "The cluster is split: " + nodes))
@@ -249,23 +297,42 @@ public final class SplitWatch {
 			nodes.add(this.rival.address() + SHARED);
 		}
 		return nodes.isEmpty() ? Optional.empty() : Optional.of(enumerate(nodes)
-				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret");
+				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. "
+				+ advice());
 	}
 
-	/** Returns the time. */
+	private String advice() {
+		String network = "Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret";
+		return switch ((this.rival != null) ? Outsiders.Cause.REFUSAL : this.outsiders.cause()) {
+			case REFUSAL -> network;
+			case SILENCE -> this.lateness.explainOr(network);
+			case SLOWNESS -> this.lateness.explainOr("Check the log and the load of the other side");
+		};
+	}
+
+	/** Returns the time. Caches call it often, so it does nothing while all is well. */
 	private long update() {
 		long now = this.clock.getAsLong();
-		if (this.running) {
-			ClusterState state = this.state.get();
-			if (state.isPrimary()) {
-				this.wasPrimary = true;
-				this.leaseRevision = null;
-				this.outsiders.onLeaseHolder(null, now);
-			}
+		ClusterState state = this.state.get();
+		if (this.running && state.view() != this.wholeView) {
+			this.wasPrimary |= state.isPrimary();
 			this.outsiders.update(state, now);
 			report(now);
+			reportSilent(now);
+			this.wholeView = (this.outsiders.isEmpty() && this.rival == null) ? state.view() : NO_VIEW;
 		}
 		return now;
+	}
+
+	private void reportSilent(long now) {
+		List<String> silent = this.outsiders.silentListed(now);
+		if (silent.size() > this.reportedSilent) {
+			String advice = this.lateness
+				.explainOr("If a replica runs there, check the firewall for that port, as its evictions do not arrive");
+			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("A contact point has never answered: {}. {}",
+					enumerate(silent), advice));
+		}
+		this.reportedSilent = silent.size();
 	}
 
 	private void report(long now) {
@@ -274,13 +341,14 @@ public final class SplitWatch {
 		if (split.isPresent() && (now - this.reportedAt >= REPORT_PAUSE_MS || nodes > this.reportedNodes)) {
 			this.reportedNodes = nodes;
 			this.reportedAt = now;
-			Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(),
-					(this.wasPrimary || this.outsiders.unmet(now).isEmpty()) ? ""
-							: ". This node does not become ready meanwhile");
+			String readiness = (this.wasPrimary || this.outsiders.unmet(now).isEmpty()) ? ""
+					: ". This node does not become ready meanwhile";
+			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(), readiness));
 		}
 		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
 			this.reportedAt = Validity.NEVER;
-			Loggers.MEMBERSHIP.info("The split has ended: the other nodes have returned, or show no sign of life");
+			this.logging.execute(() -> Loggers.MEMBERSHIP
+				.info("The split has ended: the other nodes have returned, or show no sign of life"));
 		}
 	}
 

@@ -22,13 +22,13 @@ class BootstrapTests {
 	private static final List<BootstrapAction> FORM = List.of(new BootstrapAction.Form());
 
 	@Test
-	void eachRoundQueriesTheSeedNodesAndTenOtherKnownMembers() {
+	void eachRoundQueriesTheSeedNodesAndThreeKnownMembersOrTenIfNoneRuns() {
 		int[] members = IntStream.rangeClosed(3, 27).toArray();
 		Bootstrap node = Bootstraps.node(1, Bootstraps.addresses(members), 2);
 		List<NodeAddress> asked = new ArrayList<>();
 		List<BootstrapAction> steps = node.start(0);
-		for (int round = 0; round < 3; round++) {
-			assertThat(steps).hasSize(11).contains(new BootstrapAction.Query(Some.address(2)));
+		for (int round = 0; round < 4; round++) {
+			assertThat(steps).hasSize((round == 0) ? 4 : 11).contains(new BootstrapAction.Query(Some.address(2)));
 			for (BootstrapAction step : steps) {
 				asked.add(((BootstrapAction.Query) step).seed());
 				node.onFailure(((BootstrapAction.Query) step).seed(), "no answer", node.deadline() - 1);
@@ -294,7 +294,8 @@ class BootstrapTests {
 		Bootstraps.primary(node, 2, 10);
 		assertThat(node.onJoinFailure(Some.address(2), "is shutting down", 20)).isEmpty();
 		assertThat(node.blockedBy()).containsExactly("seed node node:1002: is shutting down");
-		assertThat(node.tick(node.deadline())).isEqualTo(Bootstraps.steps(BootstrapAction.Query::new, 2, 3));
+		assertThat(node.tick(node.deadline())).as("the query to node 3 is under way")
+			.isEqualTo(Bootstraps.steps(BootstrapAction.Query::new, 2));
 	}
 
 	@Test
@@ -325,6 +326,7 @@ class BootstrapTests {
 	void anUnansweredJoinTimesOut() {
 		Bootstrap node = Bootstraps.node(1, 1, 2, 3);
 		node.start(0);
+		Bootstraps.failed(node, 3, 5);
 		Bootstraps.primary(node, 2, 10);
 		assertThat(node.deadline()).isBetween(10 + 2 * Bootstrap.CALL_TIMEOUT_MS, 10 + 5 * Bootstrap.CALL_TIMEOUT_MS);
 		assertThat(node.tick(node.deadline())).isEmpty();
@@ -388,6 +390,7 @@ class BootstrapTests {
 		Bootstrap node = withJoinTimeout();
 		node.start(1000);
 		long now = 1000;
+		Bootstraps.failed(node, 2, now);
 		while (node.deadline() < 8000) {
 			now = node.deadline();
 			if (!node.tick(now).isEmpty()) {

@@ -82,7 +82,8 @@ class OutsiderTests {
 	@Test
 	void staysOutWhileTheMembersRegisterAgainAfterAnOutageOfTheLookup() {
 		meetAMember();
-		perform(this.node.onContactPoints(List.of(), List.of("the database does not answer"), this.now));
+		perform(this.node.onContactPoints(List.of(), List.of("the database does not answer"), SignsOfLife.NONE,
+				this.now));
 		assertThat(formsWithin(5 * MINUTE)).isFalse();
 		find(range(1, 1));
 		assertThat(formsWithin(10_000)).isFalse();
@@ -121,7 +122,7 @@ class OutsiderTests {
 	}
 
 	private void find(List<NodeAddress> contactPoints) {
-		perform(this.node.onContactPoints(contactPoints, List.of(), this.now));
+		perform(this.node.onContactPoints(contactPoints, List.of(), SignsOfLife.NONE, this.now));
 	}
 
 	private boolean formsWithin(long millis) {

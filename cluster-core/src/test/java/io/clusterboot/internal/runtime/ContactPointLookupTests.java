@@ -1,6 +1,6 @@
 package io.clusterboot.internal.runtime;
 
-import java.lang.reflect.Proxy;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -8,15 +8,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
 import io.clusterboot.ContactPointProvider;
 import io.clusterboot.Group;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +39,8 @@ class ContactPointLookupTests {
 	private final Registry registry = new Registry();
 
 	private ContactPointLookup lookup;
+
+	private LongSupplier clock = () -> 30_000L * this.registry.calls.size();
 
 	@AfterEach
 	void stop() {
@@ -61,6 +64,22 @@ class ContactPointLookupTests {
 			.build(), this.registry, () -> List.of(new NodeAddress("other", 1)));
 		assertThat(nextInput())
 			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("other", 1)), List.of()));
+	}
+
+	@Test
+	void aFollowerAsksTheOtherSourcesAgainOnlyWhenTheMembersChange() throws InterruptedException {
+		ClusterState follower = STARTING.toBuilder()
+			.clusterId(new ClusterId(1, 1))
+			.group(new Group(true, List.of(), null, Map.of()))
+			.leader(new NodeId(new NodeAddress("leader", 1), 1))
+			.build();
+		this.clock = () -> 2500L * this.registry.calls.size();
+		AtomicInteger asked = new AtomicInteger();
+		start(follower, this.registry, () -> List.of(new NodeAddress("other", asked.incrementAndGet())));
+		assertThat(nextInput()).asString().contains("other:1");
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(), List.of()));
+		this.lookup.onEvent(new PrimaryGainedEvent(follower));
+		assertThat(List.of(nextInput(), nextInput())).asString().contains("other:2");
 	}
 
 	@Test
@@ -110,13 +129,12 @@ class ContactPointLookupTests {
 			.seedNodes(List.of(SELF.address()))
 			.contactPoints(List.of(providers))
 			.build();
-		Cluster node = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Cluster.class },
-				(proxy, method, arguments) -> state);
-		LongSupplier clock = () -> 30_000L * this.registry.calls.size();
+		LongSupplier clock = this.clock;
 		SplitWatch split = new SplitWatch(List.of(), () -> state, clock);
 		DatabaseGate gate = new DatabaseGate(settings, this.registry, () -> state, clock, new FakeTransport()::perform,
 				this.inputs::add, split);
-		this.lookup = new ContactPointLookup(settings, this.registry, null, node, this.inputs::add, gate, split, clock);
+		this.lookup = new ContactPointLookup(settings, this.registry, null, () -> state,
+				new HashMap<String, String>()::putAll, this.inputs::add, gate, split, clock);
 		this.lookup.start("shop", SELF.address());
 	}
 

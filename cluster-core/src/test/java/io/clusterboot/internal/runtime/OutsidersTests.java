@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
@@ -16,6 +17,7 @@ import io.clusterboot.internal.joining.Admission;
 import io.clusterboot.internal.joining.GroupSummary;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.runtime.ContactPointRegistry.Entry;
 import org.junit.jupiter.api.Test;
@@ -161,15 +163,134 @@ class OutsidersTests {
 	}
 
 	@Test
-	void aListedPodHasTimeToStartAndCountsForAnHourIfItIsSilent() {
+	void aListedPodThatHasNeverAnsweredDoesNotCount() {
+		this.outsiders.onListed(List.of(SELF.address()));
+		this.outsiders.onListed(List.of(SELF.address(), OTHER));
+		for (Disconnect reason : List.of(Disconnect.REFUSED, Disconnect.SLOW, Disconnect.UNREACHABLE)) {
+			assertThat(this.outsiders.silentListed(this.now)).isEmpty();
+			fail(reason);
+			pass(ALONE, Outsiders.START_MS);
+			assertWhole();
+		}
+		assertThat(this.outsiders.silentListed(this.now)).hasSize(1);
+		this.outsiders.onAnswer(OTHER, new Response.Starting(OTHER_ID, 0), this.now);
+		pass(ALONE, 900);
+		pass(TOGETHER, 0);
+		assertThat(this.outsiders.losses()).isZero();
+	}
+
+	@Test
+	void aSilentAddressThatIsOlderThanThisNodeCountsForAnHourWithoutAnAlarm() {
 		this.outsiders.onListed(List.of(OTHER));
 		fail(Disconnect.UNREACHABLE);
-		pass(ALONE, Outsiders.START_MS - 1);
-		assertDoubt();
 		pass(ALONE, 10 * Outsiders.DOUBT_MS);
-		assertThat(this.outsiders.split()).hasSize(1);
+		assertDoubt();
 		pass(ALONE, 2 * Outsiders.DOUBT_MS);
 		assertWhole();
+	}
+
+	@Test
+	void aSlowNodeIsASplitOnlyAfterTheTimeOfAStart() {
+		row("a", 0);
+		pass(TOGETHER, 0);
+		pass(ALONE, 0);
+		while (this.now < Outsiders.START_MS) {
+			assertThat(this.outsiders.split()).isEmpty();
+			if (this.now % 20_000 == 0) {
+				fail(Disconnect.SLOW);
+			}
+			else {
+				answerFrom(ALONE.clusterId());
+			}
+			row("a", 0);
+			pass(ALONE, 10_000);
+		}
+		assertThat(this.outsiders.split()).hasSize(1);
+		assertThat(this.outsiders.cause()).isEqualTo(Outsiders.Cause.SLOWNESS);
+	}
+
+	@Test
+	void aNodeThatStaysInAnotherClusterIsASplit() {
+		this.outsiders.onListed(List.of(OTHER));
+		pass(ALONE, 0);
+		answerFrom(new ClusterId(2, 2));
+		pass(ALONE, Outsiders.MERGE_MS);
+		answerFrom(new ClusterId(2, 2));
+		pass(ALONE, 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+		assertThat(this.outsiders.cause()).isEqualTo(Outsiders.Cause.REFUSAL);
+	}
+
+	@Test
+	void aListedMemberThatRefusesIsASplitOnlyForTheSideWithoutALeader() {
+		this.outsiders.onListed(List.of(OTHER));
+		pass(TOGETHER, 0);
+		ClusterState primary = ALONE.toBuilder().group(new Group(true, List.of(), null, Map.of())).build();
+		pass(primary, 0);
+		fail(Disconnect.REFUSED);
+		pass(primary, Outsiders.START_MS);
+		assertDoubt();
+		pass(ALONE.toBuilder().group(new Group(false, List.of(), null, Map.of())).build(), 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+	}
+
+	@Test
+	void aKilledMemberIsNoSplitWhenTheDatabaseFailsLater() {
+		row("a", 0);
+		pass(TOGETHER, 0);
+		pass(VOTER_MISSING, 15_000);
+		fail(Disconnect.REFUSED);
+		row("a", 15_000);
+		this.outsiders.onRowsUnreadable();
+		pass(VOTER_MISSING, Outsiders.START_MS);
+		assertDoubt();
+	}
+
+	@Test
+	void aLeaseThatIsRenewedIsASignOfLifeAlsoIfItsHolderIsLate() {
+		lease(1, 2000);
+		assertThat(signs().leaseHolders()).containsExactly(OTHER, new NodeAddress("10.0.0.3", 7946));
+		this.now += 1000;
+		lease(2, 2000);
+		this.now += 9000;
+		lease(2, -7000);
+		assertThat(signs().leaseHolders()).hasSize(2);
+		this.now += 1000;
+		lease(2, -8000);
+		assertThat(signs().leaseHolders()).isEmpty();
+	}
+
+	@Test
+	void theLeaseAndTheRowsOfACrashOrACopyAreNoSignsOfLifeAtTheFormationTimeout() {
+		lease(1, 2000);
+		this.now += 3000;
+		lease(1, -1000);
+		row("a", 4000);
+		fail(Disconnect.UNREACHABLE);
+		assertThat(signs()).isEqualTo(SignsOfLife.NONE);
+		row("a", 0);
+		assertThat(signs().running()).containsExactly(OTHER);
+	}
+
+	@Test
+	void aFreshRowIsASignOfLifeUnlessItsAddressRefuses() {
+		row("a", 9000);
+		assertThat(signs().running()).containsExactly(OTHER);
+		fail(Disconnect.REFUSED);
+		assertThat(signs().running()).isEmpty();
+		fail(Disconnect.SLOW);
+		assertThat(signs().running()).containsExactly(OTHER);
+		row("a", 14_000);
+		assertThat(signs().running()).as("frozen").isEmpty();
+	}
+
+	@Test
+	void withoutRowsAnAcceptedConnectionIsASignOfLifeUnlessTheLeaseShowsAFreeze() {
+		this.outsiders.onListed(List.of(OTHER));
+		fail(Disconnect.SLOW);
+		assertThat(signs().running()).containsExactly(OTHER);
+		lease(1, -9000);
+		assertThat(signs()).isEqualTo(SignsOfLife.NONE);
 	}
 
 	@Test
@@ -200,13 +321,28 @@ class OutsidersTests {
 		assertThat(this.outsiders.unmet(this.now)).hasSize(1);
 		row("a", 20_000);
 		assertThat(this.outsiders.unmet(this.now)).isEmpty();
-		this.outsiders.onLeaseHolder(OTHER, this.now);
+		lease(1, 2000);
 		assertThat(this.outsiders.unmet(this.now)).hasSize(1);
 	}
 
 	private void row(String id, long age) {
 		this.outsiders.onRows(List.of(new Entry(id, OTHER, this.now - age, Duration.ofMillis(age), age < 30_000)),
 				this.now);
+	}
+
+	private void lease(int revision, long shortLeft) {
+		this.outsiders.onLease(new Reading("r" + revision, OTHER_ID.toString(), 1, revision, List.of("10.0.0.3:7946#1"),
+				Duration.ofMillis(shortLeft), Duration.ofMinutes(1), 0, false), this.now);
+	}
+
+	private SignsOfLife signs() {
+		this.outsiders.update(ClusterState.outside("shop", SELF, 0, List.of()), this.now);
+		return this.outsiders.signsOfLife(this.now);
+	}
+
+	private void answerFrom(ClusterId cluster) {
+		this.outsiders.onAnswer(OTHER,
+				new Response.Clustered(new GroupSummary(cluster, false, true, 1, OTHER_ID), OTHER_ID, true), this.now);
 	}
 
 	private void fail(Disconnect reason) {

@@ -39,7 +39,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	/** After this time, the address of an expired row probably has another owner. */
 	static final Duration RETENTION = Duration.ofHours(1);
 
-	/** As many as a starting node queries in one round. */
+	/** Limits the queries to addresses at which probably no node runs. */
 	static final int EXPIRED_CONTACT_POINTS = 10;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
@@ -134,6 +134,11 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 		if (this.availableSince == null) {
 			this.availableSince = this.nanoTime.getAsLong();
 		}
+	}
+
+	@Override
+	public Duration untilRenewal() {
+		return this.renewalDue ? Duration.ZERO : RENEWAL.minus(since(this.renewedAt));
 	}
 
 	@Override
