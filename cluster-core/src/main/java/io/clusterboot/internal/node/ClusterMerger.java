@@ -1,6 +1,8 @@
 package io.clusterboot.internal.node;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,8 +30,9 @@ import io.clusterboot.settings.OnForeignCluster;
 /**
  * Finds other groups of the same name and merges with them. Queries the missing voters,
  * which also invites starting nodes, and sometimes dials a member that is not a
- * neighbour. When two groups meet, the members of one of them join the other one. Times
- * are monotonic ms.
+ * neighbour. When two groups meet, the members of one of them join the other one. A query
+ * is not repeated while it is under way, and few contact points are queried at a time.
+ * Times are monotonic ms.
  */
 final class ClusterMerger {
 
@@ -62,6 +65,8 @@ final class ClusterMerger {
 
 	private static final int CONTACT_POINTS_PER_LOOKUP = 10;
 
+	private static final int CONTACT_POINTS_AT_A_TIME = 2;
+
 	private final Membership membership;
 
 	private final Links links;
@@ -81,6 +86,17 @@ final class ClusterMerger {
 
 	/** Addresses of members at which another incarnation or another cluster answered. */
 	private final Set<NodeAddress> addressesToQuery = new TreeSet<>();
+
+	private final Set<NodeAddress> underWay = new TreeSet<>();
+
+	/** The addresses whose next query follows as soon as the one under way has ended. */
+	private final Set<NodeAddress> overdue = new TreeSet<>();
+
+	/** The contact points of the last lookup at which no member was reachable. */
+	private Set<NodeAddress> outside = Set.of();
+
+	/** Those of them that wait for their query. */
+	private final Deque<NodeAddress> contactPoints = new ArrayDeque<>();
 
 	/** The members of this cluster that do not list this node, and since when. */
 	private final Map<NodeId, Long> notListedSince = new TreeMap<>();
@@ -147,10 +163,19 @@ final class ClusterMerger {
 				// the input that woke this node may have changed the members
 				onMembersChanged();
 				this.addressesToQuery.addAll(this.missing);
-				this.addressesToQuery.forEach(this::query);
+				this.overdue.clear();
+				for (NodeAddress address : this.addressesToQuery) {
+					if (this.underWay.contains(address)) {
+						this.overdue.add(address);
+					}
+					else {
+						query(address);
+					}
+				}
 			}
 			this.addressesToQuery.clear();
 		}
+		queryContactPoints();
 		if (!this.meetings.isEmpty() || !this.foreignClusters.isEmpty()) {
 			List<ForeignCluster> before = this.foreignClusters;
 			this.foreignClusters = this.meetings.values().stream().map(Meeting::cluster).toList();
@@ -204,12 +229,37 @@ final class ClusterMerger {
 
 	/**
 	 * Queries some contact points that are not members, as they may be in another group.
+	 * The primary group leaves a new one until the next lookup, as it probably starts and
+	 * joins. Another group begins with the holder of the lease.
 	 */
 	void onContactPoints(List<NodeAddress> addresses) {
 		List<NodeAddress> others = new ArrayList<>(addresses);
 		others.removeIf(this.membership::isReachableAt);
-		for (int i = 0; i < CONTACT_POINTS_PER_LOOKUP && !others.isEmpty(); i++) {
-			this.addressesToQuery.add(others.remove(this.membership.random.nextInt(others.size())));
+		Set<NodeAddress> before = this.outside;
+		this.outside = Set.copyOf(others);
+		this.contactPoints.clear();
+		if (!others.isEmpty() && this.membership.summary().primary()) {
+			others.removeIf((other) -> !before.contains(other) && this.membership.tables().members().at(other) == null);
+		}
+		String holder = this.election.outsideHolder();
+		others.stream()
+			.filter((other) -> holder != null && holder.startsWith(other + "#"))
+			.forEach(this.contactPoints::add);
+		others.removeAll(this.contactPoints);
+		while (this.contactPoints.size() < CONTACT_POINTS_PER_LOOKUP && !others.isEmpty()) {
+			this.contactPoints.add(others.remove(this.membership.random.nextInt(others.size())));
+		}
+	}
+
+	private void queryContactPoints() {
+		while (!this.contactPoints.isEmpty() && !this.membership.isLeaving()
+				&& this.underWay.stream()
+					.filter((address) -> !this.missing.contains(address))
+					.count() < CONTACT_POINTS_AT_A_TIME) {
+			NodeAddress other = this.contactPoints.remove();
+			if (!this.underWay.contains(other) && !this.membership.isReachableAt(other)) {
+				query(other);
+			}
 		}
 	}
 
@@ -219,10 +269,12 @@ final class ClusterMerger {
 		boolean joining = own.established() && (record == null || !record.isFullMember());
 		Request query = new Request.Query(Greeting.of(this.membership.settings.name(), this.membership.self),
 				joining ? own.sentByJoining(this.membership.self) : own);
+		this.underWay.add(other);
 		this.calls.call(other, query, Bootstrap.CALL_TIMEOUT_MS, new Calls.Callback() {
 
 			@Override
 			public void onResponse(Response response, long now) {
+				ClusterMerger.this.underWay.remove(other);
 				ClusterMerger.this.missingVoters.onQueryResult(other, State.VOTES_ELSEWHERE, now);
 				reportAlias(other, response);
 				if (response instanceof Response.Clustered clustered) {
@@ -239,9 +291,21 @@ final class ClusterMerger {
 				ClusterMerger.this.missingVoters.onQueryResult(other, state, now);
 				ClusterMerger.this.membership.notice(Output.Severity.DEBUG, "seed",
 						"No answer from " + other + ": " + detail);
+				onNoAnswer(other, reason);
 			}
 
 		});
+	}
+
+	/** A node that is slow pauses the search, as this node may be the slow one. */
+	private void onNoAnswer(NodeAddress other, Disconnect reason) {
+		this.underWay.remove(other);
+		if (reason == Disconnect.SLOW) {
+			this.contactPoints.clear();
+		}
+		else if (this.overdue.remove(other) && !this.membership.isLeaving()) {
+			query(other);
+		}
 	}
 
 	private void reportAlias(NodeAddress seed, Response response) {

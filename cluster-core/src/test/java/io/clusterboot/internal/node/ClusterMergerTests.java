@@ -2,6 +2,7 @@ package io.clusterboot.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ForeignCluster;
@@ -56,11 +57,47 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 	@Test
 	void aMissingVoterIsQueriedEverySecondWithAnInvitation() {
 		start(Some.group(1, 1, 2, 9), OnForeignCluster.MERGE);
-		run(10_000);
+		runWithRefusals(10_000);
 		assertThat(queries()).hasSizeBetween(8, 12).allSatisfy((call) -> {
 			assertThat(call.address()).isEqualTo(MISSING);
 			assertThat(((Request.Query) call.request()).summary()).isEqualTo(this.membership.summary());
 		});
+	}
+
+	@Test
+	void aQueryIsRepeatedOnlyWhenItHasEnded() {
+		start(Some.group(1, 1, 2, 9), OnForeignCluster.MERGE);
+		run(10_000);
+		assertThat(queries()).hasSize(1);
+		this.calls.onFailure(queries().get(0).call(), Disconnect.UNREACHABLE, "timed out", 10_000);
+		assertThat(queries()).hasSize(2);
+	}
+
+	@Test
+	void thePrimaryGroupQueriesTwoContactPointsAtATimeIfTheyHaveNotJoinedByTheNextLookup() {
+		start(Some.group(1, 1, 2, 3), OnForeignCluster.MERGE);
+		lookUp();
+		assertThat(queries()).isEmpty();
+		lookUp();
+		assertThat(queries()).hasSize(2);
+		this.calls.onFailure(queries().get(0).call(), Disconnect.REFUSED, "connection refused", 0);
+		this.merger.tick(0);
+		assertThat(queries()).hasSize(3);
+		this.calls.onFailure(queries().get(1).call(), Disconnect.SLOW, "slow", 0);
+		this.merger.tick(0);
+		assertThat(queries()).as("a slow node pauses the search").hasSize(3);
+	}
+
+	@Test
+	void anotherGroupQueriesContactPointsAtOnce() {
+		start(Some.group(1, 1, 2, 3).withoutLeader(), OnForeignCluster.MERGE);
+		lookUp();
+		assertThat(queries()).hasSize(2);
+	}
+
+	private void lookUp() {
+		this.merger.onContactPoints(IntStream.rangeClosed(1, 20).mapToObj(Some::address).toList());
+		this.merger.tick(0);
 	}
 
 	@Test
@@ -70,7 +107,7 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 		run(4000);
 		assertThat(queries()).as("the seed node is reachable").isEmpty();
 		SomeMembership.unreachable(this.membership, Some.nodes(5));
-		run(8000);
+		runWithRefusals(8000);
 		assertThat(queries()).hasSizeBetween(6, 10)
 			.allSatisfy((call) -> assertThat(call.address()).isEqualTo(Some.address(5)));
 	}
@@ -108,10 +145,11 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 	@Test
 	void aSeedNodeThatLeadsToAnotherMemberHasNoVoteAndIsReportedOnce() {
 		start(Some.group(1, 1, 2, 9), OnForeignCluster.MERGE);
-		run(4000);
 		Response answer = new Response.Clustered(this.membership.summary(), Some.node(2), true);
-		assertThat(queries()).hasSizeGreaterThan(1);
-		queries().forEach((call) -> this.calls.onResponse(call.call(), answer, 4000));
+		for (int i = 0; i < 2; i++) {
+			run(2000 + 2000 * i);
+			this.calls.onResponse(queries().get(i).call(), answer, 2000 + 2000 * i);
+		}
 		assertThat(missingVoter().state()).isNotEqualTo(Voter.State.VOTES_HERE);
 		assertThat(this.outputs).filteredOn(Output.Notice.class::isInstance)
 			.singleElement()
@@ -265,6 +303,16 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 		this.merger.onMembersChanged();
 		for (long now = this.merger.deadline(); now <= until; now = this.merger.deadline()) {
 			this.merger.tick(now);
+		}
+	}
+
+	private void runWithRefusals(long until) {
+		this.merger.onMembersChanged();
+		for (long now = this.merger.deadline(); now <= until; now = this.merger.deadline()) {
+			this.merger.tick(now);
+			for (Output.Call call : queries()) {
+				this.calls.onFailure(call.call(), Disconnect.REFUSED, "connection refused", now);
+			}
 		}
 	}
 
