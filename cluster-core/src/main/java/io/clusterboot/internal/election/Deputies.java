@@ -1,6 +1,7 @@
 package io.clusterboot.internal.election;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 import io.clusterboot.Capability;
 import io.clusterboot.MemberStatus;
@@ -50,16 +51,20 @@ final class Deputies {
 		if (tables != this.lastTables || this.membership.verdict() != this.lastVerdict) {
 			this.lastTables = tables;
 			this.lastVerdict = this.membership.verdict();
-			this.eligible = this.membership.live()
-				.stream()
-				.filter((record) -> record.status() == MemberStatus.UP)
-				.map(MemberRecord::id)
-				.filter((id) -> !id.equals(this.membership.self()) && !this.membership.isUnreachable(id)
-						&& this.membership.supports(id, Capability.SUCCESSION))
-				.limit(MOST)
-				.toList();
+			this.eligible = first((id) -> !this.membership.isUnreachable(id));
 		}
 		return this.eligible;
+	}
+
+	private List<NodeId> first(Predicate<NodeId> condition) {
+		return this.membership.live()
+			.stream()
+			.filter((record) -> record.status() == MemberStatus.UP)
+			.map(MemberRecord::id)
+			.filter((id) -> !id.equals(this.membership.self()) && condition.test(id)
+					&& this.membership.supports(id, Capability.SUCCESSION))
+			.limit(MOST)
+			.toList();
 	}
 
 	/**
@@ -67,24 +72,32 @@ final class Deputies {
 	 * that may be cut off keeps its deputies, so that they can succeed it.
 	 */
 	List<NodeId> next(List<NodeId> present, long now) {
-		return areMostSilentFor(Votes.OVERDUE_MS, present, now) ? present
-				: eligible().stream().filter((deputy) -> now < promisedUntil(deputy)).toList();
+		return areMost(present, (deputy) -> now - promisedAt(deputy) >= Votes.OVERDUE_MS) ? present : promising(now);
+	}
+
+	/** The eligible members whose promises are valid. */
+	List<NodeId> promising(long now) {
+		return eligible().stream().filter((deputy) -> now < promisedUntil(deputy)).toList();
+	}
+
+	/** The members that may lead a group which this node does not reach. */
+	List<NodeId> unreachable() {
+		return first(this.membership::isUnreachable);
 	}
 
 	/**
-	 * Whether most of the holder and its deputies no longer support it. After a cut,
-	 * their promises end up to one renewal apart.
+	 * Whether most of the holder and its deputies have fallen silent for as long as a
+	 * promise lasts. After a cut, their promises end up to one renewal apart. Promises
+	 * that arrive late are no silence.
 	 */
-	boolean areMostLost(List<NodeId> present, long now) {
-		return areMostSilentFor(Validity.VOTE_MS - Votes.RENEWAL_MS, present, now)
-				&& present.stream().anyMatch((deputy) -> now >= promisedUntil(deputy));
+	boolean areMostSilent(List<NodeId> present, long now) {
+		long silence = Validity.VOTE_MS - Votes.RENEWAL_MS;
+		return areMost(present, (deputy) -> this.votes.awaitedFor(deputy, now) >= silence - Votes.RENEWAL_MS)
+				&& present.stream().anyMatch((deputy) -> this.votes.awaitedFor(deputy, now) >= silence);
 	}
 
-	private boolean areMostSilentFor(long millis, List<NodeId> present, long now) {
-		long overdue = present.stream()
-			.filter((deputy) -> this.membership.isStaying(deputy) && now - promisedAt(deputy) >= millis)
-			.count();
-		return 2 * overdue > present.size() + 1;
+	private boolean areMost(List<NodeId> present, Predicate<NodeId> condition) {
+		return 2 * present.stream().filter(this.membership::isStaying).filter(condition).count() > present.size() + 1;
 	}
 
 	/** When most of the holder and its deputies last supported it. There must be one. */

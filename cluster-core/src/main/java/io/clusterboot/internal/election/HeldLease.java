@@ -55,14 +55,18 @@ final class HeldLease {
 
 	/** No node takes the lease before this time. */
 	long shortUntil() {
-		return confirmed().sentAt() + Validity.VOTE_MS;
+		return earliestEnd(Write::shortLease);
 	}
 
 	/** Only a deputy takes the lease before this time. */
 	long longUntil() {
+		return earliestEnd(Write::longLease);
+	}
+
+	private long earliestEnd(ToLongFunction<Write> lease) {
 		long until = Long.MAX_VALUE;
 		for (Write write : this.writes) {
-			until = Math.min(until, write.sentAt() + write.longLease());
+			until = Math.min(until, write.sentAt() + lease.applyAsLong(write));
 		}
 		return until;
 	}
@@ -88,15 +92,21 @@ final class HeldLease {
 	 * @param version its version
 	 * @param sentAt when it was sent
 	 * @param deputies the deputies
-	 * @param longLease for how long the holder relies on the long lease
+	 * @param shortLease for how long the holder relies on the short lease; 0 in an offer
+	 * @param longLease the same for the long lease
 	 * @param tokenBound the bound for fencing tokens
 	 */
-	record Write(long version, long sentAt, List<NodeId> deputies, long longLease, long tokenBound) {
+	record Write(long version, long sentAt, List<NodeId> deputies, long shortLease, long longLease, long tokenBound) {
 
 		DeputyLeaseStore.Entry toEntry(NodeId holder) {
 			return new DeputyLeaseStore.Entry(holder, this.version,
-					this.deputies.stream().map(NodeId::toString).toList(), Duration.ofMillis(Validity.VOTE_BOUND_MS),
-					Duration.ofMillis(Validity.withDrift(this.longLease)), this.tokenBound);
+					this.deputies.stream().map(NodeId::toString).toList(), expiry(this.shortLease),
+					expiry(this.longLease), this.tokenBound);
+		}
+
+		/** A store need not accept a duration of 0. */
+		private static Duration expiry(long lease) {
+			return Duration.ofMillis(Math.max(1, Validity.withDrift(lease)));
 		}
 
 	}

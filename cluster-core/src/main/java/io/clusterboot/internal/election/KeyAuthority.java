@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Begins, renews and ends the {@linkplain KeyTerm terms} in which the leader may grant
  * keys. {@link TermStart} decides when one begins. It lasts while the leader has the
- * votes of the {@link KeyVoters} in addition to its majority. Times are monotonic ms.
+ * votes of the {@link KeyVoters} in addition to its majority. When they lapse,
+ * {@link TermResumption} decides whether it continues. Times are monotonic ms.
  */
 public final class KeyAuthority {
 
@@ -60,6 +61,11 @@ public final class KeyAuthority {
 		return this.state instanceof Running && this.changes.isPending();
 	}
 
+	/** Whether the votes of the term have lapsed, but may yet let it continue. */
+	public boolean isLapsed() {
+		return this.state instanceof Running running && this.tickedAt >= running.term().until();
+	}
+
 	/** An operator has stated that the missing voters have ended. */
 	public void takeOver(long now) {
 		if (this.state instanceof Vacant) {
@@ -78,13 +84,7 @@ public final class KeyAuthority {
 		}
 		boolean leads = this.membership.isRecordedAsLeader() && this.election.hasMajority(now);
 		if (this.state instanceof Running running) {
-			Inputs inputs = inputs();
-			if (now >= running.term().until() || !this.election.isCandidate()) {
-				end(now);
-			}
-			else if (!inputs.equals(running.renewedFor())) {
-				renew(running, inputs, leads, now);
-			}
+			prolong(running, leads, now);
 		}
 		if (leads && this.state instanceof Vacant vacant) {
 			tryToBegin(vacant, first, now);
@@ -95,6 +95,42 @@ public final class KeyAuthority {
 		if (waits) {
 			this.changes.shrinkIfEnded(now);
 		}
+	}
+
+	private void prolong(Running running, boolean leads, long now) {
+		Inputs inputs = inputs();
+		if (!this.election.isCandidate()) {
+			end(now);
+		}
+		else if (now < running.term().until() && !inputs.equals(running.renewedFor())) {
+			renew(running, inputs, leads, now);
+		}
+		if (this.state instanceof Running lapsed && now >= lapsed.term().until()) {
+			TermResumption.Decision decision = decideOnLapse(lapsed, leads, now);
+			if (decision == TermResumption.Decision.CONTINUE) {
+				renew(lapsed, inputs, true, now);
+			}
+			else if (decision == TermResumption.Decision.END) {
+				end(now);
+			}
+		}
+	}
+
+	private TermResumption.Decision decideOnLapse(Running lapsed, boolean leads, long now) {
+		return TermResumption.decide(new TermResumption.Lapse(lapsed.term().until(), giveUpAt(lapsed), lapsed.token()),
+				new TermResumption.Support(leads, this.election.keyVoters(), needsNoQuorum(),
+						this.election.votes.forKeys(now), this.election.votes.asked(),
+						this.election.hasWitnessVote(now), token()),
+				now);
+	}
+
+	private long giveUpAt(Running lapsed) {
+		return lapsed.term().until() + Votes.LAPSE_MS;
+	}
+
+	private OptionalLong token() {
+		Witness.Tenure tenure = this.election.witnesses.current().tenure();
+		return (tenure != null) ? OptionalLong.of(tenure.token()) : OptionalLong.empty();
 	}
 
 	private Inputs inputs() {
@@ -127,7 +163,7 @@ public final class KeyAuthority {
 			this.election.onTokensUsed(begin.number());
 			KeyTerm.Past past = new KeyTerm.Past(begin.vacantSince(), Mandate.NONE, false, first);
 			KeyTerm term = new KeyTerm(begin.number(), now, now, now, 0, past, false);
-			renew(new Running(term, begin, Map.of(), null), null, true, now);
+			renew(new Running(term, begin, Map.of(), token(), null), null, true, now);
 		}
 	}
 
@@ -150,7 +186,10 @@ public final class KeyAuthority {
 		Witness.Tenure tenure = tenure(now);
 		Map<NodeAddress, Votes.KeyVote> firstVotes = new TreeMap<>(running.firstVotes());
 		Mandate mandate;
-		if (tenure != null) {
+		if (until <= now) {
+			mandate = before.past().mandate();
+		}
+		else if (tenure != null) {
 			this.lastToken = OptionalLong.of(tenure.token());
 			this.election.onTokensUsed(before.number());
 			mandate = running.begin().mandate(tenure);
@@ -164,10 +203,8 @@ public final class KeyAuthority {
 				(tenure != null) ? tenure.tokenLimit() : Long.MAX_VALUE,
 				new KeyTerm.Past(past.vacantSince(), mandate, hasOnlyMembers(past.first()), past.first()),
 				!this.membership.hasSeenForwardedPort());
-		this.state = new Running(term, running.begin(), firstVotes, adapted ? null : inputs);
-		if (until <= now) {
-			end(now);
-		}
+		this.state = new Running(term, running.begin(), firstVotes, (until > now) ? token() : running.token(),
+				adapted ? null : inputs);
 	}
 
 	private OptionalLong lastBegunAt() {
@@ -206,7 +243,8 @@ public final class KeyAuthority {
 	/** When a term may begin, ends, or its absence is to be shown. */
 	public long deadline() {
 		if (this.state instanceof Running running) {
-			return running.term().until();
+			long next = isLapsed() ? giveUpAt(running) : running.term().until();
+			return (next > this.tickedAt) ? next : Long.MAX_VALUE;
 		}
 		if (!this.membership.isRecordedAsLeader()) {
 			return Long.MAX_VALUE;
@@ -237,15 +275,16 @@ public final class KeyAuthority {
 	}
 
 	/**
-	 * This node may grant keys.
+	 * This node may grant keys while its term is valid.
 	 *
 	 * @param term the term
 	 * @param begin the decision to begin it
 	 * @param firstVotes the first vote of each voter in it, even if that has left since
+	 * @param token the token of the witness when the term was last valid, if it had one
 	 * @param renewedFor the inputs that need no further renewal; null if one is due
 	 */
 	private record Running(KeyTerm term, TermStart.Begin begin, Map<NodeAddress, Votes.KeyVote> firstVotes,
-			@Nullable Inputs renewedFor) implements State {
+			OptionalLong token, @Nullable Inputs renewedFor) implements State {
 	}
 
 	/** What a renewal depends on. The table of members is replaced on each change. */

@@ -3,12 +3,13 @@ package io.clusterboot.internal.election;
 import io.clusterboot.internal.Validity;
 
 /**
- * A time during which a node is the only leader that may grant keys. A term that has
- * ended is never continued. Times are monotonic ms.
+ * A time during which a node is the only leader that may grant keys. A term whose votes
+ * have lapsed may {@linkplain TermResumption continue}, but never one that has ended.
+ * Times are monotonic ms.
  *
  * @param number the first fencing token, which is higher than those of former terms
  * @param since when the term began, which identifies it within the process
- * @param until until when it lasts, even if the node receives no further vote;
+ * @param until until when it is valid, even if the node receives no further vote;
  * {@link Long#MAX_VALUE} if it needs none, and {@link Validity#NEVER} after its end
  * @param renewedAt when the node last requested votes that a majority granted;
  * {@link Long#MAX_VALUE} if it needs no votes

@@ -57,12 +57,40 @@ sealed interface LeaseState {
 			Vacancy vacancy) implements Seeking, Asking {
 	}
 
-	/** The node has taken the lease, and {@link HeldLease} says until when it leads. */
-	record Holding(long neededSince, Taken taken, HeldLease lease, long renewAt) implements LeaseState {
+	/**
+	 * The node has taken the lease.
+	 *
+	 * @param neededSince when its need began
+	 * @param taken what it has taken
+	 * @param lease says until when it leads
+	 * @param renewAt when the next write is due
+	 * @param offer to whom the last write has offered the lease
+	 * @param failed whether the last write has failed
+	 */
+	record Holding(long neededSince, Taken taken, HeldLease lease, long renewAt, Offer offer,
+			boolean failed) implements LeaseState {
 
-		Holding withRenewalAt(long time) {
-			return new Holding(this.neededSince, this.taken, this.lease, time);
+		Holding afterWrite(Offer offer, long renewAt) {
+			return new Holding(this.neededSince, this.taken, this.lease, renewAt, offer, this.failed);
 		}
+
+		Holding afterAnswer(boolean failed, long renewAt) {
+			return new Holding(this.neededSince, this.taken, this.lease, renewAt, this.offer, failed);
+		}
+
+	}
+
+	/** Which nodes a write lets take the lease at once. */
+	enum Offer {
+
+		/** No node may. */
+		NONE,
+
+		/** A deputy may, once its promise has ended. */
+		TO_DEPUTIES,
+
+		/** Any node may. */
+		TO_ALL
 
 	}
 

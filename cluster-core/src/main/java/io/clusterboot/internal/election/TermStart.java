@@ -90,7 +90,7 @@ final class TermStart {
 	 * Whether each other term has needed the vote of one of some voters. A witness that
 	 * breaks a tie does not count, as it does not state for which terms it has voted.
 	 */
-	private static boolean isProof(KeyVoters electors, List<NodeId> voters) {
+	static boolean isProof(KeyVoters electors, Collection<NodeId> voters) {
 		return electors.current().seeds().mode() != QuorumMode.NONE && electors.holds(voters, false);
 	}
 

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.election;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -15,6 +16,7 @@ import io.clusterboot.internal.election.LeaseState.Asking;
 import io.clusterboot.internal.election.LeaseState.Holding;
 import io.clusterboot.internal.election.LeaseState.Idle;
 import io.clusterboot.internal.election.LeaseState.Need;
+import io.clusterboot.internal.election.LeaseState.Offer;
 import io.clusterboot.internal.election.LeaseState.Reading;
 import io.clusterboot.internal.election.LeaseState.Renewing;
 import io.clusterboot.internal.election.LeaseState.Seeking;
@@ -33,7 +35,13 @@ import org.jspecify.annotations.Nullable;
  * an outage of the store ({@link HeldLease}), and is still replaced quickly.
  * <p>
  * A node that needs the lease reads it until {@link LeaseAcquisition} lets it take it,
- * and then renews it. This class sends the requests, one at a time, and moves between the
+ * and then renews it, even after it has lapsed. A holder that may be cut off from a
+ * larger group <em>offers</em> the lease: it writes an expiry that passes at once, and
+ * keeps the token. So the lease passes only if another node is really waiting and takes
+ * it. Otherwise the next renewal succeeds, and the term {@linkplain TermResumption
+ * continues}.
+ * <p>
+ * This class sends the requests, one at a time, and moves between the
  * {@linkplain LeaseState states}. Times are monotonic ms.
  */
 final class TwoLeases implements Witness {
@@ -43,6 +51,9 @@ final class TwoLeases implements Witness {
 
 	/** Without deputies, this only has to notice a deleted lease within the short one. */
 	private static final long LONE_RENEWAL_MS = 2000;
+
+	/** A late confirmation still renews the long lease, and a repetition adds load. */
+	private static final Duration RENEWAL_TIMEOUT = TIMEOUT.multipliedBy(2);
 
 	/** The pause between two readings grows from the first to the second. */
 	private static final long FIRST_PAUSE_MS = 50;
@@ -69,11 +80,8 @@ final class TwoLeases implements Witness {
 
 	private long requests;
 
-	/** When this node last made way for a larger group. */
-	private OptionalLong steppedAsideAt = OptionalLong.empty();
-
-	/** Whether most members were unreachable at the last {@link #request}. */
-	private boolean minority;
+	/** Whether all nodes have had their turn since this one has been in a minority. */
+	private boolean madeWay;
 
 	/** Whether a term has begun since this node last took the lease. */
 	private boolean used;
@@ -150,23 +158,15 @@ final class TwoLeases implements Witness {
 		if (this.state instanceof Idle) {
 			this.state = new Waiting(new Need(now, null), now);
 		}
-		boolean wasMinority = this.minority;
-		this.minority = this.membership.isMinority();
+		this.madeWay &= this.membership.isMinority();
 		Holding held = holding();
-		if (held != null && now >= validUntil()) {
+		if (held != null && now >= giveUpAt(held)) {
 			List<NodeId> silent = held.lease()
 				.deputies()
 				.stream()
 				.filter((deputy) -> now >= this.deputies.promisedUntil(deputy))
 				.toList();
 			lose(held, WitnessNotices.lapsed(silent), now);
-		}
-		else if (held != null && now < held.lease().shortUntil() && hasLostMembers(held.lease(), wasMinority, now)) {
-			this.membership.notice(Output.Severity.WARN, "witness-lease", WitnessNotices.STEPPED_ASIDE);
-			release(now);
-			this.votes.release(now);
-			this.steppedAsideAt = OptionalLong.of(now);
-			this.state = new Waiting(new Need(now, null), now + SMALLER_GROUP_DELAY_MS);
 		}
 		if (this.state instanceof Holding holding) {
 			renewIfDue(holding, now);
@@ -177,17 +177,12 @@ final class TwoLeases implements Witness {
 		}
 	}
 
-	/**
-	 * Whether a larger group may be waiting for the lease. The deputies show that before
-	 * the failure detection does, and it counts once.
-	 */
-	private boolean hasLostMembers(HeldLease held, boolean wasMinority, long now) {
-		return this.deputies.areMostLost(held.confirmed().deputies(), now) || (owesPrecedence(now) && !wasMinority);
-	}
-
-	/** Whether this node is in a minority, and has not just made way for the others. */
-	private boolean owesPrecedence(long now) {
-		return this.minority && this.steppedAsideAt.stream().allMatch((time) -> now - time > SUCCESSION_MS);
+	/** While the store answers, its next answer decides about a lease that has lapsed. */
+	private long giveUpAt(Holding holding) {
+		long validUntil = validUntil();
+		return holding.failed()
+				? Math.max(validUntil, Math.min(validUntil + Votes.LAPSE_MS, holding.lease().longUntil()))
+				: Long.MAX_VALUE;
 	}
 
 	/** Frees the deputies, one of which may reach the store. */
@@ -199,24 +194,60 @@ final class TwoLeases implements Witness {
 	}
 
 	private void renewIfDue(Holding holding, long now) {
-		HeldLease held = holding.lease();
-		HeldLease.Write latest = held.latest();
-		List<NodeId> next = this.deputies.next(latest.deputies(), now);
-		boolean urgent = !next.equals(latest.deputies()) || this.highestToken > latest.tokenBound() - TOKENS / 2;
-		if (now >= holding.renewAt() || urgent) {
-			HeldLease.Write write = write(latest.version() + 1, next, latest.tokenBound(), now);
-			held.onSent(write);
-			send(new Renewing(
-					holding.withRenewalAt(now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS)),
-					new Output.RenewLease(++this.requests, name(), holding.taken().token(),
-							write.toEntry(this.membership.self()), TIMEOUT)));
+		HeldLease.Write latest = holding.lease().latest();
+		Offer offer = offerFor(holding.lease(), now);
+		if (holding.offer() != Offer.NONE) {
+			// an earlier write would make the attempt of a waiting node fail
+			boolean needless = (holding.offer() == Offer.TO_ALL) ? !this.membership.isMinority()
+					: !this.deputies.areMostSilent(latest.deputies(), now);
+			if (needless || now >= holding.renewAt()) {
+				renew(holding, this.deputies.promising(now), Offer.NONE, now);
+			}
+		}
+		else if (offer != Offer.NONE) {
+			this.membership.notice(Output.Severity.WARN, "witness-offer", WitnessNotices.OFFERED);
+			this.madeWay |= offer == Offer.TO_ALL;
+			renew(holding, (offer == Offer.TO_ALL) ? this.deputies.unreachable() : latest.deputies(), offer, now);
+		}
+		else {
+			List<NodeId> next = this.deputies.next(latest.deputies(), now);
+			if (now >= holding.renewAt() || !next.equals(latest.deputies())
+					|| this.highestToken > latest.tokenBound() - TOKENS / 2) {
+				renew(holding, next, Offer.NONE, now);
+			}
 		}
 	}
 
-	private HeldLease.Write write(long version, List<NodeId> deputies, long bound, long now) {
+	/**
+	 * Which nodes may be waiting in a larger group. The deputies show that before the
+	 * failure detection does. A holder whose own renewals are late learns nothing from
+	 * their silence, and they may take its lease anyway.
+	 */
+	private Offer offerFor(HeldLease held, long now) {
+		if (now >= held.shortUntil()) {
+			return Offer.NONE;
+		}
+		if (this.membership.isMinority() && !this.madeWay) {
+			return Offer.TO_ALL;
+		}
+		return this.deputies.areMostSilent(held.latest().deputies(), now) ? Offer.TO_DEPUTIES : Offer.NONE;
+	}
+
+	private void renew(Holding holding, List<NodeId> deputies, Offer offer, long now) {
+		HeldLease held = holding.lease();
+		HeldLease.Write write = write(held.latest().version() + 1, deputies, offer, held.latest().tokenBound(), now);
+		held.onSent(write);
+		send(new Renewing(
+				holding.afterWrite(offer, now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS)),
+				new Output.RenewLease(++this.requests, name(), holding.taken().token(),
+						write.toEntry(this.membership.self()), RENEWAL_TIMEOUT)));
+	}
+
+	private HeldLease.Write write(long version, List<NodeId> deputies, Offer offer, long bound, long now) {
 		long longLease = deputies.isEmpty() ? Validity.WITNESS_MS
 				: this.membership.settings().quorum().longLease().toMillis();
-		return new HeldLease.Write(version, now, deputies, longLease, Math.max(bound, this.highestToken + TOKENS));
+		return new HeldLease.Write(version, now, deputies, (offer == Offer.NONE) ? Validity.VOTE_MS : 0,
+				(offer == Offer.TO_ALL) ? 0 : longLease, Math.max(bound, this.highestToken + TOKENS));
 	}
 
 	private void send(Asking asking) {
@@ -253,12 +284,13 @@ final class TwoLeases implements Witness {
 
 	private void onRenewal(Holding holding, LeaseResult result, long now) {
 		if (result instanceof LeaseResult.Held) {
-			this.state = holding;
+			this.state = holding.afterAnswer(false,
+					(holding.offer() != Offer.NONE) ? now + SMALLER_GROUP_DELAY_MS : holding.renewAt());
 			holding.lease().onConfirmed();
 			this.status.onWritten();
 		}
 		else if (result instanceof LeaseResult.Failed failure) {
-			this.state = holding.withRenewalAt(Math.min(holding.renewAt(), now + Votes.RENEWAL_MS));
+			this.state = holding.afterAnswer(true, Math.min(holding.renewAt(), now + Votes.RENEWAL_MS));
 			this.status.onRenewalFailed(failure, holding.lease(), now);
 		}
 		else {
@@ -270,7 +302,7 @@ final class TwoLeases implements Witness {
 		if (reading != null) {
 			this.formerBound = Math.max(this.formerBound, reading.tokenBound());
 		}
-		Contender self = new Contender(this.membership.self(), this.own.freeFrom(), owesPrecedence(now),
+		Contender self = new Contender(this.membership.self(), this.own.freeFrom(), this.membership.isMinority(),
 				this.membership.group().isNew(), need.freeSince());
 		LeaseAcquisition.Decision decision = LeaseAcquisition.decide(reading, self, now);
 		if (decision instanceof LeaseAcquisition.Take take) {
@@ -302,7 +334,7 @@ final class TwoLeases implements Witness {
 			.withLeader(this.membership.self(), this.membership.wallClock(now), firstToken())
 			.version();
 		HeldLease.Write write = write(Math.max(version + 1, this.membership.wallClock(now) * 1000), List.of(),
-				firstToken + TOKENS, now);
+				Offer.NONE, firstToken + TOKENS, now);
 		Output.TakeLease request = new Output.TakeLease(++this.requests, name(),
 				(reading != null) ? reading.revision() : null, write.toEntry(this.membership.self()), TIMEOUT);
 		send(new Taking(need, request, write,
@@ -311,7 +343,8 @@ final class TwoLeases implements Witness {
 
 	private void onTaken(Taking taking, long token, long now) {
 		this.state = new Holding(taking.need().since(), new Taken(token, taking.vacancy()),
-				new HeldLease(taking.write()), taking.write().sentAt() + LONE_RENEWAL_MS);
+				new HeldLease(taking.write()), taking.write().sentAt() + LONE_RENEWAL_MS, Offer.NONE, false);
+		this.madeWay = this.membership.isMinority();
 		this.used = false;
 		this.deputies.onLeaseTaken(now);
 		this.votes.askFrom(now + 1);
@@ -379,10 +412,12 @@ final class TwoLeases implements Witness {
 		if (this.state instanceof Waiting waiting) {
 			return waiting.readAt();
 		}
-		if (this.state instanceof Holding holding) {
-			return Math.min(holding.renewAt(), validUntil());
+		Holding holding = holding();
+		if (holding == null) {
+			return Long.MAX_VALUE;
 		}
-		return (this.state instanceof Renewing) ? validUntil() : Long.MAX_VALUE;
+		long end = (now < validUntil()) ? validUntil() : giveUpAt(holding);
+		return (this.state instanceof Renewing) ? end : Math.min(holding.renewAt(), end);
 	}
 
 	@Override

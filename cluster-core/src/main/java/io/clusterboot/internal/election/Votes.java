@@ -31,6 +31,9 @@ final class Votes {
 	/** Age at which the renewal of a vote is overdue. */
 	static final long OVERDUE_MS = RENEWAL_MS + RETRY_MS;
 
+	/** How long a leader whose votes have lapsed waits for late answers. */
+	static final long LAPSE_MS = Validity.VOTE_MS;
+
 	private final LocalMembership membership;
 
 	private final Peers peers;
@@ -86,6 +89,7 @@ final class Votes {
 		Frame.VoteRequest request = new Frame.VoteRequest(now, this.term, leaseVersion, keyVoters.version(),
 				(vote.keyVersion < keyVoters.version()) ? keyVoters : null);
 		vote.askAt = now + RENEWAL_MS;
+		vote.awaitedSince = Math.min(vote.awaitedSince, now);
 		if (voter.equals(this.membership.self())) {
 			onVote(voter, this.own.answer(voter, request, true, now), now);
 			return;
@@ -122,6 +126,7 @@ final class Votes {
 			vote.ballot = answer.ballot();
 			vote.keyVersion = released ? Long.MAX_VALUE : answer.keyVersion();
 			vote.grantedAt = sentAt;
+			vote.awaitedSince = Long.MAX_VALUE;
 		}
 	}
 
@@ -177,6 +182,15 @@ final class Votes {
 	long grantedAt(NodeId voter) {
 		Vote vote = this.votes.get(voter);
 		return (vote != null) ? vote.grantedAt : Validity.NEVER;
+	}
+
+	/**
+	 * For how long requests to a member have been under way without any vote arriving. A
+	 * vote that is late ends this time too. A member that is not asked never votes.
+	 */
+	long awaitedFor(NodeId voter, long now) {
+		Vote vote = this.asked.contains(voter) ? this.votes.get(voter) : null;
+		return now - ((vote != null) ? Math.min(vote.awaitedSince, now) : Validity.NEVER);
 	}
 
 	boolean isAsked(NodeAddress voter) {
@@ -267,6 +281,9 @@ final class Votes {
 
 		/** When the last request that the voter answered was sent. */
 		private long answeredAt = Validity.NEVER;
+
+		/** When the first request after the arrival of the last vote was due. */
+		private long awaitedSince = Long.MAX_VALUE;
 
 		private long ballot;
 

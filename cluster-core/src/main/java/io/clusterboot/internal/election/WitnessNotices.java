@@ -19,8 +19,8 @@ public final class WitnessNotices {
 
 	static final String BACK = "The witness answers again";
 
-	static final String STEPPED_ASIDE = "This node no longer holds the lease at the witness: it has released it, "
-			+ "because it does not reach most members. It takes the lease again unless they do";
+	static final String OFFERED = "This node offers its lease at the witness to other members, because most of them "
+			+ "do not answer. It stays the leader unless one of them takes the lease";
 
 	static final String REFUSED = "This node no longer holds the lease at the witness: the lease has another "
 			+ "holder, or was deleted";

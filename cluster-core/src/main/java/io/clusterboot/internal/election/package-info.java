@@ -17,8 +17,9 @@
  * {@link io.clusterboot.internal.election.KeyTerm} in which the leader may grant keys,
  * and the {@link io.clusterboot.internal.election.Mandate} that proves which term came
  * before it</li>
- * <li>{@code TermStart} and {@code LeaseAcquisition}: the pure rules for when a term may
- * begin and when the lease may be taken. {@code HeldLease} says how long it is valid</li>
+ * <li>{@code TermStart}, {@code TermResumption} and {@code LeaseAcquisition}: the pure
+ * rules for when a term may begin, when it continues after a lapse, and when the lease
+ * may be taken. {@code HeldLease} says how long the lease is valid</li>
  * <li>{@link io.clusterboot.internal.election.MissingVoters}, {@code KeyVoterChanges} and
  * {@link io.clusterboot.internal.election.TakeOverRequest}: how the voters shrink</li>
  * </ul>

@@ -217,8 +217,13 @@ final class Leadership {
 		return group.isNew() && group.voters().addresses().stream().allMatch(this.membership::isReachableAt);
 	}
 
+	/** A leader whose votes are late does not act, but stays until they are lost. */
+	private boolean keepsMajority(long now) {
+		return this.election.hasMajority(now) || this.keys.isLapsed();
+	}
+
 	private boolean hasLostMajority(long now) {
-		boolean majority = this.election.hasMajority(now);
+		boolean majority = keepsMajority(now);
 		if (majority || !this.election.isCandidate()) {
 			this.majorityAt = now;
 		}
@@ -288,7 +293,7 @@ final class Leadership {
 
 	private boolean actWithoutAgreement(Set<NodeId> unreachable, long now) {
 		GroupState group = this.membership.tables().members().group();
-		if (!this.election.hasMajority(now)) {
+		if (!keepsMajority(now)) {
 			if (this.membership.self.equals(group.leader())) {
 				this.membership.update(group.withoutLeader());
 				return true;

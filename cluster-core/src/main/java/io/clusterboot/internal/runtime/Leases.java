@@ -2,6 +2,11 @@ package io.clusterboot.internal.runtime;
 
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -18,10 +23,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of a node to the {@link LeaseStore} of the application. Each request
- * has its own thread, so that a blocked request does not delay the next one, and exactly
- * one answer within its timeout.
+ * has exactly one answer within its timeout. It uses the thread of the last one, because
+ * a busy process takes long to start a thread. Only a blocked request causes a further
+ * one.
  */
 final class Leases {
+
+	/** Longer than the pause between two renewals. */
+	private static final long IDLE_SECONDS = 5;
+
+	private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
+			new SynchronousQueue<>(), (task) -> thread(task, "cluster-lease"));
 
 	private final @Nullable LeaseStore store;
 
@@ -62,14 +74,14 @@ final class Leases {
 
 	void ask(Output.LeaseRequest request) {
 		CompletableFuture<LeaseResult> answer = new CompletableFuture<>();
-		Thread thread = thread(() -> ask(request, answer), "cluster-lease-" + request.number());
+		FutureTask<Boolean> task = new FutureTask<>(() -> ask(request, answer), true);
 		long sentAt = System.nanoTime();
 		long timeout = request.timeout().toMillis();
 		CompletableFuture<?> answered = answer
 			.completeOnTimeout(new LeaseResult.Failed("no answer within " + timeout + " ms"), timeout,
 					TimeUnit.MILLISECONDS)
 			.thenAccept((result) -> {
-				thread.interrupt();
+				task.cancel(result instanceof LeaseResult.Failed);
 				this.answers.accept(new Input.LeaseAnswered(request, result));
 				if (result instanceof LeaseResult.Read read && read.reading() != null) {
 					this.readings.accept(read.reading(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentAt));
@@ -77,11 +89,11 @@ final class Leases {
 			});
 		this.taking = (request instanceof Output.TakeLease) ? answered : this.taking;
 		try {
-			thread.start();
+			this.threads.execute(task);
 		}
-		catch (OutOfMemoryError ex) {
-			// The process cannot create a thread at the moment. The node will repeat the
-			// request.
+		catch (OutOfMemoryError | RejectedExecutionException ex) {
+			// The process cannot create a thread at the moment, and the node will repeat
+			// the request. Or the node has stopped.
 			answer.complete(new LeaseResult.Failed(ex.toString()));
 		}
 	}
@@ -192,9 +204,11 @@ final class Leases {
 	}
 
 	/**
-	 * Waits for the last release, so that the next leader need not wait for the expiry.
+	 * Accepts no further request. Waits for the last release, so that the next leader
+	 * need not wait for the expiry.
 	 */
 	void awaitRelease(long timeoutMs) {
+		this.threads.shutdown();
 		Thread thread = this.releasing;
 		try {
 			if (thread != null) {

@@ -112,12 +112,12 @@ class TwoLeasesTests {
 	@Test
 	void writesInDoubtCountAgainstTheHolderUntilALaterOneIsConfirmed() {
 		Map<NodeId, Long> promisedUntil = Map.of(Some.node(2), 90_000L, Some.node(3), 7000L);
-		HeldLease held = new HeldLease(new HeldLease.Write(1, 0, Some.nodes(2), 60_000, 0));
+		HeldLease held = new HeldLease(new HeldLease.Write(1, 0, Some.nodes(2), 2500, 60_000, 0));
 		assertThat(held.validUntil(promisedUntil::get)).isEqualTo(60_000);
-		held.onSent(new HeldLease.Write(2, 1000, List.of(), 10_000, 0));
+		held.onSent(new HeldLease.Write(2, 1000, List.of(), 2500, 10_000, 0));
 		assertThat(held.validUntil(promisedUntil::get)).as("a shorter long lease").isEqualTo(11_000);
-		held.onSent(new HeldLease.Write(3, 2000, Some.nodes(3), 60_000, 0));
-		held.onSent(new HeldLease.Write(4, 6000, Some.nodes(2), 60_000, 0));
+		held.onSent(new HeldLease.Write(3, 2000, Some.nodes(3), 2500, 60_000, 0));
+		held.onSent(new HeldLease.Write(4, 6000, Some.nodes(2), 2500, 60_000, 0));
 		assertThat(held.validUntil(promisedUntil::get)).as("a further deputy").isEqualTo(7000);
 		held.onConfirmed();
 		assertThat(held.validUntil(promisedUntil::get)).isEqualTo(66_000);

@@ -37,7 +37,7 @@ class LeasesTests {
 		Input.LeaseAnswered answer = ask((name, owner, validity) -> asked
 			.add(name + " " + owner + " " + validity + " " + Thread.currentThread().getName()), Patience.LIMIT);
 		assertThat(answer.result()).isEqualTo(new LeaseResult.Held(1));
-		assertThat(asked).containsExactly("shop node:1#1 PT2M cluster-lease-7");
+		assertThat(asked).containsExactly("shop node:1#1 PT2M cluster-lease");
 	}
 
 	@Test

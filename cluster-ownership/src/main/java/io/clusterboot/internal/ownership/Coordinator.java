@@ -178,6 +178,7 @@ public final class Coordinator {
 		this.postponed.clear();
 		this.unchecked.clear();
 		this.backups.clear();
+		this.toAnswer.clear();
 		this.resumed = false;
 		this.everyOwnerKnown = false;
 		this.checkAt = Long.MAX_VALUE;
@@ -202,15 +203,16 @@ public final class Coordinator {
 
 	/**
 	 * Handles a report. The lease of a process ends after it has ceased to be a member.
+	 * While the votes of the term have lapsed, the answer waits.
 	 */
 	public void onReport(NodeId from, Message.Report report, long now) {
 		Succession succession = this.succession;
-		if (succession == null || !leads(now) || !this.watch.isMember(from)) {
+		if (succession == null || !this.watch.isMember(from)) {
 			return;
 		}
 		RemoteSession known = this.sessions.get(report.process());
 		if (needsRegistration(known, report)) {
-			requestRegistration(from, report.highest());
+			requestRegistration(from, report.highest(), now);
 			return;
 		}
 		RemoteSession session = (known != null) ? known : addSession(report, from, now);
@@ -249,7 +251,10 @@ public final class Coordinator {
 	 * new number would restart a list of claims that is on its way.
 	 * @param known the highest number that the process has reported
 	 */
-	private void requestRegistration(NodeId member, long known) {
+	private void requestRegistration(NodeId member, long known, long now) {
+		if (!leads(now)) {
+			return;
+		}
 		this.highest = Math.max(this.highest, known);
 		Long offer = this.offers.get(member);
 		if (offer == null || offer <= known) {
@@ -440,7 +445,7 @@ public final class Coordinator {
 	}
 
 	private long nextRetry(long now) {
-		return (isWaiting() || !this.unchecked.isEmpty()) ? now + RETRY_MS : Long.MAX_VALUE;
+		return (isWaiting() || !this.unchecked.isEmpty() || !this.toAnswer.isEmpty()) ? now + RETRY_MS : Long.MAX_VALUE;
 	}
 
 	private long nextExpiry(RemoteSession session) {
@@ -470,7 +475,7 @@ public final class Coordinator {
 			for (NodeId member : succession.unheard()) {
 				if (this.watch.isMember(member)) {
 					this.requestAt = now + REGISTRATION_RETRY_MS;
-					requestRegistration(member, 0);
+					requestRegistration(member, 0, now);
 				}
 			}
 		}
@@ -521,7 +526,11 @@ public final class Coordinator {
 		return this.checkAt;
 	}
 
+	/** An answer renews a lease, so it needs a valid term. */
 	private void answer(long now) {
+		if (!leads(now)) {
+			return;
+		}
 		for (RemoteSession session : this.toAnswer) {
 			for (Message.Answer answer : session.answers(this.highest, this.capacity, this.freed, now)) {
 				this.output.accept(session.member, answer);

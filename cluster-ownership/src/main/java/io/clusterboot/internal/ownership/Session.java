@@ -27,7 +27,7 @@ public final class Session {
 	/** After this time without an answer, the session reports to the present leader. */
 	private static final long ANSWER_TIMEOUT_MS = 1000;
 
-	/** Pause between reports while no coordinator answers. */
+	/** The shortest pause between reports while no coordinator answers. */
 	private static final long RETRY_MS = 200;
 
 	private final long process;
@@ -79,6 +79,16 @@ public final class Session {
 	private long reportAt = Long.MAX_VALUE;
 
 	private long reportedAt = Validity.NEVER;
+
+	/**
+	 * The pause between reports while an answer is missing. It follows the time that
+	 * answers take, and grows with each repetition, so that a late leader gets no further
+	 * load.
+	 */
+	private long retryPause = RETRY_MS;
+
+	/** The last report that has been answered. */
+	private long answered;
 
 	/** When this session last asked the present leader for a registration. */
 	private long appliedAt = Validity.NEVER;
@@ -242,6 +252,7 @@ public final class Session {
 		if (this.leader == null) {
 			return;
 		}
+		this.retryPause = this.leader.equals(before) ? this.retryPause : RETRY_MS;
 		if (this.leader.equals(this.coordinator)) {
 			this.batches = this.reporter instanceof BatchReporter;
 			return;
@@ -281,20 +292,29 @@ public final class Session {
 	}
 
 	/**
-	 * Handles an answer. An answer that arrives after the end of its lease is ignored, as
-	 * its grants may have been given to other processes.
+	 * Handles an answer. One that arrives after the end of its lease brings no keys, as
+	 * work under them could not start. It still proves that the coordinator has counted
+	 * the report, so running work is interrupted that much later.
 	 */
 	public void onAnswer(NodeId from, Message.Answer answer, long now) {
 		expire(now);
-		if (!from.equals(this.coordinator) || answer.registration() != this.registration
-				|| now >= answer.sentAt() + Lease.VALIDITY) {
+		if (!from.equals(this.coordinator) || answer.registration() != this.registration) {
+			return;
+		}
+		if (answer.number() > this.answered) {
+			this.answered = answer.number();
+			this.retryPause = Math.max(RETRY_MS, Math.min(2 * (now - answer.sentAt()), Lease.RENEWAL));
+		}
+		answer.revoked().forEach(this::onRevoked);
+		if (answer.renews()) {
+			this.validUntil = Math.max(this.validUntil, answer.sentAt() + Lease.VALIDITY);
+		}
+		if (now >= answer.sentAt() + Lease.VALIDITY) {
 			return;
 		}
 		this.answeredAt = now;
 		this.highest = Math.max(this.highest, answer.highest());
-		answer.revoked().forEach(this::onRevoked);
 		if (answer.renews()) {
-			this.validUntil = Math.max(this.validUntil, answer.sentAt() + Lease.VALIDITY);
 			answer.grants().forEach((grant) -> onGrant(grant, now));
 			answer.recalled().forEach(this::onRecall);
 			answer.keys().forEach(this::onKeyState);
@@ -390,6 +410,9 @@ public final class Session {
 	public void tick(long now) {
 		expire(now);
 		if (now >= renewAt()) {
+			if (this.answered < this.reports) {
+				this.retryPause = Math.min(2 * this.retryPause, Lease.RENEWAL);
+			}
 			renew(now);
 		}
 	}
@@ -429,7 +452,8 @@ public final class Session {
 	}
 
 	private long renewAt() {
-		return this.reporter.awaitsAnswer() ? Math.min(this.reportAt, this.reportedAt + RETRY_MS) : this.reportAt;
+		return this.reporter.awaitsAnswer() ? Math.min(this.reportAt, this.reportedAt + this.retryPause)
+				: this.reportAt;
 	}
 
 	private void end(LocalClaim claim) {
@@ -468,7 +492,7 @@ public final class Session {
 	}
 
 	private long pause(long now) {
-		return (isAnswered(now) && isValid(now)) ? Lease.RENEWAL : RETRY_MS;
+		return (isAnswered(now) && isValid(now)) ? Lease.RENEWAL : this.retryPause;
 	}
 
 	private boolean isAnswered(long now) {
