@@ -195,7 +195,6 @@ public final class GrpcTransport implements Transport {
 				this.sockets, this.conversations.frameBytes(), this.serverCustomizer)
 			.listen(bindHost, bindPort, service);
 		this.server = listening;
-		this.lagMonitor.start();
 		NodeAddress address = (advertised.port() != 0) ? advertised : advertised.withPort(listening.getPort());
 		this.routes.setOwnSockets(listening.getListenSockets());
 		this.ipAddresses = OwnIpAddresses.of(address, listening.getListenSockets());
@@ -305,6 +304,7 @@ public final class GrpcTransport implements Transport {
 			GrpcLink link = this.links.get(send.link());
 			if (link != null) {
 				link.send(send.frame());
+				this.lagMonitor.onFrameSent();
 			}
 		}
 		else if (output instanceof Output.Dial dial) {
@@ -397,7 +397,6 @@ public final class GrpcTransport implements Transport {
 			}
 			this.closed = true;
 		}
-		this.lagMonitor.stop();
 		try {
 			this.links.values().forEach((link) -> link.close("this node is stopping"));
 			this.conversations.close();

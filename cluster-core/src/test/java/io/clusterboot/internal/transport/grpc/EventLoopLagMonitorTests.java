@@ -1,15 +1,10 @@
 package io.clusterboot.internal.transport.grpc;
 
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.transport.NodeMonitor;
-import io.clusterboot.testsupport.Patience;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,34 +14,24 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EventLoopLagMonitorTests {
 
-	private final ScheduledExecutorService threads = Executors.newSingleThreadScheduledExecutor();
+	private final List<Runnable> tasks = new ArrayList<>();
 
-	private final BlockingQueue<Long> lags = new LinkedBlockingQueue<>();
+	private final List<Long> lags = new ArrayList<>();
 
-	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.threads, this.lags::add,
+	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.tasks::add, this.lags::add,
 			new NodeMonitor() {
 			});
 
-	@AfterEach
-	void stop() {
-		this.monitor.stop();
-		this.threads.shutdownNow();
-	}
-
 	@Test
-	void reportsTheLagOfABusyThread() throws InterruptedException {
-		CountDownLatch busy = new CountDownLatch(1);
-		this.monitor.start();
-		this.threads.execute(() -> {
-			try {
-				// longer than the interval of the monitor, which is half a second
-				assertThat(busy.await(1, TimeUnit.SECONDS)).isFalse();
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-			}
-		});
-		assertThat(this.lags.poll(Patience.SECONDS, TimeUnit.SECONDS)).isGreaterThan(200);
+	void reportsTheLagOfABusyThreadAndAddsNoTasksToIt() {
+		this.monitor.onFrameSent();
+		long start = System.nanoTime();
+		NamedNode.await("the thread is late", () -> System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(250));
+		this.monitor.onFrameSent();
+		assertThat(this.tasks).hasSize(1);
+		this.tasks.remove(0).run();
+		assertThat(this.lags).singleElement().matches((millis) -> millis > 200);
+		assertThat(this.tasks).isEmpty();
 	}
 
 }
