@@ -52,13 +52,14 @@ class DroppedConnectionTests {
 	@Test
 	@Tag("slow")
 	void aDroppedConnectionIsReplacedWithinTenSecondsAndAWorkingOneIsKept() throws Exception {
-		List<Pair> idle = List.of(new Pair(true), new Pair(false));
+		// an idle conversation with a current member rests, and has longer
+		List<Pair> idle = List.of(new Pair(false));
 		List<Pair> used = List.of(new Pair(true), new Pair(false));
 		List<Pair> blocked = List.of(new Pair(true), new Pair(false));
 		for (Pair pair : blocked) {
 			pair.block();
 		}
-		Nodes.await("released members were probed", () -> idle.get(1).isProbed() && used.get(1).isProbed());
+		Nodes.await("released members were probed", () -> idle.get(0).isProbed() && used.get(1).isProbed());
 		idle.forEach((pair) -> pair.proxy.drop());
 		used.forEach((pair) -> pair.proxy.drop());
 		long dropped = System.nanoTime();

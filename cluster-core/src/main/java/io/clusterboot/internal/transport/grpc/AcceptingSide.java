@@ -101,6 +101,11 @@ final class AcceptingSide implements PeerStream.Side {
 	}
 
 	@Override
+	public void setOnBytes(Runnable onBytes) {
+		this.tracer.setOnBytes(onBytes);
+	}
+
+	@Override
 	public void accepted() {
 		endPending();
 		this.connections.remove(this.remote);

@@ -3,8 +3,6 @@ package io.clusterboot.internal.transport.grpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -26,11 +24,19 @@ import org.slf4j.event.Level;
  * starts with a {@code ConversationHello}, which the other side accepts or rejects. The
  * accepting side then sends heartbeats, which keep the connection open in firewalls, and
  * without which the {@link SilenceWatch} of the dialling side ends the conversation.
+ * <p>
+ * While nothing is {@link Unanswered}, a conversation rests if both sides can: the watch
+ * does not tick, and heartbeats are rare.
  */
 final class GrpcConversation extends PeerStream implements Conversation, Conversations.PendingConversation {
 
 	/** Timeout to connect and to be accepted. */
 	static final long OPEN_TIMEOUT_MS = 5000;
+
+	/**
+	 * The interval of heartbeats at rest. Proxies often close a connection after 30 s.
+	 */
+	static final long REST_MS = 20_000;
 
 	/** An answer to no ask, which every version ignores. Asks count from 1. */
 	private static final List<Envelope> HEARTBEAT = signal(Envelope.Kind.REPLY);
@@ -59,6 +65,17 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	/** Whether the side that dialled has flow control. */
 	private volatile boolean flowControl;
+
+	/** Whether both sides can rest. */
+	private volatile boolean mayRest;
+
+	/** Whether the next frame was requested. Otherwise its arrival is not noticed. */
+	private volatile boolean reading;
+
+	private final Unanswered unanswered = new Unanswered();
+
+	/** Null until the conversation is open, and if this side has nothing to time. */
+	private volatile @Nullable RestingTimer timer;
 
 	/** Null until the conversation is open, and on the accepting side. */
 	private @Nullable SilenceWatch watch;
@@ -107,7 +124,8 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 				.setFrom(ValueCodec.write(hello.from()))
 				.setTo(ValueCodec.write(hello.to()))
 				.setPayloadBytes(this.ownPayloadBytes)
-				.setFlowControl(true))
+				.setFlowControl(true)
+				.setMayRest(true))
 			.build()
 			.toByteArray();
 		onLoop(() -> transmit(message));
@@ -116,6 +134,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	@Override
 	public Conversation accept(Listener listener, int windowBytes) {
 		this.windowBytes = this.flowControl ? windowBytes : 0;
+		this.mayRest = this.mayRest && this.windowBytes > 0;
 		onLoop(() -> {
 			if (hasEnded()) {
 				listener.onClosed("the other side has closed the stream");
@@ -126,11 +145,12 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			transmit(Wire.MessageBatch.newBuilder()
 				.setAccepted(Wire.ConversationAccepted.newBuilder()
 					.setPayloadBytes(this.ownPayloadBytes)
-					.setWindowBytes(this.windowBytes))
+					.setWindowBytes(this.windowBytes)
+					.setMayRest(this.mayRest))
 				.build()
 				.toByteArray());
 			if (windowBytes > 0) {
-				repeat(this::sendHeartbeat, SilenceWatch.HEARTBEAT_TICKS);
+				startHeartbeats();
 			}
 		});
 		return this;
@@ -177,13 +197,35 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	}
 
 	private void write(List<Envelope> envelopes) {
+		beforeWrite(envelopes);
 		transmit(this.encoder.write(envelopes));
+	}
+
+	private void beforeWrite(List<Envelope> envelopes) {
+		if (this.acceptor != null) {
+			this.unanswered.onAnswers(envelopes);
+		}
+		else {
+			this.unanswered.onRequests(envelopes);
+			wake();
+		}
+	}
+
+	private void wake() {
+		RestingTimer timer = this.timer;
+		if (timer != null) {
+			timer.wake();
+		}
 	}
 
 	@Override
 	public boolean trySend(Envelope envelope, Runnable beforeWrite) {
+		List<Envelope> frame = List.of(envelope);
 		return writesDirectly() && envelope.weight() <= DIRECT_WEIGHT
-				&& tryTransmit(new MessageBatchEncoder().write(List.of(envelope)), beforeWrite);
+				&& tryTransmit(new MessageBatchEncoder().write(frame), () -> {
+					beforeWrite(frame);
+					beforeWrite.run();
+				});
 	}
 
 	/**
@@ -206,20 +248,52 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		});
 	}
 
-	/** Runs a task in intervals, until the conversation has ended. */
-	private void repeat(Runnable task, int ticks) {
-		Future<?> unused = loop().schedule(() -> {
-			if (!hasEnded()) {
-				task.run();
-				repeat(task, ticks);
-			}
-		}, ticks * SilenceWatch.TICK_MS, TimeUnit.MILLISECONDS);
+	@Override
+	void beforeEnd() {
+		RestingTimer timer = this.timer;
+		if (timer != null) {
+			timer.stop();
+		}
+	}
+
+	private void startHeartbeats() {
+		setOnBytes(() -> {
+			this.unanswered.expectFrame();
+			wake();
+		});
+		start(new RestingTimer(loop(), SilenceWatch.HEARTBEAT_TICKS * SilenceWatch.TICK_MS, this::owesHeartbeats,
+				() -> {
+					if (owesHeartbeats()) {
+						sendHeartbeat();
+					}
+				}, () -> RestingTimer.untilMultiple(loop(), REST_MS), this::sendHeartbeat));
+	}
+
+	private boolean owesHeartbeats() {
+		return isAwake() || !this.reading;
+	}
+
+	private boolean isAwake() {
+		return !this.mayRest || !this.unanswered.isEmpty();
 	}
 
 	private void sendHeartbeat() {
 		if (isReady()) {
 			send(HEARTBEAT);
 		}
+	}
+
+	/** Each frame begins the rest anew, so it ends only if a heartbeat is overdue. */
+	private void startWatch(SilenceWatch watch) {
+		this.watch = watch;
+		this.receivedAtLastTick = receivedBytes();
+		start(new RestingTimer(loop(), SilenceWatch.TICK_MS, this::isAwake, () -> onTick(watch),
+				() -> REST_MS + SilenceWatch.TICK_MS, this.unanswered::expectFrame));
+	}
+
+	private void start(RestingTimer timer) {
+		this.timer = timer;
+		timer.start();
 	}
 
 	private void onTick(SilenceWatch watch) {
@@ -248,6 +322,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public void next() {
+		this.reading = true;
 		request(1);
 	}
 
@@ -279,15 +354,21 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private void onAccepted(Wire.ConversationAccepted accepted) throws MalformedFrameException {
 		limitPayloads(accepted.getPayloadBytes());
 		this.windowBytes = DecodingLimits.atMost(accepted.getWindowBytes(), Integer.MAX_VALUE, "The window");
-		SilenceWatch watch = new SilenceWatch(this.windowBytes > 0, this.toleratedPause);
-		this.watch = watch;
+		this.mayRest = accepted.getMayRest() && this.windowBytes > 0;
 		seekWriterIfAllowed();
 		accept();
-		this.receivedAtLastTick = receivedBytes();
-		repeat(() -> onTick(watch), 1);
+		startWatch(new SilenceWatch(this.windowBytes > 0, this.toleratedPause));
 	}
 
 	private void onBatch(List<Envelope> batch, Listener listener) {
+		this.reading = false;
+		if (this.acceptor != null) {
+			this.unanswered.onRequests(batch);
+		}
+		else {
+			this.unanswered.onAnswers(batch);
+		}
+		wake();
 		// the answer to a probe may share its frame with other answers
 		if (this.watch != null && batch.removeIf((answer) -> answer.correlation() == 0)) {
 			this.watch.onHeartbeat();
@@ -308,6 +389,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		Wire.ConversationHello wire = first.getHello();
 		limitPayloads(wire.getPayloadBytes());
 		this.flowControl = wire.getFlowControl();
+		this.mayRest = wire.getMayRest();
 		ConversationHello hello = new ConversationHello(ValueCodec.read(wire.getClusterId()),
 				ValueCodec.read(wire.getFrom()), ValueCodec.read(wire.getTo()));
 		this.introduced = true;

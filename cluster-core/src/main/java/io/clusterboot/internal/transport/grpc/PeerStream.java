@@ -73,6 +73,10 @@ abstract class PeerStream {
 	void onReady() {
 	}
 
+	/** This side is about to end the stream, or has learned of its end. */
+	void beforeEnd() {
+	}
+
 	/** The dialling side has stopped sending. */
 	void onHalfClose() {
 		endByPeer("the other side closed the stream");
@@ -187,6 +191,11 @@ abstract class PeerStream {
 		return this.side.attributes();
 	}
 
+	/** See {@link Side#setOnBytes}. */
+	final void setOnBytes(Runnable onBytes) {
+		this.side.setOnBytes(onBytes);
+	}
+
 	/** See {@link Side#receivedBytes}. */
 	final long receivedBytes() {
 		return this.side.receivedBytes();
@@ -278,6 +287,7 @@ abstract class PeerStream {
 		this.ended = true;
 		cancelHandshakeTimeout();
 		stopWriter();
+		beforeEnd();
 		this.atEnd.accept(this);
 		return true;
 	}
@@ -316,6 +326,14 @@ abstract class PeerStream {
 		 */
 		default long receivedBytes() {
 			throw new IllegalStateException("The accepting side does not count bytes");
+		}
+
+		/**
+		 * Sets what runs when bytes arrive, also of an incomplete message. Only the
+		 * accepting side reports them.
+		 */
+		default void setOnBytes(Runnable onBytes) {
+			throw new IllegalStateException("The dialling side does not report bytes");
 		}
 
 		/** The handshake is complete. */

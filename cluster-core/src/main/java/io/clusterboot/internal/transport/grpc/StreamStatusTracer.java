@@ -7,13 +7,16 @@ import io.grpc.Status;
 
 /**
  * Keeps the status with which an accepted stream ended, as the listener of the stream
- * does not receive it.
+ * does not receive it. It also reports bytes before their message is complete.
  */
 final class StreamStatusTracer extends ServerStreamTracer {
 
 	private static final Context.Key<StreamStatusTracer> KEY = Context.key("cluster-stream-status");
 
 	private volatile Status status = Status.UNKNOWN;
+
+	private volatile Runnable onBytes = () -> {
+	};
 
 	/** Returns the tracer of the stream that grpc is accepting on this thread. */
 	static StreamStatusTracer current() {
@@ -23,6 +26,15 @@ final class StreamStatusTracer extends ServerStreamTracer {
 	/** Returns the status of the ended stream; UNKNOWN before its end. */
 	Status status() {
 		return this.status;
+	}
+
+	void setOnBytes(Runnable onBytes) {
+		this.onBytes = onBytes;
+	}
+
+	@Override
+	public void inboundWireSize(long bytes) {
+		this.onBytes.run();
 	}
 
 	@Override
