@@ -57,12 +57,19 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	@Override
 	public void onClose(Status status, Metadata trailers) {
 		this.connection.release(status);
-		if (!status.isOk()) {
+		if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+			// The text of gRPC for a timeout lists its internals, and differs each time.
+			if (this.connection.showsLife()) {
+				fail(Disconnect.SLOW, "accepts connections, but has not answered in time");
+			}
+			else {
+				fail(Disconnect.UNREACHABLE, "timed out");
+			}
+		}
+		else if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
 			boolean otherSecret = TlsFailures.showsOtherSecret(status.getCause(), this.connection.usesSecret());
-			// The text of gRPC for a timeout lists its internals, and differs each time.
-			fail(otherSecret ? Disconnect.OTHER_SECRET : failure.reason(),
-					(status.getCode() == Status.Code.DEADLINE_EXCEEDED) ? "timed out" : failure.detail());
+			fail(otherSecret ? Disconnect.OTHER_SECRET : failure.reason(), failure.detail());
 		}
 		else if (this.response == null) {
 			fail(Disconnect.PROTOCOL, "a response without content");

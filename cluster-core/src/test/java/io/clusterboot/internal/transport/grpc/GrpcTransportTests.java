@@ -220,13 +220,15 @@ class GrpcTransportTests {
 
 	@Test
 	@Tag("slow")
-	void aProcessThatAcceptsButNeverAnswersIsUnreachable() throws IOException {
+	void aProcessThatAcceptsButNeverAnswersIsSlowAndThenUnreachable() throws IOException {
 		try (ServerSocket stopped = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			NodeAddress address = new NodeAddress("127.0.0.1", stopped.getLocalPort());
 			this.first.dial(address);
 			this.first.call(address, this.first.join(), 500);
-			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
+			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.SLOW);
+			this.first.call(address, this.first.join(), GrpcLink.OPEN_TIMEOUT_MS);
 			assertThat(this.first.next(Input.LinkClosed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
+			assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
 		}
 	}
 
@@ -264,7 +266,7 @@ class GrpcTransportTests {
 	void aCallThatIsNotAnsweredInTimeFails() {
 		this.first.call(this.second.address(), this.first.join(), 300);
 		Input.CallReceived received = this.second.next(Input.CallReceived.class);
-		assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
+		assertThat(this.first.next(Input.CallFailed.class).reason()).isEqualTo(Disconnect.SLOW);
 		this.second.transport.perform(new Output.Reply(received.call(), new Response.Starting(this.second.id, 0)));
 		assertThat(this.first.unreadInputs()).isEmpty();
 	}
