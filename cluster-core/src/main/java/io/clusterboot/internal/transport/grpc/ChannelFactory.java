@@ -94,7 +94,7 @@ final class ChannelFactory {
 			.disableServiceConfigLookUp()
 			.maxTraceEvents(0);
 		if (this.tls != null) {
-			builder.sslContext(this.tls.client());
+			builder.sslContext(this.tls.client(route.address()));
 			String peerName = this.tls.peerName();
 			if (peerName != null) {
 				builder.overrideAuthority(peerName);

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
@@ -21,6 +22,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
+import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.secret.SecretTrust;
 import io.clusterboot.internal.secret.Secrets;
@@ -50,7 +52,7 @@ final class ReloadableTls {
 			ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
 			ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2");
 
-	private final SslContext server = new PresentServerContext();
+	private final SslContext server = new ForwardingContext(() -> present().server);
 
 	private volatile CompletableFuture<Contexts> present;
 
@@ -92,9 +94,11 @@ final class ReloadableTls {
 		return this.server;
 	}
 
-	/** Returns the context for the next connection that this node opens. */
-	SslContext client() {
-		return present().client;
+	/** Returns the context for the next connection that this node opens to an address. */
+	SslContext client(NodeAddress address) {
+		Contexts contexts = present();
+		return (contexts.trust instanceof SecretTrust) ? new ResumingContext(contexts.client, address)
+				: contexts.client;
 	}
 
 	/** Returns the name in the certificates of all nodes; null if there is none. */
@@ -191,48 +195,75 @@ final class ReloadableTls {
 			@Nullable Instant expiry) {
 	}
 
-	/** Delegates each handshake to the current context. */
+	/** Delegates each handshake to another context. */
 	@SuppressWarnings("deprecation") // The class to extend names a deprecated type.
-	private final class PresentServerContext extends SslContext {
+	private static class ForwardingContext extends SslContext {
+
+		private final Supplier<SslContext> target;
+
+		ForwardingContext(Supplier<SslContext> target) {
+			this.target = target;
+		}
 
 		@Override
 		public boolean isClient() {
-			return false;
+			return this.target.get().isClient();
 		}
 
 		@Override
 		public List<String> cipherSuites() {
-			return present().server.cipherSuites();
+			return this.target.get().cipherSuites();
 		}
 
 		@Override
 		public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-			return present().server.applicationProtocolNegotiator();
+			return this.target.get().applicationProtocolNegotiator();
 		}
 
 		@Override
 		public SSLEngine newEngine(ByteBufAllocator allocator) {
-			return present().server.newEngine(allocator);
+			return this.target.get().newEngine(allocator);
 		}
 
 		@Override
 		public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
-			return present().server.newEngine(allocator, host, port);
+			return this.target.get().newEngine(allocator, host, port);
 		}
 
 		@Override
 		public SSLSessionContext sessionContext() {
-			return present().server.sessionContext();
+			return this.target.get().sessionContext();
 		}
 
 		@Override
 		protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls) {
-			return present().server.newHandler(allocator);
+			return this.target.get().newHandler(allocator);
 		}
 
 		@Override
 		protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls, Executor tasks) {
-			return present().server.newHandler(allocator, tasks);
+			return this.target.get().newHandler(allocator, tasks);
+		}
+
+	}
+
+	/**
+	 * Resumes the last session with an address, which halves the cost of a handshake. The
+	 * JDK keeps sessions by host and port, but with a secret all nodes have one name and
+	 * no port. A node that does not know the session makes a full handshake.
+	 */
+	private static final class ResumingContext extends ForwardingContext {
+
+		private final int sessionKey;
+
+		ResumingContext(SslContext client, NodeAddress address) {
+			super(() -> client);
+			this.sessionKey = address.toString().hashCode() & Integer.MAX_VALUE;
+		}
+
+		@Override
+		public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+			return super.newEngine(allocator, host, this.sessionKey);
 		}
 
 	}
