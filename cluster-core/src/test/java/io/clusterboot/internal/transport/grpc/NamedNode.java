@@ -66,9 +66,14 @@ final class NamedNode implements AutoCloseable {
 
 	/** Dials once, and returns {@link #OPENED} or the failure. */
 	String call(NodeId member) {
+		return call(member, this.transport);
+	}
+
+	/** Dials through a transport, in the name of this node. */
+	String call(NodeId member, GrpcTransport through) {
 		ClusterState state = this.runtime.state();
 		CompletableFuture<String> result = new CompletableFuture<>();
-		Conversation conversation = this.transport.conversations()
+		Conversation conversation = through.conversations()
 			.dial(member.address(), new ConversationHello(Objects.requireNonNull(state.clusterId()), id(), member),
 					new Outcome(result));
 		assertThat(result).succeedsWithin(TIMEOUT);

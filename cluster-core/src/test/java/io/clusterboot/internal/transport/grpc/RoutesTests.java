@@ -74,19 +74,19 @@ class RoutesTests {
 		NamedNode caller = seed(null);
 		NamedNode member = join(caller, null);
 		int port = member.id().address().port();
-		assertThat(caller.call(member.id())).as("unknown name").isEqualTo(NamedNode.OPENED);
+		assertThat(callAnew(caller, member, null)).as("unknown name").isEqualTo(NamedNode.OPENED);
 		this.names.put(NAME, List.of(OLD));
-		assertThat(caller.call(member.id())).as("refused").isEqualTo(NamedNode.OPENED);
+		assertThat(callAnew(caller, member, null)).as("refused").isEqualTo(NamedNode.OPENED);
 		try (ServerSocket silent = new ServerSocket(port, 50, OLD)) {
-			assertThat(caller.call(member.id())).as("silent at %s", silent).isEqualTo(NamedNode.OPENED);
+			assertThat(callAnew(caller, member, null)).as("silent at %s", silent).isEqualTo(NamedNode.OPENED);
 		}
 		NamedNode heir = start(Patience.settings()
 			.address(new NodeAddress(OLD.getHostAddress(), port))
 			.seedNodes(List.of(caller.id().address())), null);
 		caller.awaitUp(heir);
-		assertThat(caller.call(member.id())).as("another member").isEqualTo(NamedNode.OPENED);
+		assertThat(callAnew(caller, member, null)).as("another member").isEqualTo(NamedNode.OPENED);
 		this.names.put(NAME, List.of(OLD, NEW));
-		assertThat(caller.call(member.id())).as("both addresses").isEqualTo(NamedNode.OPENED);
+		assertThat(callAnew(caller, member, null)).as("both addresses").isEqualTo(NamedNode.OPENED);
 		assertThat(member.runtime.putMetadata(Map.of("zone", "a"))).succeedsWithin(NamedNode.TIMEOUT);
 		NamedNode.await("the metadata",
 				() -> caller.runtime.state().member(member.id()).orElseThrow().metadata().equals(Map.of("zone", "a")));
@@ -99,11 +99,12 @@ class RoutesTests {
 	@Tag("slow")
 	void tlsChecksTheNameAtAnAnnouncedAddress(@TempDir Path directory) {
 		Authority authority = new Authority(directory);
-		NamedNode caller = seed(authority.issue("ip:127.0.0.1"));
+		TlsMaterial ofCaller = authority.issue("ip:127.0.0.1");
+		NamedNode caller = seed(ofCaller);
 		NamedNode member = join(caller, authority.issue("dns:" + NAME));
-		assertThat(caller.call(member.id())).isEqualTo(NamedNode.OPENED);
+		assertThat(callAnew(caller, member, ofCaller)).isEqualTo(NamedNode.OPENED);
 		member.transport.reload(authority.issue("ip:" + NEW.getHostAddress()));
-		assertThat(caller.call(member.id())).isEqualTo("unknown host " + NAME);
+		assertThat(callAnew(caller, member, ofCaller)).isEqualTo("unknown host " + NAME);
 	}
 
 	@Test
@@ -159,7 +160,7 @@ class RoutesTests {
 	@Test
 	void aNodeDoesNotQueryItsOwnPort() {
 		List<Input> inputs = new CopyOnWriteArrayList<>();
-		GrpcTransport caller = transport();
+		GrpcTransport caller = transport(null);
 		int port = caller.bind(new NodeAddress("shop-0", 0), NEW.getHostAddress(), 0, inputs::add).port();
 		NodeId id = new NodeId(new NodeAddress(NAME, port), 5);
 		announce(caller, id, NEW.getHostAddress());
@@ -199,13 +200,20 @@ class RoutesTests {
 
 	/** Returns a transport that knows the announcement of a member. */
 	private GrpcTransport callerOf(NodeId member, String announced) {
-		GrpcTransport transport = transport();
+		GrpcTransport transport = transport(null);
 		announce(transport, member, announced);
 		return transport;
 	}
 
-	private GrpcTransport transport() {
-		return add(new GrpcTransport(null, (server) -> {
+	/** Dials on a new connection, as the caller itself may have one to the member. */
+	private String callAnew(NamedNode caller, NamedNode member, @Nullable TlsMaterial tls) {
+		GrpcTransport transport = transport(tls);
+		announce(transport, member.id(), NEW.getHostAddress());
+		return caller.call(member.id(), transport);
+	}
+
+	private GrpcTransport transport(@Nullable TlsMaterial tls) {
+		return add(new GrpcTransport(tls, (server) -> {
 		}, (channel) -> {
 		}, GrpcTransport.PAYLOAD_BYTES, this::lookUp));
 	}
@@ -213,9 +221,9 @@ class RoutesTests {
 	private static void announce(GrpcTransport transport, NodeId member, String announced) {
 		Delta delta = new Delta(List.of(MemberRecord.of(member, MemberStatus.UP, 1, new TreeSet<>(), "")), List.of(), 0,
 				List.of(), List.of(NodeData.of(member, 1, Map.of("clusterboot.supports", "jobs,@" + announced))));
-		transport.setAnnouncedAddresses(
-				new AnnouncedAddresses(Greeting.of("test", new NodeId(new NodeAddress("127.0.0.1", 1), 1)),
-						Tables.EMPTY.merge(delta).tables()));
+		transport.setAnnouncedAddresses(new AnnouncedAddresses(
+				Greeting.of(Patience.settings().build().name(), new NodeId(new NodeAddress("127.0.0.1", 1), 1)),
+				Tables.EMPTY.merge(delta).tables()));
 	}
 
 	private static CompletableFuture<List<InetAddress>> lookUpSoon(GrpcTransport caller, NodeId member) {
