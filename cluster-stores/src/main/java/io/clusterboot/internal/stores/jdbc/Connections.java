@@ -128,9 +128,11 @@ public final class Connections implements AutoCloseable {
 					: callBorrowed(work, "its DataSource changes the user, the catalog or the schema of the pool");
 		}
 		catch (SQLException ex) {
-			DataAccessException known = new SQLExceptionSubclassTranslator().translate("Accessing the witness", null,
-					ex);
-			throw (known != null) ? known : new UncategorizedSQLException("Accessing the witness", null, ex);
+			String task = SqlFailure.LATE.matches(ex) && !SqlFailure.AWAY.matches(ex)
+					? "A statement was late, and may have waited for a lock or a synchronous standby"
+					: "Accessing the witness";
+			DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, ex);
+			throw (known != null) ? known : new UncategorizedSQLException(task, null, ex);
 		}
 	}
 

@@ -325,7 +325,8 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 			statement.execute("SELECT * FROM clusterboot_lease_entry FOR UPDATE");
 			String revision = read().revision();
 			assertThatExceptionOfType(DataAccessException.class)
-				.isThrownBy(() -> table.take(NAME, revision, entry(B, 2)));
+				.isThrownBy(() -> table.take(NAME, revision, entry(B, 2)))
+				.withMessageContaining("may have waited for a lock");
 			other.rollback();
 		}
 		assertThat(before.isClosed()).isFalse();
