@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.OwnershipServices;
@@ -102,8 +103,24 @@ class ClusterWatchdogTests {
 	}
 
 	@Test
-	void workThatOutlastsItsKeyIsStuckWithoutALongestTime() {
+	void workThatOutlastsItsKeyIsNotStuckOnTheOnlyMember() {
 		this.runner.withUserConfiguration(BlockedJob.class)
+			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
+			.run((context) -> {
+				await(() -> job(context).state() == JobStatus.State.RUNNING);
+				context.getBean(OwnershipServices.class).close();
+				await(() -> problems(context).contains("the stop of singleton 'poll'"));
+				AtomicInteger checks = new AtomicInteger();
+				context.getBean(Watchdog.class).afterEachCheck(checks::incrementAndGet);
+				await(() -> checks.get() >= 2);
+				assertThat(problems(context)).contains("Work is slow: job 'poll'").doesNotContain("STUCK_WORK");
+				this.blockade.open.complete(null);
+			});
+	}
+
+	@Test
+	void workThatOutlastsItsKeyIsStuckWithoutALongestTime() {
+		this.runner.run((first) -> joining(first).withUserConfiguration(BlockedJob.class)
 			.withPropertyValues("clusterboot.shutdown-timeout=100ms")
 			.run((context) -> {
 				await(() -> job(context).state() == JobStatus.State.RUNNING);
@@ -117,12 +134,12 @@ class ClusterWatchdogTests {
 				}
 				this.blockade.open.complete(null);
 				await(() -> problems(context).equals("[]"));
-			});
+			}));
 	}
 
 	@Test
 	void aHolderThatOutlastsTheCommandDownIsStuck() {
-		this.runner.run((context) -> {
+		this.runner.run((first) -> joining(first).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
 			try (ClusterLock lock = context.getBean(ClusterLocks.class).acquire("stock", Patience.LIMIT)) {
 				assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> {
@@ -131,7 +148,11 @@ class ClusterWatchdogTests {
 				});
 				await(() -> problems(context).contains("Work is stuck: the holder of lock '" + lock.name()));
 			}
-		});
+		}));
+	}
+
+	private ApplicationContextRunner joining(ApplicationContext seed) {
+		return this.runner.withPropertyValues("clusterboot.seed-nodes=" + seed.getBean(Cluster.class).self().address());
 	}
 
 	@ParameterizedTest
