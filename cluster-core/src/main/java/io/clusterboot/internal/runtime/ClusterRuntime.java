@@ -160,7 +160,7 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 				Loggers.NETWORK);
 		this.publisher.monitors.add(this.callability);
 		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
-		this.loop = new EventLoop(this::now, this::onFailure);
+		this.loop = new EventLoop(this::now, this.publisher.monitors::onEventLoopLag, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
 		ContactPointRegistry database = ContactPointLookup.database(settings, registry);

@@ -5,6 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 import io.clusterboot.internal.logging.Lateness;
@@ -21,6 +22,8 @@ final class EventLoop {
 
 	private final LongSupplier clock;
 
+	private final LongConsumer onLag;
+
 	private final Consumer<Throwable> onFailure;
 
 	/** Taken for each turn, and while the loop is suspended. */
@@ -33,9 +36,11 @@ final class EventLoop {
 	/**
 	 * Creates a loop.
 	 * @param clock monotonic ms
+	 * @param onLag receives how late each wake-up for a deadline is, in ns
 	 * @param onFailure is called on the thread of the loop after an error has ended it
 	 */
-	EventLoop(LongSupplier clock, Consumer<Throwable> onFailure) {
+	EventLoop(LongSupplier clock, LongConsumer onLag, Consumer<Throwable> onFailure) {
+		this.onLag = onLag;
 		this.clock = clock;
 		this.onFailure = onFailure;
 	}
@@ -107,7 +112,11 @@ final class EventLoop {
 		}
 		long start = this.clock.getAsLong();
 		Input input = this.inputs.poll(deadline - start, TimeUnit.MILLISECONDS);
-		Lateness.PROCESS.record(this.clock.getAsLong() - Math.max(start, deadline));
+		long late = this.clock.getAsLong() - Math.max(start, deadline);
+		if (late >= 0) {
+			Lateness.PROCESS.record(late);
+			this.onLag.accept(TimeUnit.MILLISECONDS.toNanos(late));
+		}
 		return input;
 	}
 
