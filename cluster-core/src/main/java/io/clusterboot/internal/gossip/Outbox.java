@@ -2,7 +2,10 @@ package io.clusterboot.internal.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.state.ChangedRecords;
 import io.clusterboot.internal.state.Delta;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Outbox {
 
+	/** The longest time for which a new load waits for other gossip. */
+	public static final long MAX_LOAD_DELAY_MS = 2000;
+
 	/**
 	 * Maximum size of the records in a frame. The seen set and the header need the rest.
 	 */
@@ -28,6 +34,12 @@ public final class Outbox {
 	private static final int MAX_CHANGES = 16;
 
 	private final List<Tables.Changes> pending = new ArrayList<>();
+
+	/** The nodes with a new load, which goes with the next frame. */
+	private final Set<NodeId> loads = new TreeSet<>();
+
+	/** When these need a frame of their own. */
+	private long loadsDueAt = Long.MAX_VALUE;
 
 	private long sequence;
 
@@ -56,6 +68,34 @@ public final class Outbox {
 			replacePending(Tables.Changes.union(this.pending));
 		}
 		touch(now);
+	}
+
+	/**
+	 * Adds changes of nothing but loads, which are not urgent.
+	 * @param nodes the nodes with a new load
+	 * @param dueAt when they are sent, unless there is an earlier frame
+	 */
+	public void addLoads(Set<NodeId> nodes, long dueAt) {
+		this.loads.addAll(nodes);
+		this.loadsDueAt = Math.min(this.loadsDueAt, dueAt);
+	}
+
+	/**
+	 * The peer has sent the latest data of a node, so it does not need that load.
+	 * @param node the node
+	 */
+	public void onKnownLoad(NodeId node) {
+		if (this.loads.remove(node) && this.loads.isEmpty()) {
+			this.loadsDueAt = Long.MAX_VALUE;
+		}
+	}
+
+	private void releaseLoads(long now) {
+		if (!this.loads.isEmpty()) {
+			add(new Tables.Changes(Set.of(), Set.of(), Set.of(), new TreeSet<>(this.loads), false), now);
+			this.loads.clear();
+			this.loadsDueAt = Long.MAX_VALUE;
+		}
 	}
 
 	private void replacePending(Tables.Changes changes) {
@@ -121,6 +161,18 @@ public final class Outbox {
 	 * @return the time, {@link Long#MAX_VALUE} if nothing is pending
 	 */
 	public long dueAt(long batch) {
+		return Math.min(changesDueAt(batch), this.loadsDueAt);
+	}
+
+	/**
+	 * Returns whether an acknowledgement needs a frame of its own.
+	 * @return true if one is owed, and no gossip is about to carry it
+	 */
+	public boolean owesOnlyAcknowledgement() {
+		return this.owesAcknowledgement && this.dirtySince == Long.MAX_VALUE;
+	}
+
+	private long changesDueAt(long batch) {
 		if (this.dirtySince == Long.MAX_VALUE) {
 			return Long.MAX_VALUE;
 		}
@@ -141,7 +193,10 @@ public final class Outbox {
 		if (dueAt(batch) > now) {
 			return null;
 		}
-		boolean hasContent = hasPending() || !this.known.covers(seen);
+		boolean hasContent = hasPending() || !this.known.covers(seen) || this.loadsDueAt <= now;
+		if (hasContent) {
+			releaseLoads(now);
+		}
 		if (this.unacknowledged || !hasContent) {
 			this.dirtySince = Long.MAX_VALUE;
 			return null;
@@ -164,6 +219,14 @@ public final class Outbox {
 		if (!this.unacknowledged && (hasPending() || !this.known.covers(seen))) {
 			touch(now);
 		}
+	}
+
+	/**
+	 * Returns whether the peer may lack changes that this node is sending.
+	 * @return true until all frames are sent and acknowledged
+	 */
+	public boolean isSending() {
+		return this.unacknowledged || hasPending();
 	}
 
 	private boolean hasPending() {

@@ -3,14 +3,17 @@ package io.clusterboot.internal.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
+import io.clusterboot.Capability;
 import io.clusterboot.internal.gossip.Outbox;
 import io.clusterboot.internal.gossip.Reconciliation;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
 import io.clusterboot.internal.state.Digest;
 import io.clusterboot.internal.state.Fingerprint;
+import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.Tables;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,12 @@ final class Gossiper {
 	/** Average time between two reconciliations that this node starts. */
 	private static final int SESSION_PAUSE_MS = 200;
 
+	/**
+	 * A new load waits this long for each member, so that the frames of a link do not
+	 * grow with the number of members that report.
+	 */
+	private static final long LOAD_DELAY_PER_MEMBER_MS = 40;
+
 	private final Membership membership;
 
 	private final Links links;
@@ -55,6 +64,9 @@ final class Gossiper {
 	private long session;
 
 	private long nextSessionAt = Long.MIN_VALUE;
+
+	/** The tables after the last change. */
+	private Tables lastTables = Tables.EMPTY;
 
 	/** When the tables last changed. */
 	private long changedAt = Long.MIN_VALUE;
@@ -77,14 +89,32 @@ final class Gossiper {
 	void onTablesChanged(Tables.Changes changes, @Nullable Link source, long now) {
 		this.flushAt = Long.MIN_VALUE;
 		this.changedAt = now;
+		boolean onlyLoads = isOnlyLoads(changes);
+		this.lastTables = this.membership.tables();
+		long loadDelay = Math.min(Outbox.MAX_LOAD_DELAY_MS, LOAD_DELAY_PER_MEMBER_MS * this.membership.live().size());
 		for (Link link : this.links.open()) {
 			if (link == source) {
 				link.outbox.touch(now);
+			}
+			else if (onlyLoads && this.membership.supports(link.peer, Capability.QUIET)) {
+				// an earlier build would reconcile in the meantime
+				link.outbox.addLoads(changes.data(), now + loadDelay);
 			}
 			else {
 				link.outbox.add(changes, now);
 			}
 		}
+	}
+
+	private boolean isOnlyLoads(Tables.Changes changes) {
+		boolean onlyData = changes.members().isEmpty() && changes.removed().isEmpty() && changes.rows().isEmpty()
+				&& !changes.group() && !changes.data().isEmpty();
+		return onlyData && changes.data().stream().allMatch((id) -> {
+			NodeData before = this.lastTables.data(id);
+			NodeData after = this.membership.tables().data(id);
+			return before != null && after != null && before.metadata().equals(after.metadata())
+					&& Objects.equals(before.wanted(), after.wanted());
+		});
 	}
 
 	/** More members are known to have seen the current state. */
@@ -107,6 +137,12 @@ final class Gossiper {
 		this.flushAt = Long.MIN_VALUE;
 		link.outbox.onGossip(gossip.sequence(), gossip.acknowledged(), gossip.seen(), now);
 		merge(link, gossip.delta());
+		for (NodeData data : gossip.delta().data()) {
+			NodeData known = this.membership.tables().data(data.id());
+			if (known != null && known.version() == data.version()) {
+				link.outbox.onKnownLoad(data.id());
+			}
+		}
 		if (this.membership.mergeSeen(gossip.seen())) {
 			onSeenGrown(now);
 		}
@@ -140,7 +176,7 @@ final class Gossiper {
 			if (content != null) {
 				send(link, content);
 			}
-			else if (link.outbox.owesAcknowledgement() && link.outbox.dueAt(batch) == Long.MAX_VALUE) {
+			else if (link.outbox.owesOnlyAcknowledgement()) {
 				this.links.send(link, new Frame.GossipAck(link.outbox.acknowledge()));
 			}
 		}
@@ -174,9 +210,8 @@ final class Gossiper {
 			long batch = this.membership.gossipBatchMs();
 			long earliest = Long.MAX_VALUE;
 			for (Link link : this.lastOpenLinks) {
-				long due = link.outbox.dueAt(batch);
-				boolean owesOnly = due == Long.MAX_VALUE && link.outbox.owesAcknowledgement();
-				earliest = Math.min(earliest, owesOnly ? link.createdAt : due);
+				earliest = Math.min(earliest,
+						link.outbox.owesOnlyAcknowledgement() ? link.createdAt : link.outbox.dueAt(batch));
 			}
 			this.flushAt = earliest;
 		}
@@ -220,19 +255,22 @@ final class Gossiper {
 
 	/** Handles the digest that came with a probe or its answer. */
 	void onDigest(Link link, Digest digest, long now) {
-		if (digest.equals(this.membership.tables().digest())) {
-			if (link.differsSince != Long.MAX_VALUE) {
-				link.differsSince = Long.MAX_VALUE;
-				this.reconcileAt = Long.MIN_VALUE;
-			}
-		}
-		else if (link.differsSince == Long.MAX_VALUE) {
+		long since = switch (link.digests.compare(this.membership.tables().digest(), digest, now)) {
+			case EQUAL -> Long.MAX_VALUE;
+			case CHANGING -> link.differsSince;
+			// the dialling side sees that difference too
+			case DIFFERENT_FROM_THE_START -> link.outbound ? firstDifferenceAt(now) : Long.MAX_VALUE;
+			case LASTING_DIFFERENCE -> link.outbox.isSending() ? link.differsSince : Math.min(link.differsSince, now);
+		};
+		if (since != link.differsSince) {
+			link.differsSince = since;
 			this.reconcileAt = Long.MIN_VALUE;
-			// only the dialling side starts at once
-			boolean needed = this.links.open().size() <= FEW_LINKS || isSmall();
-			boolean atOnce = link.reconciledAt < 0 && link.outbound && needed;
-			link.differsSince = atOnce ? now - MAX_RECONCILE_DELAY_MS : now;
 		}
+	}
+
+	/** Backdates the difference if the reconciliation is cheap, or the only source. */
+	private long firstDifferenceAt(long now) {
+		return (this.links.open().size() <= FEW_LINKS || isSmall()) ? now - MAX_RECONCILE_DELAY_MS : now;
 	}
 
 	/** Does what is due. */
@@ -243,12 +281,18 @@ final class Gossiper {
 		this.reconcileAt = Long.MIN_VALUE;
 		for (Link link : this.links.open()) {
 			if (link.differsSince != Long.MAX_VALUE && now >= reconcileAt(link)) {
-				link.differsSince = Long.MAX_VALUE;
-				link.reconciledAt = now;
+				onReconciliation(link, now);
 				this.nextSessionAt = now + SESSION_PAUSE_MS / 2 + this.membership.random.nextInt(SESSION_PAUSE_MS);
 				reconcile(link);
 			}
 		}
+	}
+
+	private void onReconciliation(Link link, long now) {
+		link.differsSince = Long.MAX_VALUE;
+		link.reconciledAt = now;
+		link.digests.onReconciliation(now);
+		this.reconcileAt = Long.MIN_VALUE;
 	}
 
 	/** Whether all records fit into one frame. */
@@ -289,6 +333,7 @@ final class Gossiper {
 	void onReconcileRecords(Link link, Frame.ReconcileRecords frame, long now) {
 		Tables before = this.membership.tables();
 		if (frame.wantsAll()) {
+			onReconciliation(link, now);
 			Delta missing = Reconciliation.missingFrom(before, frame.delta());
 			boolean newer = before.members().removals() != frame.delta().removals()
 					|| !before.members().group().equals(frame.delta().group());

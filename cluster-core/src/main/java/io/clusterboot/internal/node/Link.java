@@ -1,6 +1,7 @@
 package io.clusterboot.internal.node;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.gossip.DigestComparison;
 import io.clusterboot.internal.gossip.Outbox;
 
 /**
@@ -18,6 +19,8 @@ final class Link {
 
 	final Outbox outbox = new Outbox();
 
+	final DigestComparison digests = new DigestComparison();
+
 	/** Whether the handshake is complete. */
 	boolean open;
 
@@ -30,10 +33,12 @@ final class Link {
 	/** Since when the overlay has not needed the link; MAX_VALUE while it does. */
 	long unwantedSince = Long.MAX_VALUE;
 
-	/** Since when the digest of the peer has differed; MAX_VALUE while it is equal. */
+	/**
+	 * Since when the digests have called for a reconciliation; MAX_VALUE if they do not.
+	 */
 	long differsSince = Long.MAX_VALUE;
 
-	/** When this node last started a reconciliation on this link. */
+	/** When a reconciliation last started on this link. */
 	long reconciledAt = Long.MIN_VALUE / 2;
 
 	Link(long id, NodeId peer, boolean outbound, long now) {
