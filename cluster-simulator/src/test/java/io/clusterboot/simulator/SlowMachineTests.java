@@ -40,16 +40,39 @@ class SlowMachineTests {
 	}
 
 	@Test
-	void shortDelaysOfABusyMachineDoNotDelayTheDetection() {
+	void aRareShortDelayDoesNotDelayTheDetection() {
 		SimulatedCluster cluster = formed(2, 3, 3);
 		SimulatedNode paused = cluster.node(2);
 		List<SimulatedNode> others = cluster.without(paused);
 		paused.pause();
-		for (int i = 0; i < 13; i++) {
-			cluster.runFor(500);
-			others.forEach((node) -> node.late(150));
-		}
+		cluster.runFor(2000);
+		others.forEach((node) -> node.late(150));
+		cluster.runFor(4500);
 		assertThat(others).allSatisfy((node) -> assertThat(node.state().unreachable()).hasSize(1));
+	}
+
+	@Test
+	void nodesThatAreAlwaysALittleLateAccuseLaterButStillDo() {
+		SimulatedCluster cluster = formed(2, 3, 3);
+		SimulatedNode paused = cluster.node(2);
+		List<SimulatedNode> others = cluster.without(paused);
+		runLate(cluster, others, 20_000);
+		paused.pause();
+		runLate(cluster, others, 7000);
+		assertThat(others).allSatisfy((node) -> assertThat(node.state().unreachable()).isEmpty());
+		runLate(cluster, others, 4000);
+		assertThat(others).allSatisfy((node) -> assertThat(node.state().unreachable()).hasSize(1));
+		runLate(cluster, others, 10_000);
+		assertThat(others).allSatisfy((node) -> assertThat(node.state().members()).hasSize(3));
+		runLate(cluster, others, 12_000);
+		assertThat(others).allSatisfy((node) -> assertThat(node.state().members()).hasSize(2));
+	}
+
+	private static void runLate(SimulatedCluster cluster, List<SimulatedNode> nodes, long millis) {
+		for (long time = 0; time < millis; time += 250) {
+			cluster.runFor(250);
+			nodes.forEach((node) -> node.late(150));
+		}
 	}
 
 	@Test

@@ -16,6 +16,8 @@ public final class PauseGuard {
 
 	private final long quiet;
 
+	private final RecentDelays delays = new RecentDelays();
+
 	private long lastRunAt;
 
 	private long quietUntil;
@@ -50,11 +52,21 @@ public final class PauseGuard {
 	 * @return the length of the pause in ms; 0 if the delay is usual on a busy machine
 	 */
 	public long onDelay(long now, long late) {
+		this.delays.add(late, now);
 		if (late <= TOLERANCE_MS) {
 			return 0;
 		}
 		this.quietUntil = Math.max(this.quietUntil, now + Math.min(MAX_QUIET_MS, Math.max(this.quiet, late)));
 		return late;
+	}
+
+	/**
+	 * Extends a timeout by all {@link RecentDelays}, also those that are no pause.
+	 * @param millis the timeout in ms
+	 * @return the extended timeout in ms
+	 */
+	public long stretch(long millis) {
+		return this.delays.stretch(millis);
 	}
 
 	/**

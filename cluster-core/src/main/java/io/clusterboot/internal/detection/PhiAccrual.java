@@ -55,7 +55,28 @@ public final class PhiAccrual {
 	 * @param now the time
 	 */
 	public void heartbeat(long now) {
-		long interval = now - this.lastBeat;
+		heartbeat(now - this.lastBeat, now);
+	}
+
+	/**
+	 * Records a frame that replaces a heartbeat, and may come more often than one. It
+	 * never shortens the expected interval, as heartbeats can take over at any time.
+	 * @param now the time
+	 */
+	public void replaceHeartbeat(long now) {
+		heartbeat(Math.max((long) this.expected, now - this.lastBeat), now);
+	}
+
+	/**
+	 * Expects heartbeats again after a time without them.
+	 * @param since the time from which silence counts
+	 */
+	public void resume(long since) {
+		touch(since);
+		this.lastBeat = this.last;
+	}
+
+	private void heartbeat(long interval, long now) {
 		this.lastBeat = now;
 		// extra probes and excluded pauses do not represent the usual interval
 		if (interval >= this.expected / 2 && interval <= this.expected * 4) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.state.MemberRecord;
@@ -38,13 +39,17 @@ public final class IndirectlyConnected {
 
 	private final FlapDampener<BadLink> links = new FlapDampener<>();
 
+	private final LongUnaryOperator stretch;
+
 	private Set<BadLink> present = Set.of();
 
 	/**
 	 * Creates the strategy.
 	 * @param settings the settings with the time for which bad links must be unchanged
+	 * @param stretch extends that time
 	 */
-	public IndirectlyConnected(DowningSettings settings) {
+	public IndirectlyConnected(DowningSettings settings, LongUnaryOperator stretch) {
+		this.stretch = stretch;
 		this.settings = settings;
 	}
 
@@ -65,7 +70,8 @@ public final class IndirectlyConnected {
 	 */
 	public long decisionAt(int members) {
 		Long since = this.links.stableSince();
-		return (since != null) ? since + StabilityClock.stableAfter(this.settings, members) : Long.MAX_VALUE;
+		return (since != null) ? since + this.stretch.applyAsLong(StabilityClock.stableAfter(this.settings, members))
+				: Long.MAX_VALUE;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.clusterboot.internal.downing;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
@@ -18,13 +19,17 @@ public final class StabilityClock {
 
 	private final FlapDampener<NodeId> unreachable = new FlapDampener<>();
 
+	private final LongUnaryOperator stretch;
+
 	private boolean crashedOnly;
 
 	/**
 	 * Creates a clock.
 	 * @param settings the settings with the time for which members must be unreachable
+	 * @param stretch extends that time, unless the members have crashed
 	 */
-	public StabilityClock(DowningSettings settings) {
+	public StabilityClock(DowningSettings settings, LongUnaryOperator stretch) {
+		this.stretch = stretch;
 		this.settings = settings;
 	}
 
@@ -53,7 +58,7 @@ public final class StabilityClock {
 			return Long.MAX_VALUE;
 		}
 		return Math.max(since, notBefore) + (this.crashedOnly ? this.settings.crashStableAfter().toMillis()
-				: stableAfter(this.settings, members));
+				: this.stretch.applyAsLong(stableAfter(this.settings, members)));
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.node;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -8,9 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
+import io.clusterboot.Capability;
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.detection.PhiAccrual;
+import io.clusterboot.internal.node.SubjectState.Pace;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
@@ -23,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Observes the subjects of this node. Probes them, starts an inquiry among other members
  * about a subject that is silent or refuses connections, and publishes the findings in
  * the observation row of this node. Times are monotonic ms.
+ * <p>
+ * Only the two neighbours on the first ring exchange a heartbeat with each beat, so the
+ * cost of an idle node does not grow with the cluster. The other neighbours are passive.
+ * If a heartbeat is overdue, the observer raises an alert: it publishes a new version of
+ * its row. All members pass that on to all their neighbours, each of which then owes an
+ * acknowledgement. So all observers of a failed member, or of the other side of a split,
+ * accuse it at about the same time.
  */
 final class FailureDetector {
 
@@ -52,13 +61,24 @@ final class FailureDetector {
 	 */
 	private static final long INQUIRY_LEAD_MS = IndirectProbeResponder.TIMEOUT_MS;
 
+	/** A link without heartbeats is probed after this number of beats. */
+	private static final int RARE_PROBE_BEATS = 10;
+
+	/** No alert follows a change of any row within this number of beats. */
+	private static final int ALERT_PAUSE_BEATS = 3;
+
+	/** A subject is overdue after this part of the acceptable pause. */
+	private static final int OVERDUE_DIVISOR = 8;
+
 	private final Membership membership;
 
 	private final FailureDetectorSettings settings;
 
 	private final Links links;
 
-	private final LocalHealthMonitor health;
+	private final long interval;
+
+	final LocalHealthMonitor health;
 
 	private final Map<NodeId, SubjectState> subjects = new LinkedHashMap<>();
 
@@ -75,6 +95,12 @@ final class FailureDetector {
 
 	private long sequence;
 
+	/** Whether some neighbours are passive. Otherwise an alert is of no use. */
+	private boolean hasPassive;
+
+	/** When the row of any observer last changed. */
+	private long rowsChangedAt = Long.MIN_VALUE / 2;
+
 	/**
 	 * When the next subject is due. Signs of life only postpone this time, so it is
 	 * recomputed when it has come or after an event that may bring it forward.
@@ -89,7 +115,8 @@ final class FailureDetector {
 		this.membership = membership;
 		this.settings = membership.settings.failureDetector();
 		this.links = links;
-		this.health = new LocalHealthMonitor(this.settings, now);
+		this.health = new LocalHealthMonitor(this.settings, membership.settings.timeoutFactor(), now);
+		this.interval = this.settings.heartbeatInterval().toMillis();
 		this.indirectProbes = new IndirectProbes(membership, links, this.subjects);
 	}
 
@@ -98,6 +125,8 @@ final class FailureDetector {
 	 * longer delay counts as a pause.
 	 */
 	void onWakeUp(long now, long due) {
+		// a short delay is no pause, but extends the timeouts
+		this.isDueKnown &= now <= due;
 		onPause(this.health.onWakeUp(now, due), now);
 	}
 
@@ -110,11 +139,7 @@ final class FailureDetector {
 		if (pause > 0 && this.settings.localHealth()) {
 			this.isDueKnown = false;
 			this.health.onPause(pause, now);
-			this.subjects.values().forEach((subject) -> {
-				subject.phi.excludePause(pause, now);
-				subject.inquiry = null;
-				subject.awaitedProbe = 0;
-			});
+			this.subjects.values().forEach((subject) -> subject.excludePause(pause, now));
 			this.membership.notice(Output.Severity.DEBUG, "pause", "This node was paused for " + pause + " ms");
 		}
 	}
@@ -134,12 +159,45 @@ final class FailureDetector {
 				// It may have failed together with its observers.
 				verify(id, subject, now);
 				subject.orphaned = true;
-				subject.inquireAfter = now + ORPHANED_TIMEOUT_MS;
+				subject.inquireAfter = now + this.health.stretchByDelays(ORPHANED_TIMEOUT_MS);
 			}
 		}
+		setPaces(now);
 		this.hasUnlinked = true;
 		this.isDueKnown = false;
 		publish();
+	}
+
+	/** Only a neighbour keeps its link without probes. */
+	private void setPaces(long now) {
+		MemberRecord own = this.membership.own();
+		if (own == null) {
+			return;
+		}
+		Set<NodeId> neighbours = this.membership.overlay().observersOf(own);
+		Set<NodeId> firstRing = this.membership.overlay().firstRingOf(own, this.membership::isUnreachable);
+		this.hasPassive = false;
+		this.subjects.forEach((id, subject) -> {
+			subject.quiet = subject.quiet || this.membership.supports(id, Capability.QUIET);
+			boolean quiet = subject.quiet && neighbours.contains(id);
+			Pace pace = !quiet ? Pace.EACH_BEAT : firstRing.contains(id) ? Pace.UNLESS_VOTING : Pace.RARELY;
+			subject.setPace(pace, now);
+			this.hasPassive |= pace == Pace.RARELY;
+		});
+	}
+
+	/**
+	 * The row of an observer has changed, which is gossiped on all links except the one
+	 * that it came from.
+	 */
+	void onRowsChanged(@Nullable Link source, long now) {
+		this.rowsChangedAt = now;
+		this.isDueKnown = false;
+		this.subjects.forEach((id, subject) -> {
+			if (source == null || !source.peer.equals(id)) {
+				subject.onAsked(now);
+			}
+		});
 	}
 
 	Set<NodeId> subjects() {
@@ -177,14 +235,12 @@ final class FailureDetector {
 		SubjectState subject = this.subjects.get(peer);
 		if (subject != null) {
 			long silence = now - subject.phi.last();
-			subject.phi.touch(now);
-			subject.proof = null;
-			subject.orphaned = false;
-			subject.hasAnswered = true;
+			this.isDueKnown &= !subject.owesAnswer();
+			subject.onFrame(now);
 			if (subject.evidence == null) {
 				subject.inquiry = null;
 			}
-			else if (silence > this.settings.heartbeatInterval().toMillis()) {
+			else if (silence > this.interval) {
 				// The subject is back: clear it soon.
 				subject.nextProbeAt = now;
 				this.isDueKnown = false;
@@ -196,7 +252,25 @@ final class FailureDetector {
 	void onProbe(NodeId peer, long now) {
 		SubjectState subject = this.subjects.get(peer);
 		if (subject != null) {
-			subject.phi.heartbeat(now);
+			subject.onHeartbeat(now);
+			awaitBeat(subject);
+		}
+	}
+
+	/** A vote and a request for one are regular, and show as much as a probe. */
+	void onVote(NodeId peer, long now) {
+		SubjectState subject = this.subjects.get(peer);
+		if (subject != null) {
+			subject.onVote(now);
+			awaitBeat(subject);
+		}
+	}
+
+	/** After a heartbeat, this node need not wake up before its next beat. */
+	private void awaitBeat(SubjectState subject) {
+		if (subject.evidence == null) {
+			subject.nextProbeAt = Math.max(subject.nextProbeAt, this.beatAt);
+			this.isDueKnown = false;
 		}
 	}
 
@@ -212,19 +286,19 @@ final class FailureDetector {
 		if (subject == null) {
 			return;
 		}
-		subject.phi.heartbeat(now);
+		subject.onHeartbeat(now);
+		this.isDueKnown = false;
 		if (subject.awaitedProbe == sequence) {
 			subject.awaitedProbe = 0;
-			if (subject.onAnswer()) {
-				subject.evidence = null;
-				subject.inquiry = null;
-				this.isDueKnown = false;
-				publish();
-			}
-			else if (subject.evidence != null) {
-				this.isDueKnown = false;
-				subject.nextProbeAt = Math.min(subject.nextProbeAt, now + CLEARING_PROBE_MS);
-			}
+		}
+		// the answer to an earlier probe counts too, as a slow subject has no other ones
+		if (sequence != 0 && subject.onAnswer()) {
+			subject.evidence = null;
+			subject.inquiry = null;
+			publish();
+		}
+		else if (subject.evidence != null && subject.awaitedProbe == 0) {
+			subject.nextProbeAt = Math.min(subject.nextProbeAt, now + CLEARING_PROBE_MS);
 		}
 	}
 
@@ -314,58 +388,83 @@ final class FailureDetector {
 			inquire(id, subject, now);
 		}
 		conclude(id, subject, now);
+		if (now >= alertAt(subject)) {
+			alert(now);
+		}
 	}
 
 	private void probe(NodeId id, SubjectState subject, long now) {
-		long interval = this.settings.heartbeatInterval().toMillis();
 		if (now >= this.beatAt) {
-			this.beatAt = now + interval - interval / 10 + this.membership.random.nextLong(interval / 5 + 1);
+			this.beatAt = now + this.interval - this.interval / 10
+					+ this.membership.random.nextLong(this.interval / 5 + 1);
 			this.confirmer = findConfirmer();
 		}
-		subject.nextProbeAt = this.beatAt;
-		Link link = this.links.openTo(id);
-		// Of two nodes that observe each other, only one sends probes.
-		boolean shared = link != null && subject.evidence == null && id.compareTo(this.membership.self) < 0
-				&& now - link.probedAt < interval + interval / 2;
-		if (!shared || id.equals(this.confirmer)) {
+		long neededAt = id.equals(this.confirmer) ? now : probeNeededAt(id, subject, now);
+		subject.nextProbeAt = (neededAt > now && !subject.isPassive()) ? Math.min(neededAt, this.beatAt) : this.beatAt;
+		if (neededAt <= now) {
 			sendProbe(id, subject, now);
 		}
 	}
 
 	/**
+	 * Of two nodes that observe each other, the lower one sends the probes. The other one
+	 * takes over when they stay away.
+	 */
+	private long probeNeededAt(NodeId id, SubjectState subject, long now) {
+		Link link = this.links.openTo(id);
+		if (link == null || subject.evidence != null) {
+			return now;
+		}
+		boolean peerProbes = id.compareTo(this.membership.self) < 0;
+		long rareProbeAt = subject.probedAt + (RARE_PROBE_BEATS + (peerProbes ? 2 : 0)) * this.interval;
+		if (subject.isPassive()) {
+			return rareProbeAt;
+		}
+		long grace = this.interval + this.interval / 2;
+		long afterProbe = peerProbes ? link.probedAt + grace : now;
+		// until all have seen the state, the digests are compared with each beat
+		long afterVote = this.membership.seen().isComplete() ? Math.min(subject.votedAt() + grace, rareProbeAt) : now;
+		return Math.max(afterProbe, afterVote);
+	}
+
+	/**
 	 * A role leader needs its state confirmed, and only the answer to an own probe proves
 	 * that the confirmation is recent. So a member with a role always probes the highest
-	 * subject that owes it no answer. Most members probe that one anyway.
+	 * subject that owes it no answer, an active one if it can. Most members probe that
+	 * one anyway.
 	 */
 	private @Nullable NodeId findConfirmer() {
 		if (this.membership.settings.roles().isEmpty()) {
 			return null;
 		}
-		NodeId highest = null;
-		for (Map.Entry<NodeId, SubjectState> entry : this.subjects.entrySet()) {
-			if (entry.getValue().awaitedProbe == 0 && this.links.openTo(entry.getKey()) != null
-					&& (highest == null || entry.getKey().compareTo(highest) > 0)) {
-				highest = entry.getKey();
-			}
-		}
-		return highest;
+		return this.subjects.entrySet()
+			.stream()
+			.filter((entry) -> entry.getValue().awaitedProbe == 0 && this.links.openTo(entry.getKey()) != null)
+			.max(Comparator.comparing((Map.Entry<NodeId, SubjectState> entry) -> !entry.getValue().isPassive())
+				.thenComparing(Map.Entry::getKey))
+			.map(Map.Entry::getKey)
+			.orElse(null);
 	}
 
+	/** A dial that is under way ends by the timeouts of the transport. */
 	private void sendProbe(NodeId id, SubjectState subject, long now) {
-		Link link = this.links.to(id);
-		if (subject.awaitedProbe != 0) {
+		subject.onAsked(now);
+		if (now - subject.phi.last() > this.interval + this.health.acceptablePause()) {
 			subject.onNoAnswer();
 		}
+		Link link = this.links.openTo(id);
 		if (link == null) {
 			return;
 		}
-		if (subject.evidence != null && now - Math.max(subject.phi.last(), link.createdAt) > STALE_LINK_MS) {
+		if (subject.evidence != null
+				&& now - Math.max(subject.phi.last(), link.createdAt) > this.health.stretchByDelays(STALE_LINK_MS)) {
 			this.links.close(link, "no answer");
 			this.links.dial(id, now, now);
 		}
-		else if (link.open) {
+		else {
 			subject.unansweredSince = (subject.awaitedProbe != 0) ? subject.unansweredSince : now;
 			subject.awaitedProbe = ++this.sequence;
+			subject.probedAt = now;
 			this.links.send(link, new Frame.Probe(subject.awaitedProbe, this.membership.tables().digest()));
 		}
 	}
@@ -396,8 +495,29 @@ final class FailureDetector {
 			this.health.onUnansweredInquiry(now);
 		}
 		subject.onFinding(finding, now);
-		subject.nextProbeAt = now + this.settings.heartbeatInterval().toMillis();
+		subject.nextProbeAt = now + this.interval;
 		publish();
+	}
+
+	/**
+	 * When the silence of a subject is worth an alert. It is not if a row has changed
+	 * since its last frame, as all its observers then wait for it already.
+	 */
+	private long alertAt(SubjectState subject) {
+		if (!this.hasPassive || !subject.hasAnswered || subject.evidence != null
+				|| this.rowsChangedAt > subject.phi.last()) {
+			return Long.MAX_VALUE;
+		}
+		long usual = this.membership.settings.timeoutFactor() * this.settings.acceptablePause().toMillis();
+		long overdue = subject.suspicionAt(this.health.acceptablePause() - usual + usual / OVERDUE_DIVISOR);
+		return Math.max(Math.max(overdue, this.rowsChangedAt + ALERT_PAUSE_BEATS * this.interval),
+				this.health.quietUntil());
+	}
+
+	private void alert(long now) {
+		this.rowsChangedAt = now;
+		ObservationRow row = this.membership.tables().row(this.membership.self);
+		this.membership.updateObservations(row.next(row.subjects()));
 	}
 
 	/** When the next inquiry about the subject starts. */
@@ -408,14 +528,15 @@ final class FailureDetector {
 					: Long.MAX_VALUE;
 		}
 		long pause = this.health.acceptablePause();
-		long silent = subject.phi.suspicionAt(pause) - Math.min(INQUIRY_LEAD_MS, pause / 4);
+		long silent = subject.suspicionAt(pause) - Math.min(INQUIRY_LEAD_MS, pause / 4);
 		long earliest = silent;
 		if (subject.proof != null || subject.orphaned) {
 			earliest = subject.inquireAfter;
 		}
-		else if (subject.awaitedProbe != 0 && isDisputed(id)) {
+		else if (subject.awaitedProbe != 0 && subject.phi.last() <= subject.unansweredSince && isDisputed(id)) {
 			Link link = this.links.to(id);
-			earliest = Math.max(subject.unansweredSince, (link != null) ? link.createdAt : 0) + DISPUTED_TIMEOUT_MS;
+			earliest = Math.max(subject.unansweredSince, (link != null) ? link.createdAt : 0)
+					+ this.health.stretchByDelays(DISPUTED_TIMEOUT_MS);
 		}
 		return Math.max(Math.max(earliest, subject.inquireAfter), this.health.quietUntil());
 	}
@@ -423,7 +544,7 @@ final class FailureDetector {
 	/** The earliest time of a finding. Before that, the silence may still end. */
 	private long findingAt(NodeId id, SubjectState subject) {
 		boolean sure = subject.proof != null || subject.orphaned || subject.isAccused() || isDisputed(id);
-		return sure ? subject.phi.last() : subject.phi.suspicionAt(this.health.acceptablePause());
+		return sure ? subject.phi.last() : subject.suspicionAt(this.health.acceptablePause());
 	}
 
 	private boolean isDisputed(NodeId id) {
@@ -453,107 +574,12 @@ final class FailureDetector {
 			this.dueAt = this.health.deadline();
 			this.subjects.forEach((id, subject) -> {
 				IndirectProbes.Inquiry inquiry = subject.inquiry;
-				subject.dueAt = Math.min(subject.nextProbeAt, (inquiry != null)
+				subject.dueAt = Math.min(Math.min(subject.nextProbeAt, alertAt(subject)), (inquiry != null)
 						? Math.max(inquiry.concludesAt(), findingAt(id, subject)) : inquiryAt(id, subject));
 				this.dueAt = Math.min(this.dueAt, subject.dueAt);
 			});
 		}
 		return this.dueAt;
-	}
-
-	/**
-	 * The state of the failure detector for one subject. Times are monotonic ms.
-	 */
-	static final class SubjectState {
-
-		/** Consecutive answered probes that clear a subject which does not flap. */
-		private static final int CLEARING_PROBES = 2;
-
-		/**
-		 * Each accusation within a minute of the last one requires another answered
-		 * probe, up to this number.
-		 */
-		private static final int MAX_FLAPS = 6;
-
-		private static final long FLAP_MEMORY_MS = 60_000;
-
-		final PhiAccrual phi;
-
-		/** The finding of the last inquiry; null if the subject is not accused. */
-		@Nullable Evidence evidence;
-
-		IndirectProbes.@Nullable Inquiry inquiry;
-
-		/**
-		 * What is certain without a probe: CRASHED if its host refuses connections, and
-		 * UNREACHABLE if another incarnation answers there, as its process may still run.
-		 * Null for nothing.
-		 */
-		@Nullable Evidence proof;
-
-		/** Whether there has been a link. Without one, silence has no meaning. */
-		boolean linked;
-
-		/** Whether a frame has arrived from it since this node started to observe it. */
-		boolean hasAnswered;
-
-		/** Whether it has not answered yet and its other observers are unreachable. */
-		boolean orphaned;
-
-		long nextProbeAt;
-
-		/** When it needs a probe, an inquiry or a conclusion. */
-		long dueAt;
-
-		/** The sequence number of the unanswered probe; 0 for none. */
-		long awaitedProbe;
-
-		/** When the first of the unanswered probes was sent. */
-		long unansweredSince;
-
-		/** The earliest time of the next inquiry. */
-		long inquireAfter;
-
-		private int answeredProbes;
-
-		private int flaps;
-
-		private long accusedAt = Long.MIN_VALUE / 2;
-
-		SubjectState(FailureDetectorSettings settings, long now) {
-			this.phi = new PhiAccrual(settings, now);
-			this.nextProbeAt = now;
-		}
-
-		boolean isAccused() {
-			return this.evidence == Evidence.UNREACHABLE || this.evidence == Evidence.CRASHED;
-		}
-
-		/** Whether an inquiry would find stronger evidence than the last one. */
-		boolean canBeAccusedOfMore() {
-			return this.proof != null && (this.evidence == null || this.evidence.compareTo(this.proof) < 0);
-		}
-
-		void onFinding(Evidence finding, long now) {
-			if (this.evidence == null) {
-				this.flaps = (now - this.accusedAt < FLAP_MEMORY_MS) ? Math.min(MAX_FLAPS, this.flaps + 1) : 0;
-			}
-			this.accusedAt = now;
-			this.evidence = finding;
-			this.answeredProbes = 0;
-		}
-
-		/** Counts an answered probe. Returns whether the subject is cleared. */
-		boolean onAnswer() {
-			this.proof = null;
-			this.answeredProbes++;
-			return this.evidence != null && this.answeredProbes >= CLEARING_PROBES + this.flaps;
-		}
-
-		void onNoAnswer() {
-			this.answeredProbes = 0;
-		}
-
 	}
 
 }

@@ -159,11 +159,13 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 
 	@Override
 	public void visit(Frame.VoteRequest request, Link link) {
+		this.failureDetector.onVote(link.peer, this.now);
 		this.links.send(link, this.election.onVoteRequest(link.peer, request, this.now));
 	}
 
 	@Override
 	public void visit(Frame.Vote vote, Link link) {
+		this.failureDetector.onVote(link.peer, this.now);
 		this.election.onVote(link.peer, vote, this.now);
 	}
 

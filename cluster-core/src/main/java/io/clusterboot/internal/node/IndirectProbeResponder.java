@@ -47,14 +47,20 @@ final class IndirectProbeResponder {
 				|| subject.equals(this.membership.self)) {
 			return;
 		}
-		this.pending.add(new PendingProbe(from, request.inquiry(), subject, now + TIMEOUT_MS));
+		boolean underWay = isPending(subject);
+		long timeout = this.membership.settings.timeoutFactor() * TIMEOUT_MS;
+		this.pending.add(new PendingProbe(from, request.inquiry(), subject, now + timeout));
 		Link link = this.links.openTo(subject);
-		if (link != null) {
-			this.links.send(link, new Frame.Probe(0, this.membership.tables().digest()));
-		}
-		else {
+		if (link == null) {
 			this.links.dial(subject, now + KEEP_LINK_MS, now);
 		}
+		else if (!underWay) {
+			this.links.send(link, new Frame.Probe(0, this.membership.tables().digest()));
+		}
+	}
+
+	private boolean isPending(NodeId subject) {
+		return this.pending.stream().anyMatch((probe) -> probe.subject.equals(subject));
 	}
 
 	void onFrame(NodeId peer) {
@@ -72,7 +78,7 @@ final class IndirectProbeResponder {
 
 	/** The link to a subject broke: dials it again to find out whether it is alive. */
 	void onLinkBroken(NodeId peer, long now) {
-		if (this.pending.stream().anyMatch((probe) -> probe.subject.equals(peer)) && this.links.to(peer) == null) {
+		if (isPending(peer) && this.links.to(peer) == null) {
 			this.links.dial(peer, now + KEEP_LINK_MS, now);
 		}
 	}

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Frame;
+import io.clusterboot.internal.state.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,22 +27,22 @@ final class IndirectProbes {
 	private static final long TIMEOUT_MS = 1000;
 
 	/**
-	 * A neighbour that has been silent for this number of heartbeats is asked only if no
+	 * A neighbour whose answer is late by this number of heartbeats is asked only if no
 	 * other one is left: it may be affected by the same failure.
 	 */
-	private static final long SILENT_HEARTBEATS = 2;
+	private static final long LATE_HEARTBEATS = 1;
 
 	private final Membership membership;
 
 	private final Links links;
 
-	private final Map<NodeId, FailureDetector.SubjectState> subjects;
+	private final Map<NodeId, SubjectState> subjects;
 
 	private final Map<Long, NodeId> open = new TreeMap<>();
 
 	private long number;
 
-	IndirectProbes(Membership membership, Links links, Map<NodeId, FailureDetector.SubjectState> subjects) {
+	IndirectProbes(Membership membership, Links links, Map<NodeId, SubjectState> subjects) {
 		this.membership = membership;
 		this.links = links;
 		this.subjects = subjects;
@@ -53,12 +55,12 @@ final class IndirectProbes {
 	Inquiry open(NodeId suspect, boolean refused, long now) {
 		this.open.values().removeIf((id) -> id.equals(suspect) || !this.membership.isLive(id));
 		this.open.put(++this.number, suspect);
-		List<Link> candidates = candidates(suspect, now);
+		List<Link> candidates = helpers(suspect, now);
 		List<NodeId> asked = new ArrayList<>();
 		while (asked.size() < HELPERS && !candidates.isEmpty()) {
 			asked.add(askOne(candidates, this.number, suspect));
 		}
-		return new Inquiry(asked, refused, now + TIMEOUT_MS);
+		return new Inquiry(asked, refused, now + this.membership.settings.timeoutFactor() * TIMEOUT_MS);
 	}
 
 	/**
@@ -84,20 +86,39 @@ final class IndirectProbes {
 	}
 
 	private List<Link> candidates(NodeId suspect, long now) {
-		long silence = SILENT_HEARTBEATS * this.membership.settings.failureDetector().heartbeatInterval().toMillis();
+		long late = LATE_HEARTBEATS * this.membership.settings.failureDetector().heartbeatInterval().toMillis();
 		List<Link> candidates = new ArrayList<>();
 		List<Link> responsive = new ArrayList<>();
 		for (Link link : this.links.open()) {
-			FailureDetector.SubjectState subject = this.subjects.get(link.peer);
+			SubjectState subject = this.subjects.get(link.peer);
 			boolean accused = (subject != null && subject.evidence != null) || this.membership.isUnreachable(link.peer);
 			if (!accused && !link.peer.equals(suspect) && this.membership.isLive(link.peer)) {
 				candidates.add(link);
-				if (subject == null || subject.phi.last() >= now - silence) {
+				if (subject == null || !subject.isLateBy(late, now)) {
 					responsive.add(link);
 				}
 			}
 		}
 		return responsive.isEmpty() ? candidates : responsive;
+	}
+
+	/**
+	 * The candidates that have a link to the suspect anyway, or else one other. A
+	 * handshake with each helper of each observer would finish a suspect that is slow.
+	 */
+	private List<Link> helpers(NodeId suspect, long now) {
+		List<Link> candidates = candidates(suspect, now);
+		MemberRecord record = this.membership.get(suspect);
+		if (record == null || candidates.isEmpty()) {
+			return candidates;
+		}
+		Link any = candidates.get(this.membership.random.nextInt(candidates.size()));
+		Set<NodeId> linked = this.membership.overlay().observersOf(record);
+		candidates.removeIf((link) -> !linked.contains(link.peer));
+		if (candidates.isEmpty()) {
+			candidates.add(any);
+		}
+		return candidates;
 	}
 
 	void close(NodeId suspect) {

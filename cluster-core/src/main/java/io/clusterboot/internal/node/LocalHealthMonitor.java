@@ -5,7 +5,7 @@ import io.clusterboot.internal.detection.PauseGuard;
 import io.clusterboot.settings.FailureDetectorSettings;
 
 /**
- * Measures how reliably this node receives. After a pause or unanswered inquiries, it
+ * Measures how reliably this node receives. After delays or unanswered inquiries, it
  * suspects other members later (the local health of Lifeguard: Dadgar, Phillips, Currey,
  * 2018). {@code failure-detector.local-health=false} switches this off. Times are
  * monotonic ms.
@@ -13,6 +13,8 @@ import io.clusterboot.settings.FailureDetectorSettings;
 final class LocalHealthMonitor {
 
 	private final FailureDetectorSettings settings;
+
+	private final int timeoutFactor;
 
 	private final PauseGuard pauseGuard;
 
@@ -23,8 +25,9 @@ final class LocalHealthMonitor {
 
 	private long unansweredAt = Long.MIN_VALUE / 2;
 
-	LocalHealthMonitor(FailureDetectorSettings settings, long now) {
+	LocalHealthMonitor(FailureDetectorSettings settings, int timeoutFactor, long now) {
 		this.settings = settings;
+		this.timeoutFactor = timeoutFactor;
 		this.pauseGuard = new PauseGuard(settings.heartbeatInterval().toMillis(), now);
 		this.changedAt = now;
 	}
@@ -82,7 +85,23 @@ final class LocalHealthMonitor {
 
 	/** How long a subject may be silent, in ms. Rises as the health falls. */
 	long acceptablePause() {
-		return this.health.stretch(this.settings.acceptablePause().toMillis());
+		return stretch(this.settings.acceptablePause().toMillis());
+	}
+
+	/**
+	 * How long this node waits for an answer that a healthy one expects within a time.
+	 */
+	long stretch(long millis) {
+		return Math.max(this.health.stretch(this.timeoutFactor * millis), stretchByDelays(millis));
+	}
+
+	/**
+	 * Like {@link #stretch}, without regard to unanswered inquiries, which each split
+	 * causes.
+	 */
+	long stretchByDelays(long millis) {
+		long configured = this.timeoutFactor * millis;
+		return this.settings.localHealth() ? this.pauseGuard.stretch(configured) : configured;
 	}
 
 	private long interval() {

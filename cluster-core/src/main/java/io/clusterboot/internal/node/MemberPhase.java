@@ -119,7 +119,8 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.takeOver = new TakeOverRequest(this.membership, this.links, this.keys);
 		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, this.keys, listeningSince,
 				now);
-		this.resolver = new SplitBrainResolver(this.membership, this.leadership, this.failureDetector::isCutOff);
+		this.resolver = new SplitBrainResolver(this.membership, this.leadership, this.failureDetector::isCutOff,
+				this.failureDetector.health::stretchByDelays);
 		this.merger = new ClusterMerger(this.membership, this.links, calls, this.missingVoters, this.election, this,
 				now);
 		this.joinRequests = new JoinRequestHandler(this.membership, this.merger);
@@ -360,7 +361,10 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.termination.onOwnRecordChanged();
 		this.gossiper.onTablesChanged(changes, source, this.now);
 		this.membersChanged |= members;
-		this.reportsChanged |= !changes.rows().isEmpty();
+		if (!changes.rows().isEmpty()) {
+			this.reportsChanged = true;
+			this.failureDetector.onRowsChanged(source, this.now);
+		}
 		this.changed = true;
 	}
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberStatus;
@@ -41,13 +42,19 @@ final class SplitBrainResolver {
 	/** Whether all members are reachable and no link is bad. */
 	private boolean quiet;
 
-	SplitBrainResolver(Membership membership, Leadership leadership, BooleanSupplier cutOff) {
+	/**
+	 * Creates a resolver.
+	 * @param stretch extends the time that members get to return, as a leader that is
+	 * late itself may be why they seem to be away
+	 */
+	SplitBrainResolver(Membership membership, Leadership leadership, BooleanSupplier cutOff,
+			LongUnaryOperator stretch) {
 		this.membership = membership;
 		this.leadership = leadership;
 		this.isCutOff = cutOff;
 		this.partition = new PartitionView(membership);
-		this.clock = new StabilityClock(membership.settings.downing());
-		this.indirect = new IndirectlyConnected(membership.settings.downing());
+		this.clock = new StabilityClock(membership.settings.downing(), stretch);
+		this.indirect = new IndirectlyConnected(membership.settings.downing(), stretch);
 	}
 
 	/** Declares members DOWN if it is time to. Returns whether it did. */

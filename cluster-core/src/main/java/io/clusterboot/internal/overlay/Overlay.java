@@ -128,6 +128,38 @@ public final class Overlay {
 		return chosen;
 	}
 
+	/**
+	 * Returns the subjects of a node on the first ring alone. Each failure and each split
+	 * separates two neighbours on that ring. A full mesh forms it in the order of the
+	 * addresses.
+	 * @param observer the node
+	 * @param unreachable whether a member is unreachable
+	 * @return on both sides, the next reachable member and all unreachable ones before it
+	 */
+	public Set<NodeId> firstRingOf(MemberRecord observer, Predicate<NodeId> unreachable) {
+		Set<NodeId> chosen = new TreeSet<>();
+		Predicate<NodeId> visitor = (id) -> chosen.add(id) && unreachable.test(id);
+		for (int side = 0; side < 2; side++) {
+			if (isFullMesh()) {
+				walkMesh(observer.id(), step(side), visitor);
+			}
+			else {
+				this.rings.get(0).walk(observer, step(side), visitor);
+			}
+		}
+		return chosen;
+	}
+
+	private void walkMesh(NodeId from, int step, Predicate<NodeId> visitor) {
+		List<NodeId> ids = this.members.stream().map(MemberRecord::id).toList();
+		int start = ids.indexOf(from);
+		for (int i = 1; i < ids.size(); i++) {
+			if (!visitor.test(ids.get(Math.floorMod(start + i * step, ids.size())))) {
+				return;
+			}
+		}
+	}
+
 	/** The direction of a side. With an odd K, one ring has only one side. */
 	private static int step(int side) {
 		return (side % 2 == 0) ? 1 : -1;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.state.Some;
@@ -56,7 +57,7 @@ class IndirectlyConnectedTests {
 
 	@Test
 	void theDecisionWaitsUntilNoBadLinkIsAdded() {
-		IndirectlyConnected indirect = new IndirectlyConnected(tenSeconds());
+		IndirectlyConnected indirect = new IndirectlyConnected(tenSeconds(), LongUnaryOperator.identity());
 		assertThat(indirect.decisionAt(5)).isEqualTo(Long.MAX_VALUE);
 		indirect.observe(links("1-2"), 1000);
 		assertThat(indirect.decisionAt(5)).isEqualTo(11_000);
@@ -70,7 +71,7 @@ class IndirectlyConnectedTests {
 
 	@Test
 	void theCoverPrefersMembersWithAHigherUpNumber() {
-		IndirectlyConnected indirect = new IndirectlyConnected(tenSeconds());
+		IndirectlyConnected indirect = new IndirectlyConnected(tenSeconds(), LongUnaryOperator.identity());
 		indirect.observe(links("1-3 2-3 2-4"), 0);
 		assertThat(indirect.cover(Some.up(4).live())).isEqualTo(nodes("3 4"));
 		indirect.observe(Set.of(), 1000);

@@ -3,6 +3,7 @@ package io.clusterboot.internal.downing;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
@@ -29,7 +30,7 @@ class StabilityClockTests {
 
 	private static final int SIZE = 5;
 
-	private final StabilityClock clock = new StabilityClock(TEN_SECONDS);
+	private final StabilityClock clock = new StabilityClock(TEN_SECONDS, LongUnaryOperator.identity());
 
 	@Test
 	void thereIsNoDecisionWithoutUnreachableMembers() {
@@ -145,7 +146,7 @@ class StabilityClockTests {
 	@ParameterizedTest(name = "{1} s at {0} members")
 	@CsvSource({ "1, 7.0", "5, 7.0", "10, 10.0", "30, 14.78", "100, 20.0", "300, 24.77", "1000, 30.0", "10000, 30.0" })
 	void theDefaultDelayDependsOnTheClusterSize(int members, double seconds) {
-		StabilityClock bySize = new StabilityClock(DowningSettings.DEFAULT);
+		StabilityClock bySize = new StabilityClock(DowningSettings.DEFAULT, LongUnaryOperator.identity());
 		bySize.observe(Map.of(Some.node(1), Evidence.UNREACHABLE), 0);
 		assertThat(bySize.decisionAt(members, 0) / 1000.0).isCloseTo(seconds, within(0.02));
 	}

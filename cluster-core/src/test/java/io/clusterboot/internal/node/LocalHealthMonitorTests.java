@@ -17,7 +17,7 @@ class LocalHealthMonitorTests {
 
 	private static final long PAUSE = SETTINGS.acceptablePause().toMillis();
 
-	private final LocalHealthMonitor health = new LocalHealthMonitor(SETTINGS, 0);
+	private final LocalHealthMonitor health = new LocalHealthMonitor(SETTINGS, 1, 0);
 
 	@Test
 	void aHealthyNodeMayStartAccusationsAndHasNoDeadline() {
@@ -64,7 +64,7 @@ class LocalHealthMonitorTests {
 	@Test
 	void withoutLocalHealthTheAcceptablePauseNeverChanges() {
 		LocalHealthMonitor sure = new LocalHealthMonitor(
-				SETTINGS.toBuilder().heartbeatInterval(Duration.ofSeconds(1)).localHealth(false).build(), 0);
+				SETTINGS.toBuilder().heartbeatInterval(Duration.ofSeconds(1)).localHealth(false).build(), 1, 0);
 		sure.onWakeUp(60_000, 1000);
 		sure.onUnansweredInquiry(60_000);
 		assertThat(sure.quietUntil()).isEqualTo(Long.MIN_VALUE);

@@ -3,6 +3,7 @@ package io.clusterboot.internal.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberStatus;
@@ -151,7 +152,8 @@ class SplitBrainResolverTests {
 				.build())
 			.build();
 		this.member = new VotedMember(settings, group, Some.up(5).live().toArray(MemberRecord[]::new)).votedBy(voters);
-		this.resolver = new SplitBrainResolver(this.member.membership, this.member.leadership, () -> this.cutOff);
+		this.resolver = new SplitBrainResolver(this.member.membership, this.member.leadership, () -> this.cutOff,
+				LongUnaryOperator.identity());
 		this.decisions.clear();
 	}
 
