@@ -91,7 +91,7 @@ final class Deputies {
 	 * that arrive late are no silence.
 	 */
 	boolean areMostSilent(List<NodeId> present, long now) {
-		long silence = Validity.VOTE_MS - Votes.RENEWAL_MS;
+		long silence = this.membership.commonTimeoutFactor() * Validity.VOTE_MS - Votes.RENEWAL_MS;
 		return areMost(present, (deputy) -> this.votes.awaitedFor(deputy, now) >= silence - Votes.RENEWAL_MS)
 				&& present.stream().anyMatch((deputy) -> this.votes.awaitedFor(deputy, now) >= silence);
 	}
@@ -106,7 +106,7 @@ final class Deputies {
 	}
 
 	long promisedUntil(NodeId deputy) {
-		return promisedAt(deputy) + Validity.VOTE_MS;
+		return (promisedAt(deputy) != Validity.NEVER) ? this.votes.validUntil(deputy) : Validity.NEVER;
 	}
 
 	private long promisedAt(NodeId deputy) {

@@ -45,10 +45,11 @@ public final class Election {
 
 	private boolean challenges;
 
-	/** The leader that last requested the vote of this node, and when. */
+	/** The leader that last requested the vote of this node. */
 	private @Nullable NodeId askingLeader;
 
-	private long askedAt;
+	/** When that vote ends. */
+	private long askedUntil;
 
 	/** The state that the leader writes once it has the witness, and until when. */
 	private @Nullable GroupState awaited;
@@ -123,7 +124,7 @@ public final class Election {
 		long witnessUntil = this.witnesses.current().validUntil();
 		long until = lasts(witnessUntil, now) ? witnessUntil : now;
 		for (NodeId voter : this.votes.asked()) {
-			long end = this.votes.grantedAt(voter) + Validity.VOTE_MS;
+			long end = this.votes.validUntil(voter);
 			until = lasts(end, until) ? end : until;
 		}
 		return until;
@@ -138,7 +139,7 @@ public final class Election {
 		if (until == Long.MAX_VALUE) {
 			return until;
 		}
-		long votedAt = until - Validity.VOTE_MS;
+		long votedAt = until - this.votes.longestValidity();
 		if (isMajority((voter) -> this.votes.isValid(voter, until - 1), Long.MAX_VALUE)) {
 			return votedAt;
 		}
@@ -198,7 +199,7 @@ public final class Election {
 
 	private long leaderSilentFrom() {
 		boolean asked = this.askingLeader != null && this.askingLeader.equals(this.membership.group().leader());
-		return asked ? this.askedAt + Validity.VOTE_BOUND_MS : Long.MAX_VALUE;
+		return asked ? this.askedUntil : Long.MAX_VALUE;
 	}
 
 	/** Future voters are included, so that their votes are there in time. */
@@ -254,7 +255,7 @@ public final class Election {
 	public Frame.Vote onVoteRequest(NodeId peer, Frame.VoteRequest request, long now) {
 		if (peer.equals(this.membership.group().leader())) {
 			this.askingLeader = peer;
-			this.askedAt = now;
+			this.askedUntil = now + request.timeoutFactor() * Validity.VOTE_BOUND_MS;
 			if (this.challenges) {
 				release(now);
 			}

@@ -53,6 +53,11 @@ final class HeldLease {
 		return deputies;
 	}
 
+	/** The highest timeout factor whose leases each possible write guards. */
+	int guardedFactor() {
+		return this.writes.stream().mapToInt(Write::guardedFactor).min().orElseThrow();
+	}
+
 	/** No node takes the lease before this time. */
 	long shortUntil() {
 		return earliestEnd(Write::shortLease);
@@ -95,13 +100,16 @@ final class HeldLease {
 	 * @param shortLease for how long the holder relies on the short lease; 0 in an offer
 	 * @param longLease the same for the long lease
 	 * @param tokenBound the bound for fencing tokens
+	 * @param guardedFactor the timeout factor of the {@link StretchedLeases} that it
+	 * guards. No deputy has a smaller one
 	 */
-	record Write(long version, long sentAt, List<NodeId> deputies, long shortLease, long longLease, long tokenBound) {
+	record Write(long version, long sentAt, List<NodeId> deputies, long shortLease, long longLease, long tokenBound,
+			int guardedFactor) {
 
 		DeputyLeaseStore.Entry toEntry(NodeId holder) {
 			return new DeputyLeaseStore.Entry(holder, this.version,
 					this.deputies.stream().map(NodeId::toString).toList(), expiry(this.shortLease),
-					expiry(this.longLease), this.tokenBound);
+					expiry(this.longLease).plusMillis(StretchedLeases.excess(this.guardedFactor, 1)), this.tokenBound);
 		}
 
 		/** A store need not accept a duration of 0. */

@@ -11,6 +11,7 @@ import io.clusterboot.GroupSettings;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.state.KeyVoters;
 import io.clusterboot.internal.state.MemberTable;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,7 @@ public final class KeyAuthority {
 		}
 		boolean waits = leads && this.state instanceof Vacant && !hasQuorum(this.election.votes.asked(), now);
 		this.waitsSince = waits ? OptionalLong.of(this.waitsSince.orElse(now)) : OptionalLong.empty();
-		this.membership.announceKeysWait(waits && now - this.waitsSince.getAsLong() >= SHOW_WAIT_AFTER_MS);
+		this.membership.announceKeysWait(waits && now - this.waitsSince.getAsLong() >= showWaitAfter());
 		if (waits) {
 			this.changes.shrinkIfEnded(now);
 		}
@@ -125,7 +126,11 @@ public final class KeyAuthority {
 	}
 
 	private long giveUpAt(Running lapsed) {
-		return lapsed.term().until() + Votes.LAPSE_MS;
+		return lapsed.term().until() + this.election.votes.lapseTimeout();
+	}
+
+	private long showWaitAfter() {
+		return this.membership.settings().timeoutFactor() * SHOW_WAIT_AFTER_MS;
 	}
 
 	private OptionalLong token() {
@@ -136,7 +141,7 @@ public final class KeyAuthority {
 	private Inputs inputs() {
 		Witness witness = this.election.witnesses.current();
 		return new Inputs(this.election.votes.changes(), witness.validUntil(), witness.tenure(),
-				this.membership.tables().members());
+				this.membership.tables().members(), this.membership.commonTimeoutFactor(), witness.guardedFactor());
 	}
 
 	/** Ends the term, if there is one. */
@@ -162,7 +167,7 @@ public final class KeyAuthority {
 			this.changes.onTermBegun();
 			this.election.onTokensUsed(begin.number());
 			KeyTerm.Past past = new KeyTerm.Past(begin.vacantSince(), Mandate.NONE, false, first);
-			KeyTerm term = new KeyTerm(begin.number(), now, now, now, 0, past, false);
+			KeyTerm term = new KeyTerm(begin.number(), now, now, now, 0, past, false, KeyTerm.Stretch.NONE);
 			renew(new Running(term, begin, Map.of(), token(), null), null, true, now);
 		}
 	}
@@ -202,9 +207,30 @@ public final class KeyAuthority {
 		KeyTerm term = new KeyTerm(before.number(), before.since(), until, renewedAt,
 				(tenure != null) ? tenure.tokenLimit() : Long.MAX_VALUE,
 				new KeyTerm.Past(past.vacantSince(), mandate, hasOnlyMembers(past.first()), past.first()),
-				!this.membership.hasSeenForwardedPort());
+				!this.membership.hasSeenForwardedPort(), stretch(votes, until, now));
+		this.election.witnesses.onStretched(term.stretch());
 		this.state = new Running(term, running.begin(), firstVotes, (until > now) ? token() : running.token(),
 				adapted ? null : inputs);
+	}
+
+	/**
+	 * Leases last longer only while each later term has to pass a guard that knows it.
+	 */
+	private KeyTerm.Stretch stretch(List<Votes.KeyVote> votes, long until, long now) {
+		int factor = this.membership.commonTimeoutFactor();
+		if (factor == 1 || until <= now) {
+			return KeyTerm.Stretch.NONE;
+		}
+		KeyVoters keyVoters = this.election.keyVoters();
+		if (tenure(now) != null && keyVoters.holds(List.of(), true)) {
+			return new KeyTerm.Stretch(Math.min(factor, this.election.witnesses.current().guardedFactor()), until);
+		}
+		long guardedUntil = votes.stream()
+			.mapToLong(Votes.KeyVote::until)
+			.filter((end) -> needsNoQuorum() || TermStart.isProof(keyVoters,
+					Votes.voters(votes, (vote) -> vote.factor() >= factor && vote.until() >= end)))
+			.reduce(Validity.NEVER, Math::max);
+		return new KeyTerm.Stretch(factor, Math.min(until, guardedUntil));
 	}
 
 	private OptionalLong lastBegunAt() {
@@ -250,7 +276,7 @@ public final class KeyAuthority {
 			return Long.MAX_VALUE;
 		}
 		LongStream.Builder times = LongStream.builder();
-		this.waitsSince.ifPresent((since) -> times.add(since + SHOW_WAIT_AFTER_MS));
+		this.waitsSince.ifPresent((since) -> times.add(since + showWaitAfter()));
 		lastBegunAt().ifPresent((since) -> times.add(since + 1));
 		Witness.Tenure tenure = tenure(this.tickedAt);
 		if (tenure != null) {
@@ -288,7 +314,8 @@ public final class KeyAuthority {
 	}
 
 	/** What a renewal depends on. The table of members is replaced on each change. */
-	private record Inputs(long voteChanges, long witnessUntil, Witness.@Nullable Tenure tenure, MemberTable members) {
+	private record Inputs(long voteChanges, long witnessUntil, Witness.@Nullable Tenure tenure, MemberTable members,
+			int factor, int guardedFactor) {
 	}
 
 }

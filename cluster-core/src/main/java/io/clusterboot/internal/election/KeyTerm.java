@@ -17,9 +17,10 @@ import io.clusterboot.internal.Validity;
  * @param past what is known about former terms
  * @param refusalIsProof whether each member that advertises a loopback address listens on
  * exactly that address, so that a refused connection proves its end
+ * @param stretch by how much the leases that it grants last longer
  */
 public record KeyTerm(long number, long since, long until, long renewedAt, long tokenLimit, Past past,
-		boolean refusalIsProof) {
+		boolean refusalIsProof, Stretch stretch) {
 
 	/** Returns whether the term has ended for good. */
 	public boolean hasEnded() {
@@ -29,7 +30,25 @@ public record KeyTerm(long number, long since, long until, long renewedAt, long 
 	/** Returns this term after its end. */
 	public KeyTerm ended() {
 		return new KeyTerm(this.number, this.since, Validity.NEVER, this.renewedAt, this.tokenLimit, this.past,
-				this.refusalIsProof);
+				this.refusalIsProof, Stretch.NONE);
+	}
+
+	/**
+	 * The timeout factor of the leases that a leader grants; see {@link StretchedLeases}.
+	 *
+	 * @param factor the factor, which is not above that of the leader
+	 * @param until until when it may be used
+	 */
+	public record Stretch(int factor, long until) {
+
+		/** Leases have their usual duration. */
+		public static final Stretch NONE = new Stretch(1, Validity.NEVER);
+
+		/** Returns the factor for a lease that is granted now. */
+		public int factorAt(long now) {
+			return (now < this.until) ? this.factor : 1;
+		}
+
 	}
 
 	/**

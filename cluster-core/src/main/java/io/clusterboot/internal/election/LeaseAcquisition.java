@@ -30,7 +30,8 @@ final class LeaseAcquisition {
 		// The lease may have been deleted. Its holder notices that at its next renewal,
 		// within the short lease, so no term may begin before that has ended.
 		if (reading == null) {
-			return inTurn(new Take(new Vacancy.Since(now + Validity.VOTE_BOUND_MS)), node.minority(), node, now);
+			return inTurn(new Take(new Vacancy.Since(now + node.timeoutFactor() * Validity.VOTE_BOUND_MS)),
+					node.minority(), node, now);
 		}
 		// No holder leads beyond the long expiry, and it stops before it sends a release.
 		// Its owners may still work, unless the release states that there are none.
@@ -74,8 +75,10 @@ final class LeaseAcquisition {
 	 * @param minority whether a larger group may need the lease
 	 * @param newGroup whether its group has never had a leader
 	 * @param freeSince since when all its earlier readings have shown a free lease
+	 * @param timeoutFactor its own timeout factor
 	 */
-	record Contender(NodeId id, long promisedUntil, boolean minority, boolean newGroup, OptionalLong freeSince) {
+	record Contender(NodeId id, long promisedUntil, boolean minority, boolean newGroup, OptionalLong freeSince,
+			int timeoutFactor) {
 	}
 
 	/** What the node does. */

@@ -62,6 +62,14 @@ public interface LocalMembership {
 
 	boolean supports(NodeId id, Capability capability);
 
+	/** The timeout factor that a member has announced; 1 if it has none. */
+	int timeoutFactor(NodeId id);
+
+	/**
+	 * The smallest timeout factor of all members, by which votes and leases last longer.
+	 */
+	int commonTimeoutFactor();
+
 	/**
 	 * Whether a member has advertised a loopback address at which it does not listen
 	 * itself. What forwards its connections may refuse them while it runs.

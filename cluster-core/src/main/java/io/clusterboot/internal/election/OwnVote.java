@@ -23,6 +23,9 @@ final class OwnVote {
 
 	private final LocalMembership membership;
 
+	/** The leases that leaders may have granted on this vote. */
+	private final StretchedLeases stretched;
+
 	private @Nullable NodeId votedFor;
 
 	private long votedUntil;
@@ -38,14 +41,18 @@ final class OwnVote {
 
 	private @Nullable KeyVoters keyVoters;
 
-	/** When this node last promised as a deputy; empty if it is none. */
-	private OptionalLong promisedAt = OptionalLong.empty();
+	/**
+	 * When the next request for a promise is overdue; empty if this node is no deputy.
+	 */
+	private OptionalLong overdueAt = OptionalLong.empty();
 
 	/** The highest version of the lease that this node has tried to take. */
 	private long attempted;
 
 	OwnVote(LocalMembership membership, PreviousIncarnation previous) {
 		this.membership = membership;
+		this.stretched = new StretchedLeases();
+		previous.stretchedUntil().forEach(this.stretched::add);
 		this.votedFor = previous.votedFor();
 		this.votedUntil = previous.votedUntil();
 		this.earlierUntil = previous.votedUntil();
@@ -64,8 +71,12 @@ final class OwnVote {
 			grant(candidate, request, now);
 		}
 		long version = (this.keyVoters != null) ? this.keyVoters.version() : 0;
+		// A candidate counts its wait for former owners from this time, by its own
+		// factor.
+		int waiting = Math.max(request.timeoutFactor(), this.membership.timeoutFactor(candidate));
+		long freeSince = Math.max(this.earlierUntil, this.stretched.coveredFrom(waiting));
 		return new Frame.Vote(request.sentAt(), granted, this.ballot,
-				Math.min(now - this.earlierUntil, LONGEST_FREE_MS), version,
+				Math.min(now - freeSince, waiting * LONGEST_FREE_MS), version,
 				(version > request.keyVersion()) ? this.keyVoters : null);
 	}
 
@@ -88,9 +99,12 @@ final class OwnVote {
 			this.ballot++;
 		}
 		this.votedFor = candidate;
-		this.votedUntil = now + Validity.VOTE_BOUND_MS;
-		this.promisedAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self()))
-				? OptionalLong.of(now) : OptionalLong.empty();
+		// the candidate may still count on an earlier vote with a higher factor
+		long until = now + request.timeoutFactor() * Validity.VOTE_BOUND_MS;
+		this.votedUntil = same ? Math.max(this.votedUntil, until) : until;
+		this.stretched.add(request.timeoutFactor(), until);
+		this.overdueAt = (request.leaseVersion() != 0 && !candidate.equals(this.membership.self()))
+				? OptionalLong.of(now + request.timeoutFactor() * Votes.OVERDUE_MS) : OptionalLong.empty();
 		learn(request.keyVoters());
 	}
 
@@ -107,13 +121,15 @@ final class OwnVote {
 				this.membership.self().equals(this.votedFor) ? Validity.NEVER : this.votedUntil);
 	}
 
-	/** When this node last promised as a deputy; empty if it is none. */
-	OptionalLong promisedAt() {
-		return this.promisedAt;
+	/**
+	 * When the next request for a promise is overdue; empty if this node is no deputy.
+	 */
+	OptionalLong overdueAt() {
+		return this.overdueAt;
 	}
 
 	void onNoDeputy() {
-		this.promisedAt = OptionalLong.empty();
+		this.overdueAt = OptionalLong.empty();
 	}
 
 	/** This node is about to take the lease, which has a version. */
@@ -144,7 +160,8 @@ final class OwnVote {
 
 	/** The commitments that the next incarnation in this process has to keep. */
 	PreviousIncarnation remember(List<NodeAddress> contacts) {
-		return new PreviousIncarnation(contacts, this.votedFor, Math.max(this.votedUntil, this.earlierUntil));
+		return new PreviousIncarnation(contacts, this.votedFor, Math.max(this.votedUntil, this.earlierUntil),
+				this.stretched.toMap());
 	}
 
 }

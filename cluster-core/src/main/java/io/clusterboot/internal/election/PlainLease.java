@@ -19,6 +19,9 @@ final class PlainLease {
 
 	private final LocalMembership membership;
 
+	/** Others learn it from the store, so the timeout factor of this node applies. */
+	private final long validity;
+
 	private long requests;
 
 	/** The number of requests at the last release. */
@@ -35,18 +38,19 @@ final class PlainLease {
 
 	PlainLease(LocalMembership membership) {
 		this.membership = membership;
+		this.validity = membership.settings().timeoutFactor() * Validity.WITNESS_MS;
 	}
 
 	/** Renews the lease in time, or requests it from a time on. */
 	void request(long from, long now) {
 		this.askAt = Math.max(this.askFrom, isHeld(now) ? now : from);
 		if (now >= this.askAt) {
-			this.askAt = now + RENEWAL_MS;
+			this.askAt = now + this.membership.settings().timeoutFactor() * RENEWAL_MS;
 			this.askFrom = this.askAt;
 			this.askedAt = now;
-			this.membership.perform(
-					new Output.AcquireLease(++this.requests, this.membership.settings().name(), this.membership.self(),
-							Duration.ofMillis(Validity.withDrift(Validity.WITNESS_MS)), Witness.TIMEOUT));
+			this.membership.perform(new Output.AcquireLease(++this.requests, this.membership.settings().name(),
+					this.membership.self(), Duration.ofMillis(Validity.withDrift(this.validity)),
+					Witness.TIMEOUT.multipliedBy(this.membership.settings().timeoutFactor())));
 		}
 	}
 
@@ -63,7 +67,7 @@ final class PlainLease {
 			return false;
 		}
 		if (result instanceof LeaseResult.Held) {
-			this.validUntil = this.askedAt + Validity.WITNESS_MS;
+			this.validUntil = this.askedAt + this.validity;
 		}
 		else if (result instanceof LeaseResult.Refused) {
 			this.validUntil = Validity.NEVER;
@@ -105,7 +109,7 @@ final class PlainLease {
 	}
 
 	long renewedAt() {
-		return this.validUntil - Validity.WITNESS_MS;
+		return this.validUntil - this.validity;
 	}
 
 	long deadline(long now) {

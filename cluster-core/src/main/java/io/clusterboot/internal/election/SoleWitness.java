@@ -76,7 +76,8 @@ final class SoleWitness implements Witness {
 		else if (result instanceof LeaseResult.Failed failed) {
 			report(Voter.State.SILENT, Output.Severity.ERROR, WitnessNotices.silent(failed), now);
 		}
-		else if (now - Validity.WITNESS_MS - PlainLease.RENEWAL_MS < this.neededSince) {
+		else if (now - this.membership.settings().timeoutFactor()
+				* (Validity.WITNESS_MS + PlainLease.RENEWAL_MS) < this.neededSince) {
 			// the former leader is about to release the lease, or it is about to expire
 			this.lease.retryAt(now + SUCCESSION_RETRY_MS);
 		}

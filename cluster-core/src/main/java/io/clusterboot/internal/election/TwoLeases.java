@@ -52,9 +52,6 @@ final class TwoLeases implements Witness {
 	/** Without deputies, this only has to notice a deleted lease within the short one. */
 	private static final long LONE_RENEWAL_MS = 2000;
 
-	/** A late confirmation still renews the long lease, and a repetition adds load. */
-	private static final Duration RENEWAL_TIMEOUT = TIMEOUT.multipliedBy(2);
-
 	/** The pause between two readings grows from the first to the second. */
 	private static final long FIRST_PAUSE_MS = 50;
 
@@ -76,7 +73,14 @@ final class TwoLeases implements Witness {
 
 	private final TwoLeasesStatus status;
 
+	/** The leases of this node, and of the holders that it has succeeded early. */
+	private final StretchedLeases stretched = new StretchedLeases();
+
+	private final int ownFactor;
+
 	private LeaseState state = new Idle();
+
+	private HeldLease.@Nullable Write lastWrite;
 
 	private long requests;
 
@@ -97,6 +101,7 @@ final class TwoLeases implements Witness {
 		this.membership = membership;
 		this.votes = votes;
 		this.own = own;
+		this.ownFactor = membership.settings().timeoutFactor();
 		this.deputies = new Deputies(membership, votes);
 		this.status = new TwoLeasesStatus(membership);
 	}
@@ -111,10 +116,9 @@ final class TwoLeases implements Witness {
 	 * its promise ends, because a store without a clock needs that time to see an expiry.
 	 */
 	OptionalLong contendsFrom() {
-		OptionalLong promisedAt = this.own.promisedAt();
-		return promisedAt.isPresent()
-				? OptionalLong
-					.of(Math.min(promisedAt.getAsLong() + Votes.OVERDUE_MS, this.own.freeFrom() + CANDIDATE_FIRST_MS))
+		OptionalLong overdueAt = this.own.overdueAt();
+		return overdueAt.isPresent()
+				? OptionalLong.of(Math.min(overdueAt.getAsLong(), this.own.freeFrom() + CANDIDATE_FIRST_MS))
 				: OptionalLong.empty();
 	}
 
@@ -153,6 +157,11 @@ final class TwoLeases implements Witness {
 		this.highestToken = Math.max(this.highestToken, highest);
 	}
 
+	/** This node grants leases that last longer. */
+	void onStretched(KeyTerm.Stretch stretch) {
+		this.stretched.add(stretch.factor(), stretch.until());
+	}
+
 	@Override
 	public void request(long now) {
 		if (this.state instanceof Idle) {
@@ -173,7 +182,7 @@ final class TwoLeases implements Witness {
 		}
 		else if (this.state instanceof Waiting waiting && now >= waiting.readAt()) {
 			send(new Reading(waiting.need(),
-					new Output.ReadLease(++this.requests, name(), this.membership.self(), TIMEOUT)));
+					new Output.ReadLease(++this.requests, name(), this.membership.self(), timeout())));
 		}
 	}
 
@@ -181,7 +190,7 @@ final class TwoLeases implements Witness {
 	private long giveUpAt(Holding holding) {
 		long validUntil = validUntil();
 		return holding.failed()
-				? Math.max(validUntil, Math.min(validUntil + Votes.LAPSE_MS, holding.lease().longUntil()))
+				? Math.max(validUntil, Math.min(validUntil + this.votes.lapseTimeout(), holding.lease().longUntil()))
 				: Long.MAX_VALUE;
 	}
 
@@ -210,7 +219,7 @@ final class TwoLeases implements Witness {
 			renew(holding, (offer == Offer.TO_ALL) ? this.deputies.unreachable() : latest.deputies(), offer, now);
 		}
 		else {
-			List<NodeId> next = this.deputies.next(latest.deputies(), now);
+			List<NodeId> next = trusted(this.deputies.next(latest.deputies(), now), now);
 			if (now >= holding.renewAt() || !next.equals(latest.deputies())
 					|| this.highestToken > latest.tokenBound() - TOKENS / 2) {
 				renew(holding, next, Offer.NONE, now);
@@ -237,17 +246,39 @@ final class TwoLeases implements Witness {
 		HeldLease held = holding.lease();
 		HeldLease.Write write = write(held.latest().version() + 1, deputies, offer, held.latest().tokenBound(), now);
 		held.onSent(write);
+		// a late confirmation still renews the long lease, and a repetition adds load
 		send(new Renewing(
 				holding.afterWrite(offer, now + (held.deputies().isEmpty() ? LONE_RENEWAL_MS : Votes.RENEWAL_MS)),
 				new Output.RenewLease(++this.requests, name(), holding.taken().token(),
-						write.toEntry(this.membership.self()), RENEWAL_TIMEOUT)));
+						write.toEntry(this.membership.self()), timeout().multipliedBy(2))));
 	}
 
 	private HeldLease.Write write(long version, List<NodeId> deputies, Offer offer, long bound, long now) {
-		long longLease = deputies.isEmpty() ? Validity.WITNESS_MS
-				: this.membership.settings().quorum().longLease().toMillis();
-		return new HeldLease.Write(version, now, deputies, (offer == Offer.NONE) ? Validity.VOTE_MS : 0,
-				(offer == Offer.TO_ALL) ? 0 : longLease, Math.max(bound, this.highestToken + TOKENS));
+		int factor = this.membership.commonTimeoutFactor();
+		List<NodeId> named = trusted(deputies, now);
+		long longLease = Math.max(factor * Validity.WITNESS_MS,
+				named.isEmpty() ? 0 : this.membership.settings().quorum().longLease().toMillis());
+		HeldLease.Write write = new HeldLease.Write(version, now, named,
+				(offer == Offer.NONE) ? factor * Validity.VOTE_MS : 0, (offer == Offer.TO_ALL) ? 0 : longLease,
+				Math.max(bound, this.highestToken + TOKENS), factorToGuard(now));
+		this.lastWrite = write;
+		return write;
+	}
+
+	/** The highest factor of the leases that are out, or are about to be granted. */
+	private int factorToGuard(long now) {
+		return Math.max(this.membership.commonTimeoutFactor(), this.stretched.factor(now));
+	}
+
+	/** Of some members, those that would wait long enough for these leases. */
+	private List<NodeId> trusted(List<NodeId> members, long now) {
+		int factor = factorToGuard(now);
+		return (factor == 1) ? members
+				: members.stream().filter((member) -> this.membership.timeoutFactor(member) >= factor).toList();
+	}
+
+	private Duration timeout() {
+		return TIMEOUT.multipliedBy(this.ownFactor);
 	}
 
 	private void send(Asking asking) {
@@ -284,8 +315,8 @@ final class TwoLeases implements Witness {
 
 	private void onRenewal(Holding holding, LeaseResult result, long now) {
 		if (result instanceof LeaseResult.Held) {
-			this.state = holding.afterAnswer(false,
-					(holding.offer() != Offer.NONE) ? now + SMALLER_GROUP_DELAY_MS : holding.renewAt());
+			this.state = holding.afterAnswer(false, (holding.offer() != Offer.NONE)
+					? now + this.ownFactor * SMALLER_GROUP_DELAY_MS : holding.renewAt());
 			holding.lease().onConfirmed();
 			this.status.onWritten();
 		}
@@ -303,7 +334,7 @@ final class TwoLeases implements Witness {
 			this.formerBound = Math.max(this.formerBound, reading.tokenBound());
 		}
 		Contender self = new Contender(this.membership.self(), this.own.freeFrom(), this.membership.isMinority(),
-				this.membership.group().isNew(), need.freeSince());
+				this.membership.group().isNew(), need.freeSince(), this.ownFactor);
 		LeaseAcquisition.Decision decision = LeaseAcquisition.decide(reading, self, now);
 		if (decision instanceof LeaseAcquisition.Take take) {
 			take(need.onFree(now), reading, take.vacancy(), now);
@@ -316,7 +347,8 @@ final class TwoLeases implements Witness {
 				this.own.onNoDeputy();
 			}
 			pause(need.withoutReadings(), wait.millis(), now);
-			this.status.onOtherHolder(Objects.requireNonNull(reading), now - need.since() >= SUCCESSION_MS, now);
+			this.status.onOtherHolder(Objects.requireNonNull(reading),
+					now - need.since() >= this.ownFactor * SUCCESSION_MS, now);
 		}
 	}
 
@@ -329,6 +361,13 @@ final class TwoLeases implements Witness {
 	private void take(Need need, DeputyLeaseStore.@Nullable Reading reading, Vacancy vacancy, long now) {
 		long version = (reading != null) ? reading.version() : 0;
 		this.own.onAttempt(version);
+		if (reading != null && reading.longLeft().toMillis() > 0
+				&& !reading.holder().equals(this.membership.self().toString())) {
+			// This write replaces the guard of the former holder, which has named this
+			// node
+			// as a deputy only because its leases have no higher factor.
+			this.stretched.add(this.ownFactor, now);
+		}
 		// the time of day lets versions and tokens rise after the lease was deleted
 		long firstToken = this.membership.group()
 			.withLeader(this.membership.self(), this.membership.wallClock(now), firstToken())
@@ -336,7 +375,7 @@ final class TwoLeases implements Witness {
 		HeldLease.Write write = write(Math.max(version + 1, this.membership.wallClock(now) * 1000), List.of(),
 				Offer.NONE, firstToken + TOKENS, now);
 		Output.TakeLease request = new Output.TakeLease(++this.requests, name(),
-				(reading != null) ? reading.revision() : null, write.toEntry(this.membership.self()), TIMEOUT);
+				(reading != null) ? reading.revision() : null, write.toEntry(this.membership.self()), timeout());
 		send(new Taking(need, request, write,
 				(reading != null) ? OptionalLong.of(reading.token() + 1) : OptionalLong.empty(), vacancy));
 	}
@@ -356,23 +395,33 @@ final class TwoLeases implements Witness {
 	public void release(long now) {
 		Holding holding = holding();
 		if (holding != null) {
-			sendRelease(holding.taken(), this.used);
+			sendRelease(holding.taken(), this.used, now);
 		}
 		else if (this.state instanceof Taking taking && taking.token().isPresent()) {
-			sendRelease(new Taken(taking.token().getAsLong(), taking.vacancy()), false);
+			sendRelease(new Taken(taking.token().getAsLong(), taking.vacancy()), false, now);
 		}
 		else if (this.state instanceof Seeking seeking && seeking.need().lapsed() != null) {
-			sendRelease(seeking.need().lapsed(), this.used);
+			sendRelease(seeking.need().lapsed(), this.used, now);
 		}
 		this.state = new Idle();
 		this.status.onReleased();
 		this.status.onNewWait();
 	}
 
-	private void sendRelease(Taken taken, boolean used) {
+	private void sendRelease(Taken taken, boolean used, long now) {
 		Output.Keys unused = (taken.vacancy() instanceof Vacancy.KeysFree) ? Output.Keys.FREE : Output.Keys.UNKNOWN;
 		this.membership.perform(new Output.ReturnLease(name(), this.membership.self(), taken.token(),
-				used ? Output.Keys.USED : unused));
+				used ? Output.Keys.USED : unused, guard(now)));
+	}
+
+	/** What replaces a release while stretched leases are out; null if there are none. */
+	private DeputyLeaseStore.@Nullable Entry guard(long now) {
+		HeldLease.Write last = this.lastWrite;
+		if (last == null || this.stretched.factor(now) == 1) {
+			return null;
+		}
+		return write(last.version() + 1, this.deputies.eligible(), Offer.TO_ALL, last.tokenBound(), now)
+			.toEntry(this.membership.self());
 	}
 
 	@Override
@@ -428,6 +477,12 @@ final class TwoLeases implements Witness {
 	@Override
 	public @Nullable String outsideHolder() {
 		return this.status.outsideHolder();
+	}
+
+	@Override
+	public int guardedFactor() {
+		Holding holding = holding();
+		return (holding != null) ? holding.lease().guardedFactor() : 1;
 	}
 
 	@Override

@@ -31,9 +31,6 @@ final class Votes {
 	/** Age at which the renewal of a vote is overdue. */
 	static final long OVERDUE_MS = RENEWAL_MS + RETRY_MS;
 
-	/** How long a leader whose votes have lapsed waits for late answers. */
-	static final long LAPSE_MS = Validity.VOTE_MS;
-
 	private final LocalMembership membership;
 
 	private final Peers peers;
@@ -73,9 +70,7 @@ final class Votes {
 			this.asked = voters;
 			this.changes++;
 		}
-		this.votes.entrySet()
-			.removeIf((entry) -> !voters.contains(entry.getKey())
-					&& now - entry.getValue().grantedAt >= Validity.VOTE_MS);
+		this.votes.entrySet().removeIf((entry) -> !voters.contains(entry.getKey()) && now >= entry.getValue().until());
 		for (NodeId voter : voters) {
 			Vote vote = this.votes.computeIfAbsent(voter, (id) -> new Vote(this.askFrom));
 			if (now >= vote.askAt) {
@@ -86,8 +81,13 @@ final class Votes {
 
 	private void request(NodeId voter, Vote vote, long leaseVersion, long now) {
 		KeyVoters keyVoters = this.own.keyVoters();
+		int factor = this.membership.commonTimeoutFactor();
+		if (factor != vote.askedFactor) {
+			vote.askedFactor = factor;
+			vote.askedFactorFrom = now + 1;
+		}
 		Frame.VoteRequest request = new Frame.VoteRequest(now, this.term, leaseVersion, keyVoters.version(),
-				(vote.keyVersion < keyVoters.version()) ? keyVoters : null);
+				(vote.keyVersion < keyVoters.version()) ? keyVoters : null, factor);
 		vote.askAt = now + RENEWAL_MS;
 		vote.awaitedSince = Math.min(vote.awaitedSince, now);
 		if (voter.equals(this.membership.self())) {
@@ -96,7 +96,7 @@ final class Votes {
 		}
 		if (now >= vote.dialAt) {
 			vote.dialAt = now + RENEWAL_MS;
-			this.peers.dial(voter, now + Validity.VOTE_MS, now);
+			this.peers.dial(voter, now + factor * Validity.VOTE_MS, now);
 		}
 		if (!this.peers.trySend(voter, request)) {
 			vote.askAt = now + RETRY_MS;
@@ -126,6 +126,8 @@ final class Votes {
 			vote.ballot = answer.ballot();
 			vote.keyVersion = released ? Long.MAX_VALUE : answer.keyVersion();
 			vote.grantedAt = sentAt;
+			// the answer does not repeat the factor, and an earlier one may have been 1
+			vote.factor = (sentAt >= vote.askedFactorFrom) ? vote.askedFactor : 1;
 			vote.awaitedSince = Long.MAX_VALUE;
 		}
 	}
@@ -184,6 +186,22 @@ final class Votes {
 		return (vote != null) ? vote.grantedAt : Validity.NEVER;
 	}
 
+	/** Until when the last vote of a member is valid. */
+	long validUntil(NodeId voter) {
+		Vote vote = this.votes.get(voter);
+		return (vote != null) ? vote.until() : Validity.NEVER;
+	}
+
+	/** For how long after its request any of the present votes is valid. */
+	long longestValidity() {
+		return Validity.VOTE_MS * this.votes.values().stream().mapToInt((vote) -> vote.factor).max().orElse(1);
+	}
+
+	/** How long a leader whose votes have lapsed waits for late answers. */
+	long lapseTimeout() {
+		return this.membership.settings().timeoutFactor() * Validity.VOTE_MS;
+	}
+
 	/**
 	 * For how long requests to a member have been under way without any vote arriving. A
 	 * vote that is late ends this time too. A member that is not asked never votes.
@@ -199,7 +217,7 @@ final class Votes {
 
 	boolean isValid(NodeAddress voter, long now) {
 		Vote vote = voteAt(voter);
-		return vote != null && now - vote.grantedAt < Validity.VOTE_MS;
+		return vote != null && now < vote.until();
 	}
 
 	boolean isRecent(NodeAddress voter, long now) {
@@ -222,9 +240,8 @@ final class Votes {
 	List<KeyVote> forKeys(long now) {
 		List<KeyVote> valid = new ArrayList<>();
 		this.votes.forEach((voter, vote) -> {
-			if (vote.grantedAt >= this.termFrom && now - vote.grantedAt < Validity.VOTE_MS && vote.freeSince <= now) {
-				valid.add(new KeyVote(voter, vote.grantedAt + Validity.VOTE_MS, vote.ballot, vote.freeSince,
-						vote.keyVersion));
+			if (vote.grantedAt >= this.termFrom && now < vote.until() && vote.freeSince <= now) {
+				valid.add(new KeyVote(voter, vote.until(), vote.ballot, vote.freeSince, vote.keyVersion, vote.factor));
 			}
 		});
 		return valid;
@@ -247,10 +264,9 @@ final class Votes {
 				return now + 1;
 			}
 			deadline = Math.min(deadline, vote.askAt);
-			long age = now - vote.grantedAt;
-			if (age < Validity.VOTE_MS) {
-				long next = (overdue && age < OVERDUE_MS) ? OVERDUE_MS : Validity.VOTE_MS;
-				deadline = Math.min(deadline, vote.grantedAt + next);
+			if (now < vote.until()) {
+				long overdueAt = vote.grantedAt + OVERDUE_MS;
+				deadline = Math.min(deadline, (overdue && now < overdueAt) ? overdueAt : vote.until());
 				deadline = (vote.freeSince > now) ? Math.min(deadline, vote.freeSince) : deadline;
 			}
 		}
@@ -265,8 +281,9 @@ final class Votes {
 	 * @param ballot see {@link Mandate}; 0 for a node of the first release
 	 * @param freeSince no other term has had the vote since then
 	 * @param keyVersion the version of the key voters that the voter has acknowledged
+	 * @param factor the timeout factor for which the voter has voted
 	 */
-	record KeyVote(NodeId voter, long until, long ballot, long freeSince, long keyVersion) {
+	record KeyVote(NodeId voter, long until, long ballot, long freeSince, long keyVersion, int factor) {
 	}
 
 	/** The vote of a voter for this node. */
@@ -291,8 +308,20 @@ final class Votes {
 
 		private long keyVersion;
 
+		/** The timeout factor of the last request that the voter granted. */
+		private int factor = 1;
+
+		/** The factor of all requests from {@link #askedFactorFrom} on. */
+		private int askedFactor = 1;
+
+		private long askedFactorFrom = Validity.NEVER;
+
 		private Vote(long askAt) {
 			this.askAt = askAt;
+		}
+
+		private long until() {
+			return this.grantedAt + this.factor * Validity.VOTE_MS;
 		}
 
 	}

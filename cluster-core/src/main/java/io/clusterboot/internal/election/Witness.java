@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface Witness {
 
-	/** How long a request to the store may take. */
+	/** How long a request to the store may take, before the timeout factor. */
 	Duration TIMEOUT = Duration.ofMillis(2500);
 
 	/**
@@ -53,6 +53,14 @@ interface Witness {
 	 */
 	default @Nullable String outsideHolder() {
 		return null;
+	}
+
+	/**
+	 * The highest timeout factor by which leases may be stretched on this vote alone; see
+	 * {@link StretchedLeases}.
+	 */
+	default int guardedFactor() {
+		return 1;
 	}
 
 	/** The lease, if this node holds it as the only vote of the cluster. */

@@ -94,6 +94,11 @@ final class Witnesses {
 		return this.twoLeases.firstToken();
 	}
 
+	/** See {@link TwoLeases#onStretched}. */
+	void onStretched(KeyTerm.Stretch stretch) {
+		this.twoLeases.onStretched(stretch);
+	}
+
 	/** See {@link TwoLeases#onTokensUsed}. */
 	void onTokensUsed(long highest) {
 		this.twoLeases.onTokensUsed(highest);

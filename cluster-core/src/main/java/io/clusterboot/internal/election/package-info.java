@@ -20,6 +20,8 @@
  * <li>{@code TermStart}, {@code TermResumption} and {@code LeaseAcquisition}: the pure
  * rules for when a term may begin, when it continues after a lapse, and when the lease
  * may be taken. {@code HeldLease} says how long the lease is valid</li>
+ * <li>{@code StretchedLeases}: why a timeout factor is safe while nodes have different
+ * ones</li>
  * <li>{@link io.clusterboot.internal.election.MissingVoters}, {@code KeyVoterChanges} and
  * {@link io.clusterboot.internal.election.TakeOverRequest}: how the voters shrink</li>
  * </ul>

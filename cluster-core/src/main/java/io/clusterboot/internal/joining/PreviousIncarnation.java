@@ -1,6 +1,7 @@
 package io.clusterboot.internal.joining;
 
 import java.util.List;
+import java.util.Map;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -15,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  * nodes
  * @param votedFor the leader that it voted for; null if there is none or if it is unknown
  * @param votedUntil until when it may not vote for another leader, in monotonic ms
+ * @param stretchedUntil for each timeout factor above 1, until when a leader may have
+ * granted leases with it on that vote
  */
-public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId votedFor, long votedUntil) {
+public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId votedFor, long votedUntil,
+		Map<Integer, Long> stretchedUntil) {
 
 	/** No previous incarnation that may have voted. */
 	public static final PreviousIncarnation NONE = votedUntil(Validity.NEVER);
@@ -24,6 +28,12 @@ public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId v
 	/** Creates the state. */
 	public PreviousIncarnation {
 		contacts = List.copyOf(contacts);
+		stretchedUntil = Map.copyOf(stretchedUntil);
+	}
+
+	/** Creates the state of a node whose votes had the usual duration. */
+	public PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId votedFor, long votedUntil) {
+		this(contacts, votedFor, votedUntil, Map.of());
 	}
 
 	/**

@@ -10,19 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.clusterboot.Capability;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
 
 /**
  * The entry of the metadata in which a member announces its {@link Capability
- * capabilities}, its flags and its IP addresses. Nodes of every build pass on metadata,
- * whereas they drop fields that they do not know.
+ * capabilities}, its flags, its timeout factor and its IP addresses. Nodes of every build
+ * pass on metadata, whereas they drop fields that they do not know.
  * <p>
  * The entry exists in the tables and on the wire only: applications neither read nor
  * write it. Their entries come first, as nodes of every build reject more than
@@ -32,6 +34,9 @@ import io.clusterboot.settings.ClusterSettings;
 final class Announcement {
 
 	private static final String KEY = "clusterboot.supports";
+
+	/** What precedes a timeout factor above 1. */
+	private static final String FACTOR = ",*";
 
 	/** What precedes each IP address. They follow the flags. */
 	private static final String ADDRESS = ",@";
@@ -55,14 +60,14 @@ final class Announcement {
 	 * Returns the metadata that this node publishes: the entries of its application, and
 	 * the announcement if there is room for it. The IP addresses are left out first.
 	 */
-	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, List<String> ipAddresses,
-			Consumer<Output> output) {
+	static Map<String, String> addTo(Map<String, String> entries, Set<Flag> flags, int timeoutFactor,
+			List<String> ipAddresses, Consumer<Output> output) {
 		if (entries.containsKey(KEY)) {
 			output.accept(new Output.Notice(Output.Severity.WARN, "reserved-metadata",
 					"The metadata key " + KEY + " is reserved, so its value is ignored. Use another key"));
 		}
 		Map<String, String> metadata = new TreeMap<>(removeFrom(entries));
-		long excess = Limits.metadataBytes(metadata) + BYTES - Limits.METADATA_BYTES;
+		long excess = Limits.metadataBytes(metadata) + BYTES + text(timeoutFactor).length() - Limits.METADATA_BYTES;
 		if (excess > 0) {
 			output.accept(new Output.Notice(Output.Severity.WARN, "full-metadata",
 					"The metadata of this node leaves no room to announce its capabilities. Other members treat it "
@@ -70,7 +75,8 @@ final class Announcement {
 		}
 		else {
 			String addresses = text(ipAddresses);
-			metadata.put(KEY, text(flags) + ((excess + addresses.length() <= 0) ? addresses : ""));
+			metadata.put(KEY,
+					text(flags) + text(timeoutFactor) + ((excess + addresses.length() <= 0) ? addresses : ""));
 			if ("true".equals(metadata.get(Member.STANDBY_KEY))) {
 				HIDDEN.forEach((key, hidden) -> rename(metadata, key, hidden));
 			}
@@ -87,7 +93,7 @@ final class Announcement {
 	/** Returns published metadata with other flags. */
 	static Map<String, String> withFlags(Map<String, String> metadata, Set<Flag> flags) {
 		Map<String, String> changed = new TreeMap<>(metadata);
-		changed.replace(KEY, text(flags) + text(ipAddresses(metadata)));
+		changed.replace(KEY, text(flags) + text(timeoutFactor(metadata)) + text(ipAddresses(metadata)));
 		return changed;
 	}
 
@@ -97,6 +103,19 @@ final class Announcement {
 
 	private static String text(List<String> ipAddresses) {
 		return ipAddresses.stream().map((address) -> ADDRESS + address).collect(Collectors.joining());
+	}
+
+	private static String text(int timeoutFactor) {
+		return (timeoutFactor > 1) ? FACTOR + timeoutFactor : "";
+	}
+
+	/** Returns the timeout factor in published metadata; 1 if it has no valid one. */
+	static int timeoutFactor(Map<String, String> metadata) {
+		List<String> names = List.of(metadata.getOrDefault(KEY, "").split("(?=,)"));
+		return IntStream.rangeClosed(2, Validity.MAX_FACTOR)
+			.filter((factor) -> names.contains(text(factor)))
+			.findFirst()
+			.orElse(1);
 	}
 
 	/** Returns the IP addresses in published metadata. */

@@ -293,8 +293,8 @@ final class JoiningPhase {
 	}
 
 	private Map<String, String> metadata() {
-		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings), this.ipAddresses,
-				this.output);
+		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings),
+				this.settings.timeoutFactor(), this.ipAddresses, this.output);
 	}
 
 	void onListening(List<String> ipAddresses) {

@@ -228,7 +228,7 @@ final class Leadership {
 			this.majorityAt = now;
 		}
 		return !majority && (this.membership.self.equals(this.membership.tables().members().group().leader())
-				|| now - this.majorityAt >= MAJORITY_TIMEOUT_MS);
+				|| now - this.majorityAt >= this.membership.settings.timeoutFactor() * MAJORITY_TIMEOUT_MS);
 	}
 
 	private void observePrimary(boolean primary, long now) {

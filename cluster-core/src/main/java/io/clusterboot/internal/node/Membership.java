@@ -85,6 +85,11 @@ final class Membership implements LocalMembership {
 
 	private @Nullable MemberTable ownFoundIn;
 
+	/** See {@link #commonTimeoutFactor}; cached for {@link #factorFoundIn}. */
+	private int commonFactor = 1;
+
+	private @Nullable Tables factorFoundIn;
+
 	private final StableState stable = new StableState();
 
 	private SeenSet seen = SeenSet.single(Tables.EMPTY.members().fingerprint(), 0, -1);
@@ -167,6 +172,24 @@ final class Membership implements LocalMembership {
 	public boolean supports(NodeId id, Capability capability) {
 		NodeData data = this.tables.data(id);
 		return data != null && Announcement.read(data.metadata()).contains(capability);
+	}
+
+	@Override
+	public int timeoutFactor(NodeId id) {
+		NodeData data = this.tables.data(id);
+		return (data != null) ? Announcement.timeoutFactor(data.metadata()) : 1;
+	}
+
+	@Override
+	@SuppressWarnings("ReferenceEquality") // the tables are replaced on each change
+	public int commonTimeoutFactor() {
+		if (this.settings.timeoutFactor() > 1 && this.factorFoundIn != this.tables) {
+			this.factorFoundIn = this.tables;
+			this.commonFactor = live().stream()
+				.mapToInt((record) -> timeoutFactor(record.id()))
+				.reduce(this.settings.timeoutFactor(), Math::min);
+		}
+		return this.commonFactor;
 	}
 
 	@Override
@@ -399,8 +422,8 @@ final class Membership implements LocalMembership {
 		Map<String, String> metadata = new TreeMap<>(Announcement.removeFrom(before.metadata()));
 		metadata.putAll(entries);
 		this.settings.toBuilder().metadata(metadata).build();
-		updateData(before.withMetadata(
-				Announcement.addTo(metadata, this.flags, Announcement.ipAddresses(before.metadata()), this.output)));
+		updateData(before.withMetadata(Announcement.addTo(metadata, this.flags, this.settings.timeoutFactor(),
+				Announcement.ipAddresses(before.metadata()), this.output)));
 	}
 
 	void reportLoad(MemberLoad load) {

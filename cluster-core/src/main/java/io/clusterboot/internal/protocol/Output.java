@@ -190,8 +190,11 @@ public sealed interface Output {
 	 * @param owner this incarnation of the node
 	 * @param token the token of the lease
 	 * @param keys what the node knows about the owners of keys
+	 * @param guard unless all keys are free, the lease is renewed with this entry
+	 * instead, which keeps out nodes that would not wait long enough for their owners
 	 */
-	record ReturnLease(String name, NodeId owner, long token, Keys keys) implements Output {
+	record ReturnLease(String name, NodeId owner, long token, Keys keys,
+			DeputyLeaseStore.@Nullable Entry guard) implements Output {
 	}
 
 	/** What a node knows about the owners of keys when it releases the lease. */

@@ -175,11 +175,17 @@ final class Leases {
 			CompletableFuture<?> taking = this.taking;
 			release(release.name(), () -> {
 				taking.join();
-				store.release(release.name(), release.owner(), release.token(), switch (release.keys()) {
+				boolean free = switch (release.keys()) {
 					case FREE -> true;
 					case UNKNOWN -> false;
 					case USED -> this.keysFree.getAsBoolean();
-				});
+				};
+				if (free || release.guard() == null) {
+					store.release(release.name(), release.owner(), release.token(), free);
+				}
+				else {
+					store.renew(release.name(), release.token(), release.guard());
+				}
 			});
 		}
 	}

@@ -23,6 +23,7 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.state.VoterSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +65,8 @@ final class PrimaryGroupLog {
 
 	private final BiConsumer<Duration, Runnable> timer;
 
+	private final Lateness lateness;
+
 	private @Nullable ClusterId clusterId;
 
 	private Group group = Group.NONE;
@@ -97,6 +100,11 @@ final class PrimaryGroupLog {
 	 * @param timer runs a task after a delay, on the event thread
 	 */
 	PrimaryGroupLog(Logger logger, Clock clock, BiConsumer<Duration, Runnable> timer) {
+		this(logger, clock, timer, Lateness.PROCESS);
+	}
+
+	PrimaryGroupLog(Logger logger, Clock clock, BiConsumer<Duration, Runnable> timer, Lateness lateness) {
+		this.lateness = lateness;
 		this.logger = logger;
 		this.clock = clock;
 		this.timer = timer;
@@ -181,9 +189,19 @@ final class PrimaryGroupLog {
 		boolean endsByItself = takeOver != null || mode(this.group) != QuorumMode.SEEDS;
 		Level level = (first || endsByItself) ? Level.WARN : Level.ERROR;
 		String start = this.wasPrimary ? (first ? "No longer" : "Still not") : "Not yet";
+		// late votes and renewals explain the outage, unless seed nodes are missing
+		String next = this.group.missingVoters().isEmpty() ? this.lateness.explainOr(situation) : situation;
 		this.logger.atLevel(forming ? Level.INFO : level)
-			.log("{} in the primary group: {}. This node continues to serve, without a leader. {}", start,
-					presentVoters(), situation);
+			.log("{} in the primary group: {}. This node continues to serve, without a leader. {}", start, cause(),
+					next);
+	}
+
+	private String cause() {
+		if (this.group.voters().isEmpty()) {
+			return "no member holds the lease at the witness";
+		}
+		return (this.wasPrimary && this.group.missingVoters().isEmpty())
+				? "all seed nodes are members, but their votes have not reached a leader in time" : presentVoters();
 	}
 
 	private void onOutageEnded(Condition outage) {
@@ -297,7 +315,7 @@ final class PrimaryGroupLog {
 	private String presentVoters() {
 		int all = this.group.voters().size();
 		if (all == 0) {
-			return "the leader needs the lease at the witness";
+			return "its leader holds the lease at the witness";
 		}
 		int present = all - this.group.missingVoters().size();
 		return present + " of " + all + " seed nodes " + ((present == 1) ? "is" : "are") + " in this group";

@@ -58,7 +58,7 @@ class LeaseAcquisitionTests {
 	void decides(Lease lease, long shortLeft, long longLeft, long promisedUntil, Group group, Long freeSince,
 			String expected) {
 		LeaseAcquisition.Contender node = new LeaseAcquisition.Contender(SELF, promisedUntil, group == Group.MINORITY,
-				group == Group.NEW, (freeSince != null) ? OptionalLong.of(freeSince) : OptionalLong.empty());
+				group == Group.NEW, (freeSince != null) ? OptionalLong.of(freeSince) : OptionalLong.empty(), 1);
 		assertThat(describe(LeaseAcquisition.decide(reading(lease, shortLeft, longLeft), node, 0))).isEqualTo(expected);
 	}
 

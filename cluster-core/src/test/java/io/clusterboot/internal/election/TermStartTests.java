@@ -111,7 +111,7 @@ class TermStartTests {
 
 	private static List<Votes.KeyVote> votes(int count) {
 		return IntStream.rangeClosed(1, count)
-			.mapToObj((number) -> new Votes.KeyVote(Some.node(number), 2500, 10L * number, -1000L * number, 0))
+			.mapToObj((number) -> new Votes.KeyVote(Some.node(number), 2500, 10L * number, -1000L * number, 0, 1))
 			.toList();
 	}
 

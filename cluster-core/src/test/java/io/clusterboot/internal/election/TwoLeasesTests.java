@@ -112,16 +112,37 @@ class TwoLeasesTests {
 	@Test
 	void writesInDoubtCountAgainstTheHolderUntilALaterOneIsConfirmed() {
 		Map<NodeId, Long> promisedUntil = Map.of(Some.node(2), 90_000L, Some.node(3), 7000L);
-		HeldLease held = new HeldLease(new HeldLease.Write(1, 0, Some.nodes(2), 2500, 60_000, 0));
+		HeldLease held = new HeldLease(new HeldLease.Write(1, 0, Some.nodes(2), 2500, 60_000, 0, 1));
 		assertThat(held.validUntil(promisedUntil::get)).isEqualTo(60_000);
-		held.onSent(new HeldLease.Write(2, 1000, List.of(), 2500, 10_000, 0));
+		held.onSent(new HeldLease.Write(2, 1000, List.of(), 2500, 10_000, 0, 1));
 		assertThat(held.validUntil(promisedUntil::get)).as("a shorter long lease").isEqualTo(11_000);
-		held.onSent(new HeldLease.Write(3, 2000, Some.nodes(3), 2500, 60_000, 0));
-		held.onSent(new HeldLease.Write(4, 6000, Some.nodes(2), 2500, 60_000, 0));
+		held.onSent(new HeldLease.Write(3, 2000, Some.nodes(3), 2500, 60_000, 0, 1));
+		held.onSent(new HeldLease.Write(4, 6000, Some.nodes(2), 2500, 60_000, 0, 1));
 		assertThat(held.validUntil(promisedUntil::get)).as("a further deputy").isEqualTo(7000);
 		held.onConfirmed();
 		assertThat(held.validUntil(promisedUntil::get)).isEqualTo(66_000);
 		assertThat(held.validUntil((deputy) -> 0)).as("without promises").isEqualTo(8500);
+	}
+
+	@Test
+	void anOfferEndsTheShortLeaseWhenItIsSent() {
+		HeldLease held = new HeldLease(new HeldLease.Write(1, 0, Some.nodes(2), 2500, 60_000, 0, 1));
+		held.onSent(new HeldLease.Write(2, 1000, Some.nodes(2), 0, 60_000, 0, 1));
+		held.onSent(new HeldLease.Write(3, 1500, Some.nodes(2), 2500, 60_000, 0, 1));
+		assertThat(held.validUntil((deputy) -> 0)).isEqualTo(1000);
+	}
+
+	@Test
+	void aVoterMakesUpForTheWaitThatACandidateWithASmallerFactorLacks() {
+		this.own.answer(Some.node(2), new Frame.VoteRequest(0, 1, 0, 0, null, 4), true, 0);
+		this.own.answer(Some.node(2), new Frame.VoteRequest(1, 1, 0, 0, null, 1), true, 1);
+		assertThat(promises(0, 2)).isTrue();
+		OwnVote rejoined = new OwnVote(this.member.membership(), this.own.remember(List.of()));
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0), true, 10_199).granted()).isFalse();
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0), true, 10_200).freeFor())
+			.isEqualTo(-3 * 7650);
+		assertThat(rejoined.answer(Some.node(3), new Frame.VoteRequest(0, 1, 0, 0, null, 4), true, 10_200).freeFor())
+			.isZero();
 	}
 
 	@Test

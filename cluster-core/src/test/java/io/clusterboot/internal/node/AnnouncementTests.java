@@ -56,7 +56,7 @@ class AnnouncementTests {
 			.bindHost(bindHost)
 			.bindPort(bindPort)
 			.build();
-		Map<String, String> published = Announcement.addTo(Map.of(), Announcement.initialFlags(settings), List.of(),
+		Map<String, String> published = Announcement.addTo(Map.of(), Announcement.initialFlags(settings), 1, List.of(),
 				this.outputs::add);
 		assertThat(published).containsEntry(KEY, forwarded ? OWN + ",+forwarded" : OWN);
 		assertThat(Announcement.has(published, Announcement.Flag.FORWARDED)).isEqualTo(forwarded);
@@ -67,7 +67,7 @@ class AnnouncementTests {
 	void ipAddressesFollowTheFlagsAndOutlastTheirChange() {
 		List<String> addresses = List.of("10.0.0.5", "fd00::5");
 		Map<String, String> published = Announcement.withFlags(
-				Announcement.addTo(Map.of(), Set.of(), addresses, this.outputs::add),
+				Announcement.addTo(Map.of(), Set.of(), 1, addresses, this.outputs::add),
 				Set.of(Announcement.Flag.KEYS_WAIT));
 		assertThat(published).containsEntry(KEY, OWN + ",+keys-wait,@10.0.0.5,@fd00::5");
 		assertThat(Announcement.ipAddresses(published)).isEqualTo(addresses);
@@ -76,9 +76,20 @@ class AnnouncementTests {
 	}
 
 	@Test
+	void theTimeoutFactorOutlastsAChangeOfTheFlagsAndCountsOnlyIfItIsValid() {
+		Map<String, String> published = Announcement.withFlags(
+				Announcement.addTo(Map.of(), Set.of(), 10, List.of("10.0.0.5"), this.outputs::add),
+				Set.of(Announcement.Flag.KEYS_WAIT));
+		assertThat(published).containsEntry(KEY, OWN + ",+keys-wait,*10,@10.0.0.5");
+		assertThat(Announcement.timeoutFactor(published)).isEqualTo(10);
+		assertThat(Announcement.timeoutFactor(Map.of(KEY, OWN + ",*40"))).isEqualTo(1);
+		assertThat(Announcement.timeoutFactor(Map.of())).isEqualTo(1);
+	}
+
+	@Test
 	void ipAddressesDoNotTakeTheRoomOfTheCapabilities() {
 		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 5);
-		assertThat(Announcement.addTo(Map.of("a", rest), Set.of(), List.of("10.0.0.5"), this.outputs::add))
+		assertThat(Announcement.addTo(Map.of("a", rest), Set.of(), 1, List.of("10.0.0.5"), this.outputs::add))
 			.containsEntry(KEY, OWN);
 	}
 
@@ -121,7 +132,7 @@ class AnnouncementTests {
 	}
 
 	private Map<String, String> publish(Map<String, String> entries) {
-		return Announcement.addTo(entries, Set.of(), List.of(), this.outputs::add);
+		return Announcement.addTo(entries, Set.of(), 1, List.of(), this.outputs::add);
 	}
 
 }

@@ -20,6 +20,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.logging.Lateness;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,8 +47,10 @@ class PrimaryGroupLogTests {
 
 	private final ManualClock clock = new ManualClock();
 
+	private final Lateness lateness = new Lateness(() -> 0);
+
 	private final PrimaryGroupLog log = new PrimaryGroupLog(this.lines.logger(), this.clock,
-			(delay, task) -> this.tasks.add(new Task(this.clock.now.plus(delay), task)));
+			(delay, task) -> this.tasks.add(new Task(this.clock.now.plus(delay), task)), this.lateness);
 
 	@Test
 	void theLossOfThePrimaryGroupIsLoggedWithMissingVotersAndTheTimeOfTheTakeOver() {
@@ -67,6 +70,19 @@ class PrimaryGroupLogTests {
 		show(true, here(A), silent(B, 600), here(C));
 		assertThat(read())
 			.containsExactly("INFO In the primary group again after 12 s: 2 of 3 seed nodes are in this group");
+	}
+
+	@Test
+	void lateVotesAreNotBlamedOnSeedNodesAndALateNodeSaysSo() {
+		show(true, here(A), here(B), here(C));
+		show(false, here(A), here(B), here(C));
+		this.lateness.record(3000);
+		passes(4);
+		assertThat(read()).singleElement()
+			.asString()
+			.startsWith("WARN No longer in the primary group: all seed nodes are members, but their votes have not "
+					+ "reached a leader in time.")
+			.contains("This process was itself up to 3000 ms late");
 	}
 
 	@Test

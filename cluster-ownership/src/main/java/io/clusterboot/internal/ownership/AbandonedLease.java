@@ -18,11 +18,18 @@ public final class AbandonedLease {
 	/** A longer pause between two readings may be an outage of the store. */
 	private static final long MAX_PAUSE_MS = 2000;
 
+	private final int timeoutFactor;
+
 	private String revision = "";
 
 	private long unchangedSince;
 
 	private long readAt = Validity.NEVER;
+
+	/** Creates the rule for a node with a timeout factor. */
+	public AbandonedLease(int timeoutFactor) {
+		this.timeoutFactor = timeoutFactor;
+	}
 
 	/** Returns the wait that a reading shows; null if a leader may come earlier. */
 	public @Nullable KeyDelay onReading(Reading reading, long took, ClusterState state, long now) {
@@ -32,8 +39,8 @@ public final class AbandonedLease {
 		}
 		this.readAt = now;
 		// this group may yet merge with that of a holder or a deputy that lives
-		boolean silent = now - this.unchangedSince >= UNCHANGED_MS
-				&& reading.shortLeft().toMillis() <= -Validity.VOTE_MS;
+		boolean silent = now - this.unchangedSince >= this.timeoutFactor * UNCHANGED_MS
+				&& reading.shortLeft().toMillis() <= -this.timeoutFactor * Validity.VOTE_MS;
 		// the holder and its deputies need not wait
 		boolean outside = state.members()
 			.stream()
@@ -42,7 +49,7 @@ public final class AbandonedLease {
 		// the reading may be as old as its request
 		long left = reading.longLeft().toMillis() - took;
 		return (silent && outside && !reading.holder().isEmpty() && state.leader() == null)
-				? new KeyDelay(state.self(), now, left, left + Lease.END, true) : null;
+				? new KeyDelay(state.self(), now, left, left + this.timeoutFactor * Lease.END, true) : null;
 	}
 
 }

@@ -21,6 +21,12 @@ final class Backups {
 	/** The keys whose last checkpoint is not backed up yet. */
 	private final Set<Key> unsaved = new LinkedHashSet<>();
 
+	private final int timeoutFactor;
+
+	Backups(int timeoutFactor) {
+		this.timeoutFactor = timeoutFactor;
+	}
+
 	/** A process has stored a checkpoint. If it is new, the other processes get it. */
 	void onCheckpoint(RemoteClaim claim, Checkpoint checkpoint, long now) {
 		Key key = claim.key;
@@ -55,11 +61,11 @@ final class Backups {
 	 * be the one that is cut off, so the voters must have renewed its term in the
 	 * meantime.
 	 */
-	private static boolean isBackedUp(Key key, long renewedAt, Succession succession, long now) {
+	private boolean isBackedUp(Key key, long renewedAt, Succession succession, long now) {
 		if (renewedAt > key.recordedAt && now >= key.recordedAt + BACKUP_TIMEOUT_MS) {
 			return true;
 		}
-		if (renewedAt < now - OVERDUE_RENEWAL_MS) {
+		if (renewedAt < now - this.timeoutFactor * OVERDUE_RENEWAL_MS) {
 			return false;
 		}
 		return succession.hasCheckpoints(now)

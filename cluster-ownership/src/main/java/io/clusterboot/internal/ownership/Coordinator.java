@@ -41,7 +41,9 @@ public final class Coordinator {
 
 	private final BiConsumer<NodeId, Message> output;
 
-	private final ProcessWatch watch = new ProcessWatch();
+	private final ProcessWatch watch;
+
+	private final Lease lease;
 
 	private final LongConsumer tokensUsed;
 
@@ -94,7 +96,7 @@ public final class Coordinator {
 	/** The attempts that are refused only after a check with the holder. */
 	private final List<RemoteClaim> unchecked = new ArrayList<>();
 
-	private final Backups backups = new Backups();
+	private final Backups backups;
 
 	/** The sessions to answer at the end of the current input. */
 	private final Set<RemoteSession> toAnswer = new LinkedHashSet<>();
@@ -104,8 +106,8 @@ public final class Coordinator {
 	private long requestAt;
 
 	/** Creates a coordinator with the capacity of the default settings. */
-	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed) {
-		this(output, tokensUsed, Capacity.DEFAULT);
+	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, int timeoutFactor) {
+		this(output, tokensUsed, Capacity.DEFAULT, timeoutFactor);
 	}
 
 	/**
@@ -114,11 +116,14 @@ public final class Coordinator {
 	 * @param tokensUsed is notified from time to time of the highest token, so that the
 	 * {@linkplain KeyTerm#tokenLimit limit} rises
 	 */
-	Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, Capacity capacity) {
+	Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, Capacity capacity, int timeoutFactor) {
+		this.lease = new Lease(timeoutFactor);
+		this.watch = new ProcessWatch(this.lease);
+		this.backups = new Backups(timeoutFactor);
 		this.capacity = capacity;
 		this.output = output;
 		this.tokensUsed = tokensUsed;
-		this.handovers = new Handovers(output);
+		this.handovers = new Handovers(output, this.lease);
 	}
 
 	/** Handles a new state of the cluster. */
@@ -151,7 +156,7 @@ public final class Coordinator {
 	}
 
 	private void beginTerm(KeyTerm term, long now) {
-		Succession succession = new Succession(term, this.watch);
+		Succession succession = new Succession(term, this.watch, this.lease);
 		this.handovers.onTermBegun(now).forEach(succession::onHandover);
 		this.succession = succession;
 		this.highest = Math.max(this.highest + 1, term.number());
@@ -311,7 +316,7 @@ public final class Coordinator {
 	}
 
 	private boolean isAlive(RemoteSession session, long now) {
-		return now < session.reportedAt + RECENT_MS && this.watch.isAvailable(session.member);
+		return now < session.reportedAt + this.lease.factor() * RECENT_MS && this.watch.isAvailable(session.member);
 	}
 
 	private void onRelease(RemoteSession session, Message.Release release, Set<Key> changed, long now) {
@@ -384,7 +389,7 @@ public final class Coordinator {
 			this.everyOwnerKnown = true;
 			if (!term.past().first() || this.grantedLock) {
 				// locks of a former term may have been released unnoticed
-				this.freed.incompleteUntil(Math.min(now, term.since() + Lease.END));
+				this.freed.incompleteUntil(Math.min(now, term.since() + this.lease.end()));
 			}
 		}
 		return this.everyOwnerKnown;
@@ -409,7 +414,7 @@ public final class Coordinator {
 		boolean certain = term.past().first() && !term.past().onlyMembers() && settings != null
 				&& settings.quorum() != QuorumMode.NONE
 				&& this.sessions.values().stream().noneMatch(RemoteSession::mayWork);
-		return new KeyDelay(state.self(), now, 0, term.past().vacantSince() + Lease.END - now, certain);
+		return new KeyDelay(state.self(), now, 0, term.past().vacantSince() + this.lease.end() - now, certain);
 	}
 
 	/** Does what is due. */
@@ -428,7 +433,7 @@ public final class Coordinator {
 				List.copyOf(session.claims.values()).forEach((claim) -> end(claim, false, changed, now));
 				session.expire();
 			}
-			if (now >= session.reportedAt + Lease.END && !this.watch.isMember(session.member)) {
+			if (now >= session.reportedAt + this.lease.end() && !this.watch.isMember(session.member)) {
 				this.forgotten = Math.max(this.forgotten, session.registration);
 				next.remove();
 			}
@@ -453,7 +458,8 @@ public final class Coordinator {
 	}
 
 	private long expiry(RemoteSession session) {
-		return session.reportedAt + ((this.succession != null) ? this.succession.leaseOf(session.member) : Lease.END);
+		return session.reportedAt
+				+ ((this.succession != null) ? this.succession.leaseOf(session.member) : this.lease.end());
 	}
 
 	/**
@@ -528,11 +534,12 @@ public final class Coordinator {
 
 	/** An answer renews a lease, so it needs a valid term. */
 	private void answer(long now) {
-		if (!leads(now)) {
+		if (this.term == null || !leads(now)) {
 			return;
 		}
+		int factor = this.term.stretch().factorAt(now);
 		for (RemoteSession session : this.toAnswer) {
-			for (Message.Answer answer : session.answers(this.highest, this.capacity, this.freed, now)) {
+			for (Message.Answer answer : session.answers(this.highest, factor, this.capacity, this.freed, now)) {
 				this.output.accept(session.member, answer);
 			}
 		}

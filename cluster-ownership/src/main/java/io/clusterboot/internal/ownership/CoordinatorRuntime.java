@@ -57,7 +57,7 @@ final class CoordinatorRuntime {
 		this.capacity = capacity;
 		this.outbox = new Outbox(messenger, alarm::setForNow);
 		this.alarm = alarm;
-		this.coordinator = new Coordinator(this.outbox::add, cluster::onTokensUsed, capacity);
+		this.coordinator = new Coordinator(this.outbox::add, cluster::onTokensUsed, capacity, cluster.timeoutFactor());
 	}
 
 	/** Lets the coordinator see the present state and term. */
@@ -81,7 +81,7 @@ final class CoordinatorRuntime {
 			Loggers.OWNERSHIP.info(
 					"Singletons and locks without an owner wait for at most {} s more. This node has become the "
 							+ "leader, and a member that it has not heard from may still work for them",
-					(term.since() + Lease.END - now + 999) / 1000);
+					(term.since() + this.cluster.timeoutFactor() * Lease.END - now + 999) / 1000);
 		}
 	}
 

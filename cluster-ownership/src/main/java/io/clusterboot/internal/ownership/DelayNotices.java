@@ -23,7 +23,7 @@ final class DelayNotices {
 
 	private static final long REPEAT_MS = 500;
 
-	private final AbandonedLease lease = new AbandonedLease();
+	private final AbandonedLease lease;
 
 	private final AtomicReference<@Nullable KeyDelay> unsent = new AtomicReference<>();
 
@@ -41,6 +41,7 @@ final class DelayNotices {
 
 	DelayNotices(ClusterRuntime cluster, Messenger messenger, CoordinatorRuntime coordinator, Alarm alarm,
 			Consumer<KeyDelay> listener) {
+		this.lease = new AbandonedLease(cluster.timeoutFactor());
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.coordinator = coordinator;

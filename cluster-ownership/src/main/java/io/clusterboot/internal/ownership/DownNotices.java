@@ -48,7 +48,7 @@ final class DownNotices {
 				listener.accept(member.incarnation());
 			}
 			else {
-				send(member, cluster.now() + GIVE_UP_MS);
+				send(member, cluster.now() + cluster.timeoutFactor() * GIVE_UP_MS);
 			}
 		});
 	}

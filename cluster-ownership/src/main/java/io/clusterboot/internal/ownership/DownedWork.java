@@ -21,11 +21,11 @@ final class DownedWork {
 
 	private long dueAt = Long.MAX_VALUE;
 
-	void add(LocalClaim claim, long now) {
+	void add(LocalClaim claim, long dueAt) {
 		claim.downed = true;
 		this.running.put(claim.number, claim);
 		this.queues.putIfAbsent(claim.id(), new LinkedHashMap<>());
-		this.dueAt = now + Lease.GRACE_PERIOD;
+		this.dueAt = dueAt;
 	}
 
 	boolean contains(Key.Id key) {

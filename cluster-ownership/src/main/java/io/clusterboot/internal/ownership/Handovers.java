@@ -25,6 +25,8 @@ final class Handovers {
 
 	private final BiConsumer<NodeId, Message> output;
 
+	private final Lease lease;
+
 	private final Deque<Received> received = new ArrayDeque<>();
 
 	/** The handover of the last term; null if it has none or has not ended. */
@@ -36,7 +38,8 @@ final class Handovers {
 
 	private @Nullable ClusterState state;
 
-	Handovers(BiConsumer<NodeId, Message> output) {
+	Handovers(BiConsumer<NodeId, Message> output, Lease lease) {
+		this.lease = lease;
 		this.output = output;
 	}
 
@@ -51,19 +54,22 @@ final class Handovers {
 
 	/** A handover is of no use when the leases that it lists have ended. */
 	void add(Message.Handover handover, long now) {
-		this.received.removeIf((earlier) -> now >= earlier.at() + Lease.END);
+		this.received.removeIf((earlier) -> now >= earlier.at() + this.lease.end());
 		this.received.add(new Received(handover, now));
 	}
 
 	/** A term begins. Returns the handovers that it may follow. */
 	List<Message.Handover> onTermBegun(long now) {
 		this.own = null;
-		return this.received.stream().filter((entry) -> now < entry.at() + Lease.END).map(Received::handover).toList();
+		return this.received.stream()
+			.filter((entry) -> now < entry.at() + this.lease.end())
+			.map(Received::handover)
+			.toList();
 	}
 
 	void onTermEnded(Message.Handover handover, long now) {
 		this.own = handover;
-		this.ownUntil = now + Lease.END;
+		this.ownUntil = now + this.lease.end();
 		add(handover, now);
 		ClusterState state = this.state;
 		if (state != null) {

@@ -2,8 +2,14 @@ package io.clusterboot.internal.ownership;
 
 import io.clusterboot.internal.Validity;
 
-/** The durations of the lease that each owner has, in ms. */
-final class Lease {
+/**
+ * The durations of the lease that each owner has, in ms. An answer of the leader may
+ * stretch all but {@link #RENEWAL} by a factor. That is never above the factor of a node
+ * that waits for the end of the lease, or the election has delayed that node.
+ *
+ * @param factor the timeout factor of a node that waits
+ */
+record Lease(int factor) {
 
 	/** How long a lease is valid after the request for it was sent. */
 	static final long VALIDITY = 2500;
@@ -28,7 +34,12 @@ final class Lease {
 	/** How long a process that has provably ended counts as an owner. */
 	static final long END_AFTER_CRASH = Validity.withDrift(VALIDITY);
 
-	private Lease() {
+	long end() {
+		return this.factor * END;
+	}
+
+	long endAfterCrash() {
+		return this.factor * END_AFTER_CRASH;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.clusterboot.internal.ownership;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.ownership.LockNotAcquiredException;
@@ -55,8 +56,10 @@ final class LockAttempts {
 		}
 		abandon(claim);
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
+			String lateness = (refusal == LockRefusal.NO_LEADER) ? Lateness.PROCESS.explainOr("") : "";
 			this.log.log(refusal.level(), refusal.name(),
-					refusal.describe(claim.name(), claim.waitedNanos(), claim.detail()));
+					refusal.describe(claim.name(), claim.waitedNanos(), claim.detail())
+							+ (lateness.isEmpty() ? "" : ". " + lateness));
 		}
 		return refusal;
 	}

@@ -226,6 +226,7 @@ public final class LockClaim implements ClaimListener {
 	void onAcquired() {
 		this.overdue = false;
 		this.hold = new WatchedHold(this, this.thread);
+		this.runtime.onWork();
 	}
 
 	/** Returns the times of a lock that was acquired. */

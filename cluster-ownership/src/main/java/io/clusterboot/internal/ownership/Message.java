@@ -77,10 +77,11 @@ public sealed interface Message {
 	 * @param waiting the claims whose keys have another owner
 	 * @param keys the state of keys that the session claims
 	 * @param position null unless the session reports in batches
+	 * @param timeoutFactor by how much this lease lasts longer
 	 */
 	record Answer(long registration, long number, long sentAt, long highest, List<Grant> grants, List<Long> revoked,
-			List<Long> recalled, List<Long> waiting, List<KeyState> keys,
-			@Nullable Position position) implements Message {
+			List<Long> recalled, List<Long> waiting, List<KeyState> keys, @Nullable Position position,
+			int timeoutFactor) implements Message {
 
 		public Answer {
 			grants = List.copyOf(grants);

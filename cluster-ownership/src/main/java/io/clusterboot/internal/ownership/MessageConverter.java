@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.messaging.EncodedPayload;
 import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
@@ -129,7 +130,7 @@ final class MessageConverter {
 		if (answer.position() != null) {
 			wire.bytes(10, write(answer.position()));
 		}
-		return wire.toBytes();
+		return wire.number(11, (answer.timeoutFactor() > 1) ? answer.timeoutFactor() : 0).toBytes();
 	}
 
 	static Message.Answer readAnswer(byte[] bytes) throws IOException {
@@ -137,7 +138,8 @@ final class MessageConverter {
 		return new Message.Answer(wire.number(1), wire.number(2), wire.signed(3), wire.number(4),
 				wire.all(5, MessageConverter::readGrant), wire.numbers(6), wire.numbers(7), wire.numbers(9),
 				wire.all(8, (key) -> fromWire(OwnershipKey.parseFrom(key))),
-				wire.last(10, MessageConverter::readPosition));
+				wire.last(10, MessageConverter::readPosition),
+				(int) Math.max(1, Math.min(wire.number(11), Validity.MAX_FACTOR)));
 	}
 
 	private static byte[] write(Message.Claim claim) {

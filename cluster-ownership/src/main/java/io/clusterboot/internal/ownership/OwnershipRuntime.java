@@ -22,6 +22,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
@@ -117,7 +118,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
-				(output) -> output.passTo(receiver));
+				cluster.timeoutFactor(), (output) -> output.passTo(receiver));
 		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
 		onTell(OwnershipRegistration.class, this::onRegistration);
 		route(MessageConverter.ANSWER, byte[].class, (message) -> {
@@ -312,7 +313,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	String causeOfLoss(ClaimKind kind, String key) {
 		return isDowned(kind, key) ? "a command has declared this member DOWN"
-				: "its lease has expired. The leader of the cluster did not answer in time, or this process was paused";
+				: "its lease has expired. " + Lateness.PROCESS
+					.explainOr("The leader of the cluster did not answer in time, or this process was paused");
+	}
+
+	/** A {@link ClaimListener} has begun {@linkplain ClaimListener#work work}. */
+	void onWork() {
+		Watchdog.of(this.cluster).onWork();
 	}
 
 	/** Returns the leader and why the last dial to it failed; empty if it did not. */

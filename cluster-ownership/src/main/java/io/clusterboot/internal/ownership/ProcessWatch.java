@@ -29,7 +29,13 @@ public final class ProcessWatch {
 
 	private final Map<NodeId, Process> processes = new LinkedHashMap<>();
 
+	private final Lease lease;
+
 	private long formerOwnersUntil = Validity.NEVER;
+
+	ProcessWatch(Lease lease) {
+		this.lease = lease;
+	}
 
 	/** Handles a new state of the cluster. */
 	void onState(ClusterState state, long now) {
@@ -50,7 +56,7 @@ public final class ProcessWatch {
 			boolean refuses = unreachable.get(member.id()) == Evidence.CRASHED && member.address().isLoopback();
 			process.refusedAt = refuses ? Math.min(process.refusedAt, now) : Long.MAX_VALUE;
 		}
-		this.processes.values().removeIf((process) -> now - Lease.END >= process.goneAt);
+		this.processes.values().removeIf((process) -> now - this.lease.end() >= process.goneAt);
 		this.formerOwnersUntil = findFormerOwnersUntil();
 	}
 
@@ -93,7 +99,7 @@ public final class ProcessWatch {
 		if (process == null) {
 			return Validity.NEVER;
 		}
-		return (process.goneAt != Long.MAX_VALUE) ? process.goneAt + Lease.END : Long.MAX_VALUE;
+		return (process.goneAt != Long.MAX_VALUE) ? process.goneAt + this.lease.end() : Long.MAX_VALUE;
 	}
 
 	/** Until when processes that are no longer members may own keys. */
@@ -105,8 +111,8 @@ public final class ProcessWatch {
 		return this.processes.values()
 			.stream()
 			.filter((process) -> process.goneAt != Long.MAX_VALUE && !process.released)
-			.mapToLong((process) -> (process.refusedAt != Long.MAX_VALUE) ? process.refusedAt + Lease.END_AFTER_CRASH
-					: process.goneAt + Lease.END)
+			.mapToLong((process) -> (process.refusedAt != Long.MAX_VALUE)
+					? process.refusedAt + this.lease.endAfterCrash() : process.goneAt + this.lease.end())
 			.max()
 			.orElse(Validity.NEVER);
 	}

@@ -207,7 +207,7 @@ final class RemoteSession {
 	 * keys of the process. So it does that only if the coordinator knows them all, and if
 	 * it names each one that is revoked.
 	 */
-	List<Message.Answer> answers(long highest, Capacity capacity, FreedLocks freed, long now) {
+	List<Message.Answer> answers(long highest, int factor, Capacity capacity, FreedLocks freed, long now) {
 		int maxRevoked = this.batches ? capacity.batchBytes() / 4 / Capacity.NUMBER_BYTES : Integer.MAX_VALUE;
 		List<Long> revoked = this.revoked.isEmpty() ? List.of() : this.revoked.stream().limit(maxRevoked).toList();
 		boolean renews = !isListing() && revoked.size() == this.revoked.size();
@@ -215,7 +215,7 @@ final class RemoteSession {
 		if (renews && revoked.isEmpty() && this.repeatDue && now >= this.repeatAt && !this.unconfirmed.isEmpty()) {
 			this.repeatAt = now + this.repeatPause;
 			this.repeatPause = Math.min(2 * this.repeatPause, Lease.VALIDITY);
-			this.unconfirmed.forEach((batch) -> answers.add(answer(batch, highest, revoked, true)));
+			this.unconfirmed.forEach((batch) -> answers.add(answer(batch, highest, factor, revoked, true)));
 		}
 		this.repeatDue = false;
 		while (renews && !this.news.isEmpty()) {
@@ -225,11 +225,11 @@ final class RemoteSession {
 				if (this.batches) {
 					this.unconfirmed.add(batch);
 				}
-				answers.add(answer(batch, highest, revoked, true));
+				answers.add(answer(batch, highest, factor, revoked, true));
 			}
 		}
 		if (answers.isEmpty()) {
-			answers.add(answer(new Batch(this.sent), highest, revoked, renews));
+			answers.add(answer(new Batch(this.sent), highest, factor, revoked, renews));
 		}
 		return answers;
 	}
@@ -243,10 +243,10 @@ final class RemoteSession {
 		return batch;
 	}
 
-	private Message.Answer answer(Batch batch, long highest, List<Long> revoked, boolean renews) {
+	private Message.Answer answer(Batch batch, long highest, int factor, List<Long> revoked, boolean renews) {
 		return new Message.Answer(this.registration, this.number, this.sentAt, highest, batch.grants, revoked,
 				batch.recalled, batch.waiting, batch.keys,
-				this.batches ? new Message.Position(batch.number, this.received, renews, this.check) : null);
+				this.batches ? new Message.Position(batch.number, this.received, renews, this.check) : null, factor);
 	}
 
 	/** The news in one answer. */

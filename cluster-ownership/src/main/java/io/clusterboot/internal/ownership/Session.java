@@ -55,7 +55,9 @@ public final class Session {
 	/** When this node last joined again. */
 	private long rejoinedAt = Long.MIN_VALUE;
 
-	private final ProcessWatch watch = new ProcessWatch();
+	private final ProcessWatch watch;
+
+	private final int timeoutFactor;
 
 	/** The leader in the last published state. */
 	private @Nullable NodeId leader;
@@ -76,6 +78,12 @@ public final class Session {
 
 	private long validUntil = Validity.NEVER;
 
+	/** When running work is interrupted, unless the lease is renewed. */
+	private long interruptAt = Validity.NEVER;
+
+	/** When interrupted work counts as abandoned. */
+	private long abandonAt = Validity.NEVER;
+
 	private long reportAt = Long.MAX_VALUE;
 
 	private long reportedAt = Validity.NEVER;
@@ -94,8 +102,8 @@ public final class Session {
 	private long appliedAt = Validity.NEVER;
 
 	/** Creates a session with the capacity of the default settings. */
-	public Session(long process, LongSupplier startedAt, Consumer<SessionOutput> output) {
-		this(process, startedAt, Capacity.DEFAULT, output);
+	public Session(long process, LongSupplier startedAt, int timeoutFactor, Consumer<SessionOutput> output) {
+		this(process, startedAt, Capacity.DEFAULT, timeoutFactor, output);
 	}
 
 	/**
@@ -105,7 +113,10 @@ public final class Session {
 	 * joined
 	 * @param output receives the outputs in order
 	 */
-	Session(long process, LongSupplier startedAt, Capacity capacity, Consumer<SessionOutput> output) {
+	Session(long process, LongSupplier startedAt, Capacity capacity, int timeoutFactor,
+			Consumer<SessionOutput> output) {
+		this.timeoutFactor = timeoutFactor;
+		this.watch = new ProcessWatch(new Lease(timeoutFactor));
 		this.process = process;
 		this.startedAt = startedAt;
 		this.capacity = capacity;
@@ -188,7 +199,7 @@ public final class Session {
 		boolean present = this.self != null && this.self.incarnation() == incarnation;
 		for (LocalClaim claim : this.claims.all()) {
 			if (claim.isOwner() && !claim.downed && (present || claim.since <= this.rejoinedAt)) {
-				this.downed.add(claim, now);
+				this.downed.add(claim, now + this.timeoutFactor * Lease.GRACE_PERIOD);
 				if (this.claims.lose(claim)) {
 					this.output.accept(new SessionOutput.Lost(claim.number));
 				}
@@ -306,10 +317,14 @@ public final class Session {
 			this.retryPause = Math.max(RETRY_MS, Math.min(2 * (now - answer.sentAt()), Lease.RENEWAL));
 		}
 		answer.revoked().forEach(this::onRevoked);
+		long validUntil = answer.sentAt() + answer.timeoutFactor() * Lease.VALIDITY;
 		if (answer.renews()) {
-			this.validUntil = Math.max(this.validUntil, answer.sentAt() + Lease.VALIDITY);
+			this.validUntil = Math.max(this.validUntil, validUntil);
+			this.interruptAt = Math.max(this.interruptAt,
+					validUntil + answer.timeoutFactor() * Lease.INTERRUPTION_DELAY);
+			this.abandonAt = Math.max(this.abandonAt, validUntil + answer.timeoutFactor() * Lease.GRACE_PERIOD);
 		}
-		if (now >= answer.sentAt() + Lease.VALIDITY) {
+		if (now >= validUntil) {
 			return;
 		}
 		this.answeredAt = now;
@@ -432,13 +447,13 @@ public final class Session {
 			due.forEach((claim) -> onRevoked(claim.number));
 			flush(now);
 		}
-		if (now >= this.validUntil + Lease.INTERRUPTION_DELAY && !this.claims.working().isEmpty()) {
+		if (now >= this.interruptAt && !this.claims.working().isEmpty()) {
 			for (LocalClaim claim : List.copyOf(this.claims.working())) {
 				this.claims.lose(claim);
 				this.output.accept(new SessionOutput.Lost(claim.number));
 			}
 		}
-		if (now >= this.validUntil + Lease.GRACE_PERIOD && !this.claims.lost().isEmpty()) {
+		if (now >= this.abandonAt && !this.claims.lost().isEmpty()) {
 			List.copyOf(this.claims.lost()).forEach(this::end);
 		}
 	}
@@ -446,9 +461,9 @@ public final class Session {
 	/** Returns when {@link #tick} is due; {@link Long#MAX_VALUE} for never. */
 	public long deadline() {
 		if (!this.claims.working().isEmpty()) {
-			return Math.min(renewAt(), this.validUntil + Lease.INTERRUPTION_DELAY);
+			return Math.min(renewAt(), this.interruptAt);
 		}
-		return this.claims.lost().isEmpty() ? renewAt() : Math.min(renewAt(), this.validUntil + Lease.GRACE_PERIOD);
+		return this.claims.lost().isEmpty() ? renewAt() : Math.min(renewAt(), this.abandonAt);
 	}
 
 	private long renewAt() {
@@ -506,7 +521,7 @@ public final class Session {
 	 */
 	private boolean hasCoordinator(long now) {
 		boolean stuck = this.reporter.awaitsAnswer()
-				&& now >= this.answeredAt + Lease.VALIDITY + Lease.INTERRUPTION_DELAY;
+				&& now >= this.answeredAt + this.timeoutFactor * (Lease.VALIDITY + Lease.INTERRUPTION_DELAY);
 		return this.coordinator != null
 				&& (isAnswered(now) || this.leader == null || (this.leader.equals(this.coordinator) && !stuck));
 	}

@@ -429,6 +429,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			if (this.granted != null) {
 				this.granted.lost = true;
 				this.stopping = new LostSingleton(SingletonClaim.this, System.nanoTime());
+				SingletonClaim.this.runtime.onWork();
 				interrupt();
 			}
 		}

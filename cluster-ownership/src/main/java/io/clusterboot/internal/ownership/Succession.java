@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The rule for when a new leader may grant a key of which it knows no owner. Times are
  * monotonic ms.
  * <p>
- * Work under a key ends at most {@link Lease#END} after the last renewal of its lease,
+ * Work under a key ends at most {@link Lease#end} after the last renewal of its lease,
  * and no other term has renewed a lease since {@link KeyTerm.Past#vacantSince}. <b>So the
  * default is to wait until then.</b> The leader may grant earlier only if it has a list
  * of all processes that can be owners, and each of them is accounted for:
@@ -40,6 +40,8 @@ final class Succession {
 
 	private final ProcessWatch watch;
 
+	private final Lease lease;
+
 	private KeyTerm term;
 
 	private final List<Message.Handover> handovers = new ArrayList<>();
@@ -56,7 +58,8 @@ final class Succession {
 
 	private boolean complete;
 
-	Succession(KeyTerm term, ProcessWatch watch) {
+	Succession(KeyTerm term, ProcessWatch watch, Lease lease) {
+		this.lease = lease;
 		this.term = term;
 		this.watch = watch;
 		this.members = new LinkedHashSet<>(watch.all());
@@ -92,7 +95,7 @@ final class Succession {
 
 	/** Whether all members that can become owners have reported, or have had the time. */
 	boolean hasCheckpoints(long now) {
-		return this.complete || now >= this.term.since() + Lease.END
+		return this.complete || now >= this.term.since() + this.lease.end()
 				|| unheard().stream().noneMatch(this.watch::isAvailable);
 	}
 
@@ -101,7 +104,7 @@ final class Succession {
 	 * any process may.
 	 */
 	@Nullable List<Message.Owner> unknownOwners(long now) {
-		if (this.complete || now >= this.term.past().vacantSince() + Lease.END || areMembersAccountedFor(now)) {
+		if (this.complete || now >= this.term.past().vacantSince() + this.lease.end() || areMembersAccountedFor(now)) {
 			return List.of();
 		}
 		for (Message.Handover handover : this.handovers) {
@@ -124,7 +127,7 @@ final class Succession {
 
 	private boolean hasStopped(NodeId member, long now) {
 		return this.watch.hasReleased(member)
-				|| (this.term.refusalIsProof() && now - Lease.END_AFTER_CRASH >= this.watch.refusedAt(member));
+				|| (this.term.refusalIsProof() && now - this.lease.endAfterCrash() >= this.watch.refusedAt(member));
 	}
 
 	/** The members whose reports are missing. */
@@ -137,7 +140,7 @@ final class Succession {
 	/** For how long after its last report a process that has reported keeps its keys. */
 	long leaseOf(NodeId member) {
 		boolean ended = this.term.refusalIsProof() && this.watch.refusedAt(member) != Long.MAX_VALUE;
-		return ended ? Lease.END_AFTER_CRASH : Lease.END;
+		return ended ? this.lease.endAfterCrash() : this.lease.end();
 	}
 
 }

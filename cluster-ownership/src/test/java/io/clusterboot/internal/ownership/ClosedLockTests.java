@@ -227,7 +227,7 @@ class ClosedLockTests {
 		if (message instanceof Message.Answer answer && answer.position() != null) {
 			return new Message.Answer(answer.registration(), answer.number(), answer.sentAt(), answer.highest(),
 					answer.grants(), answer.revoked(), answer.recalled(), answer.waiting(), answer.keys(),
-					withoutCheck(answer.position()));
+					withoutCheck(answer.position()), 1);
 		}
 		return message;
 	}

@@ -46,7 +46,7 @@ class MessageConverterTests {
 			List.of(new Message.Grant(2, 10, CHECKPOINT, true, Vacancy.UNKNOWN)), List.of(5L), List.of(1L), List.of(6L),
 			List.of(new Message.KeyState("invoices", new NodeAddress("node", 1001), 9, 7, CHECKPOINT, true,
 					ClaimKind.SINGLETON)),
-			null);
+			null, 1);
 
 	@Test
 	void messagesAreTheRecordedOnes() throws IOException {

@@ -207,7 +207,7 @@ class OwnershipProtocolTests {
 		Message.Grant grant = new Message.Grant(second, 9L << 20, Checkpoint.NONE, true, Vacancy.UNKNOWN);
 		process.session.onRegistration(Processes.node(2), new Message.Registration(8L << 20, false), now);
 		process.session.onAnswer(Processes.node(2), new Message.Answer(8L << 20, 1, now, 9L << 20, List.of(grant),
-				List.of(), List.of(), List.of(), List.of(), null), now);
+				List.of(), List.of(), List.of(), List.of(), null, 1), now);
 		assertThat(process.token(second)).isPositive();
 		this.processes.pass(Lease.VALIDITY);
 		assertThat(process.hasLost(second)).isTrue();
@@ -280,7 +280,7 @@ class OwnershipProtocolTests {
 	@Test
 	void aProcessThatJoinsAgainReportsThatItsNodeHasForgottenTheMembers() {
 		List<Message.Report> reports = new ArrayList<>();
-		Session session = new Session(1, () -> 0, (output) -> reports.add(((SessionOutput.Send) output).report()));
+		Session session = new Session(1, () -> 0, 1, (output) -> reports.add(((SessionOutput.Send) output).report()));
 		session.claim(SINGLETON, "job", 1000);
 		session.onState(memberWith(1), 2000);
 		session.onState(memberWith(2), 50_000);

@@ -60,6 +60,9 @@ final class Processes {
 
 	private final Capacity capacity;
 
+	/** The timeout factor of all processes. */
+	private final int factor;
+
 	/**
 	 * Passes each message on to its receiver, or changes, delays, repeats or drops it.
 	 */
@@ -87,6 +90,11 @@ final class Processes {
 	}
 
 	Processes(int count, boolean local, Capacity capacity) {
+		this(count, local, capacity, 1);
+	}
+
+	Processes(int count, boolean local, Capacity capacity, int factor) {
+		this.factor = factor;
 		this.capacity = capacity;
 		this.local = local;
 		for (int i = 1; i <= count; i++) {
@@ -123,8 +131,8 @@ final class Processes {
 			long since = (this.term != null) ? Math.max(this.now, this.term.since() + 1) : this.now;
 			KeyTerm.Past past = new KeyTerm.Past((this.term != null) ? this.now : Validity.NEVER,
 					Mandate.ofToken(this.terms), this.local, this.first);
-			renew(new KeyTerm(this.terms << 20, since, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, past,
-					this.local));
+			renew(new KeyTerm(this.terms << 20, since, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, past, this.local,
+					new KeyTerm.Stretch(this.factor, Long.MAX_VALUE)));
 			publish();
 		}
 	}
@@ -142,12 +150,12 @@ final class Processes {
 
 	void vote(long validity) {
 		renew(new KeyTerm(this.term.number(), this.term.since(), this.now + validity, this.now, this.term.tokenLimit(),
-				this.term.past(), this.local));
+				this.term.past(), this.local, new KeyTerm.Stretch(this.factor, Long.MAX_VALUE)));
 	}
 
 	void limitTokens(long limit) {
 		renew(new KeyTerm(this.term.number(), this.term.since(), this.term.until(), this.term.renewedAt(), limit,
-				this.term.past(), this.local));
+				this.term.past(), this.local, new KeyTerm.Stretch(this.factor, Long.MAX_VALUE)));
 	}
 
 	void renew(KeyTerm term) {
@@ -305,19 +313,20 @@ final class Processes {
 		int sent;
 
 		Process(int number, long startedAt) {
-			this.session = new Session(number, () -> startedAt, Processes.this.capacity, (output) -> {
-				if (output instanceof SessionOutput.Send send) {
-					this.sent++;
-					send(number, send.to(), send.report());
-				}
-				else {
-					this.outputs.add(output);
-				}
-			});
+			this.session = new Session(number, () -> startedAt, Processes.this.capacity, Processes.this.factor,
+					(output) -> {
+						if (output instanceof SessionOutput.Send send) {
+							this.sent++;
+							send(number, send.to(), send.report());
+						}
+						else {
+							this.outputs.add(output);
+						}
+					});
 			this.coordinator = new Coordinator((to, message) -> {
 				this.sent++;
 				send(number, to, message);
-			}, this.tokensUsed::add, Processes.this.capacity);
+			}, this.tokensUsed::add, Processes.this.capacity, Processes.this.factor);
 		}
 
 		private void receive(NodeId from, Message message) {

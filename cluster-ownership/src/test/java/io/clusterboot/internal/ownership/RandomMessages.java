@@ -36,7 +36,7 @@ final class RandomMessages {
 				some(() -> new Message.Grant(number(), number(), checkpoint(), flag(), new Vacancy(number(), flag()))),
 				some(this::number), some(this::number), some(this::number), some(() -> new Message.KeyState(text(),
 						new NodeAddress("node", 1001), number(), number(), checkpoint(), flag(), kind())),
-				position());
+				position(), flag() ? 1 : 4);
 	}
 
 	private Message.@Nullable Position position() {
@@ -112,7 +112,8 @@ final class RandomMessages {
 			.setHighest(answer.highest())
 			.addAllRevoked(answer.revoked())
 			.addAllRecalled(answer.recalled())
-			.addAllWaiting(answer.waiting());
+			.addAllWaiting(answer.waiting())
+			.setTimeoutFactor((answer.timeoutFactor() > 1) ? answer.timeoutFactor() : 0);
 		if (answer.position() != null) {
 			wire.setPosition(generated(answer.position()));
 		}

@@ -123,8 +123,14 @@ final class SimulatedLeases {
 
 	void release(SimulatedNode node, Output.ReturnLease release, boolean keysFree, SplittableRandom random) {
 		// after the answer to a request that is taking the lease
-		this.cluster.after(MAX_DELAY_MS, () -> send(node, random,
-				() -> lease(release.name()).release(release.owner(), release.token(), keysFree, this.cluster.now())));
+		this.cluster.after(MAX_DELAY_MS, () -> send(node, random, () -> {
+			if (keysFree || release.guard() == null) {
+				lease(release.name()).release(release.owner(), release.token(), keysFree, this.cluster.now());
+			}
+			else {
+				lease(release.name()).renew(release.token(), release.guard(), this.cluster.now());
+			}
+		}));
 	}
 
 	private void send(SimulatedNode node, SplittableRandom random, Runnable write) {

@@ -61,13 +61,14 @@ public final class OwnershipSimulation implements SimulationListener {
 
 	private int earlyGrants;
 
-	private final Exceptions exceptions = new Exceptions();
+	private final Exceptions exceptions;
 
 	/** Whether no message is lost, and singletons stay with their owners. */
 	private final boolean steady;
 
 	private OwnershipSimulation(SimulatedCluster cluster, boolean steady) {
 		this.steady = steady;
+		this.exceptions = new Exceptions(cluster);
 		this.cluster = cluster;
 		this.random = new SplittableRandom(~cluster.setup().seed());
 	}
@@ -284,6 +285,7 @@ public final class OwnershipSimulation implements SimulationListener {
 	}
 
 	private void fail(int invariant, String message) {
+		this.exceptions.onViolation();
 		if (!isExcused()) {
 			throw new InvariantViolation(invariant, message);
 		}

@@ -71,10 +71,11 @@ final class SimulatedProcess {
 		this.random = random;
 		this.number = node.process();
 		long startedAt = node.monotonicTime();
-		this.session = new Session(id, () -> startedAt, this::perform);
-		this.coordinator = new Coordinator(this::send, node::onTokensUsed);
+		int factor = node.settings().timeoutFactor();
+		this.session = new Session(id, () -> startedAt, factor, this::perform);
+		this.coordinator = new Coordinator(this::send, node::onTokensUsed, factor);
 		node.setKeysFree(this.coordinator::areKeysFree);
-		AbandonedLease lease = new AbandonedLease();
+		AbandonedLease lease = new AbandonedLease(factor);
 		node.onLeaseRead((reading, took) -> input(
 				() -> simulation.onDelay(lease.onReading(reading, took, node.state(), node.monotonicTime()))));
 		// half of the processes are told to leave by others, and notice it too late

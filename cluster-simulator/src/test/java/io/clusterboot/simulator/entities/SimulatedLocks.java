@@ -25,8 +25,9 @@ final class SimulatedLocks {
 	SimulatedLocks(EntityProcess process) {
 		this.process = process;
 		long startedAt = process.now();
-		this.session = new Session(process.simulation.random.nextLong(), () -> startedAt, this::perform);
-		this.coordinator = new Coordinator(this::send, process.node::onTokensUsed);
+		int factor = process.node.settings().timeoutFactor();
+		this.session = new Session(process.simulation.random.nextLong(), () -> startedAt, factor, this::perform);
+		this.coordinator = new Coordinator(this::send, process.node::onTokensUsed, factor);
 		process.node.setKeysFree(this.coordinator::areKeysFree);
 	}
 

@@ -69,6 +69,9 @@ import org.springframework.util.StringUtils;
  * @param onRemoved Action to take when other members have removed this node.
  * @param onForeignCluster Action to take when another cluster with the same name is
  * found.
+ * @param timeoutFactor Factor from 1 to 10 for leases, votes, failure detection and
+ * downing. A higher value tolerates longer pauses, and makes each takeover that much
+ * slower. Leases last longer once all members have it.
  */
 @ConfigurationProperties("clusterboot")
 public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable String name, @Nullable String host,
@@ -80,14 +83,30 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		@DefaultValue("7s") Duration weaklyUpAfter, @DefaultValue("5s") Duration formationTimeout,
 		@Nullable Duration joinTimeout, @DefaultValue("2s") Duration shutdownDelay,
 		@DefaultValue("10s") Duration shutdownTimeout, @DefaultValue("rejoin") OnRemoved onRemoved,
-		@DefaultValue("merge") OnForeignCluster onForeignCluster) {
+		@DefaultValue("merge") OnForeignCluster onForeignCluster, @DefaultValue("1") int timeoutFactor) {
 
 	/**
 	 * Creates the properties without the empty entries of lists.
 	 */
+	@ConstructorBinding
 	public ClusterProperties {
 		seedNodes = seedNodes.stream().filter(Objects::nonNull).toList();
 		roles = roles.stream().filter(StringUtils::hasText).toList();
+	}
+
+	/**
+	 * Creates the properties with a timeout factor of 1.
+	 */
+	public ClusterProperties(boolean enabled, @Nullable String name, @Nullable String host, int port,
+			@Nullable String bindHost, @Nullable Integer bindPort, List<NodeAddress> seedNodes, List<String> roles,
+			@Nullable String appVersion, int minMembers, Map<String, Integer> minMembersByRole,
+			Map<String, String> metadata, Ssl ssl, Security security, Quorum quorum, Downing downing,
+			FailureDetector failureDetector, Duration weaklyUpAfter, Duration formationTimeout,
+			@Nullable Duration joinTimeout, Duration shutdownDelay, Duration shutdownTimeout, OnRemoved onRemoved,
+			OnForeignCluster onForeignCluster) {
+		this(enabled, name, host, port, bindHost, bindPort, seedNodes, roles, appVersion, minMembers, minMembersByRole,
+				metadata, ssl, security, quorum, downing, failureDetector, weaklyUpAfter, formationTimeout, joinTimeout,
+				shutdownDelay, shutdownTimeout, onRemoved, onForeignCluster, 1);
 	}
 
 	/**

@@ -102,6 +102,7 @@ class ClusterSettingsConfiguration {
 		builder.seedNodes(properties.seedNodes());
 		builder.formationTimeout(properties.formationTimeout());
 		builder.joinTimeout(properties.joinTimeout());
+		builder.timeoutFactor(properties.timeoutFactor());
 		builder.onRemoved(properties.onRemoved());
 		builder.onForeignCluster(properties.onForeignCluster());
 		builder.failureDetector(failureDetector(properties.failureDetector()));

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.KeyQuorum;
 import io.clusterboot.internal.state.KeyVoters;
@@ -24,7 +25,8 @@ final class VoteCodec {
 			.setSentAt(request.sentAt())
 			.setTerm(request.term())
 			.setLeaseVersion(request.leaseVersion())
-			.setKeyVersion(request.keyVersion());
+			.setKeyVersion(request.keyVersion())
+			.setTimeoutFactor((request.timeoutFactor() > 1) ? request.timeoutFactor() : 0);
 		if (request.keyVoters() != null) {
 			wire.setKeyVoters(write(request.keyVoters()));
 		}
@@ -34,7 +36,8 @@ final class VoteCodec {
 	static Frame.VoteRequest read(Wire.VoteRequest wire) throws MalformedFrameException {
 		return new Frame.VoteRequest(DecodingLimits.natural(wire.getSentAt(), "A time"),
 				DecodingLimits.natural(wire.getTerm(), "A term"), version(wire.getLeaseVersion()),
-				version(wire.getKeyVersion()), wire.hasKeyVoters() ? read(wire.getKeyVoters()) : null);
+				version(wire.getKeyVersion()), wire.hasKeyVoters() ? read(wire.getKeyVoters()) : null,
+				Math.max(1, DecodingLimits.atMost(wire.getTimeoutFactor(), Validity.MAX_FACTOR, "A timeout factor")));
 	}
 
 	static Wire.Vote write(Frame.Vote vote) {

@@ -1,0 +1,91 @@
+package io.clusterboot.internal.ownership;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.clusterboot.internal.Validity;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what a late leader costs the owners, and how a timeout factor helps them. */
+class LateLeaderTests {
+
+	@Test
+	void aClaimDuringALapseIsGrantedAsSoonAsTheTermContinues() {
+		Processes processes = new Processes(2);
+		Processes.Process owner = processes.get(2);
+		owner.claim(ClaimKind.SINGLETON, "job");
+		processes.vote(0);
+		processes.pass(3000);
+		long lock = owner.claim(ClaimKind.LOCK, "account");
+		processes.pass(100);
+		assertThat(owner.isValid()).isFalse();
+		assertThat(owner.token(lock)).isZero();
+		processes.deaf.add(1);
+		processes.vote();
+		processes.pass(60);
+		assertThat(owner.token(lock)).isPositive();
+	}
+
+	@Test
+	void answersThatAreTooLateToStartWorkKeepRunningWorkFromBeingInterrupted() {
+		Processes processes = new Processes(2);
+		Processes.Process owner = processes.get(2);
+		long job = owner.claim(ClaimKind.SINGLETON, "job");
+		processes.pass(200);
+		List<Runnable> late = new ArrayList<>();
+		processes.carrier = (message, receiver) -> {
+			if (message instanceof Message.Answer) {
+				late.add(() -> receiver.accept(message));
+			}
+			else {
+				receiver.accept(message);
+			}
+		};
+		processes.pass(Lease.RENEWAL + Lease.VALIDITY + 100);
+		late.get(0).run();
+		processes.pass(Lease.INTERRUPTION_DELAY - 200);
+		assertThat(owner.isValid()).isFalse();
+		assertThat(owner.hasLost(job)).isFalse();
+		processes.pass(200);
+		assertThat(owner.hasLost(job)).isTrue();
+	}
+
+	@Test
+	void aSilentLeaderGetsHardlyMoreReportsThanOneThatAnswers() {
+		Processes processes = new Processes(2);
+		Processes.Process owner = processes.get(2);
+		owner.claim(ClaimKind.SINGLETON, "job");
+		processes.deaf.add(1);
+		owner.sent = 0;
+		owner.claim(ClaimKind.LOCK, "account");
+		processes.pass(5 * Lease.RENEWAL);
+		assertThat(owner.sent).isBetween(5, 9);
+	}
+
+	@Test
+	void aFactorStretchesTheLeaseTheInterruptionAndTheTakeover() {
+		Processes processes = new Processes(3, false, Capacity.DEFAULT, 4);
+		Processes.Process owner = processes.get(2);
+		long job = owner.claim(ClaimKind.SINGLETON, "job");
+		long next = processes.get(3).claim(ClaimKind.SINGLETON, "job");
+		processes.silent.add(2);
+		processes.pass(9990);
+		assertThat(owner.isValid()).isTrue();
+		processes.pass(14_000);
+		assertThat(owner.isValid()).isFalse();
+		assertThat(owner.hasLost(job)).isFalse();
+		processes.pass(6600);
+		assertThat(owner.hasLost(job)).isTrue();
+		assertThat(processes.get(3).token(next)).isZero();
+		processes.pass(20);
+		assertThat(processes.get(3).token(next)).isPositive();
+	}
+
+	@Test
+	void theElectionGuardsTheSameTimeThatALeaderWaits() {
+		assertThat(Validity.KEY_LEASE_END_MS).isEqualTo(Lease.END);
+	}
+
+}
