@@ -40,13 +40,13 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 		ClientCall<byte[], byte[]> call = connection.newCall(Methods.CALL,
 				CallOptions.DEFAULT.withMaxInboundMessageSize(Limits.WELCOME_BYTES)
 					.withDeadlineAfter(output.timeoutMillis(), TimeUnit.MILLISECONDS));
+		connection.expectAnswer(() -> {
+			// The call has its own timeout.
+		});
 		call.start(new OutgoingCall(output.call(), connection, inputs), new Metadata());
 		call.request(2);
 		call.sendMessage(CallCodec.encode(output.request(), output.mark()));
 		call.halfClose();
-		connection.expectAnswer(() -> {
-			// The call has its own timeout.
-		});
 	}
 
 	@Override

@@ -270,8 +270,8 @@ final class PeerConnection {
 		}
 
 		/**
-		 * Retires a connection that has worked if nothing arrives on it now that the
-		 * stream starts.
+		 * Retires a connection that has worked if nothing arrives on it from now on. Call
+		 * this before the answer to the stream can arrive.
 		 * @param onSilence is then called on the event loop
 		 */
 		void expectAnswer(Runnable onSilence) {

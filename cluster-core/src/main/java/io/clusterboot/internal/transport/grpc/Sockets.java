@@ -1,7 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
-import java.util.Objects;
-import java.util.Set;
+import java.net.SocketAddress;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.grpc.Attributes;
@@ -19,14 +19,24 @@ import org.jspecify.annotations.Nullable;
 @ChannelHandler.Sharable
 final class Sockets extends ChannelInboundHandlerAdapter {
 
-	private final Set<NioSocketChannel> open = ConcurrentHashMap.newKeySet();
+	private final Map<Addresses, NioSocketChannel> open = new ConcurrentHashMap<>();
 
 	private volatile boolean hidden;
 
-	/** Adds a socket until it is closed. */
+	/** Adds a socket for as long as it is connected. */
 	NioSocketChannel add(NioSocketChannel socket) {
-		this.open.add(socket);
-		socket.closeFuture().addListener((closed) -> this.open.remove(socket));
+		socket.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+
+			@Override
+			public void channelActive(ChannelHandlerContext context) {
+				Addresses addresses = new Addresses(socket.localAddress(), socket.remoteAddress());
+				Sockets.this.open.put(addresses, socket);
+				socket.closeFuture().addListener((closed) -> Sockets.this.open.remove(addresses, socket));
+				context.fireChannelActive();
+				context.pipeline().remove(this);
+			}
+
+		});
 		return socket;
 	}
 
@@ -52,12 +62,11 @@ final class Sockets extends ChannelInboundHandlerAdapter {
 
 	/** Returns the socket of a stream; null if it is unknown or hidden. */
 	@Nullable NioSocketChannel find(Attributes stream) {
-		return this.open.stream()
-			.filter((socket) -> !this.hidden && socket.isActive()
-					&& Objects.equals(socket.remoteAddress(), stream.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
-					&& Objects.equals(socket.localAddress(), stream.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)))
-			.findAny()
-			.orElse(null);
+		return this.hidden ? null : this.open.get(
+				new Addresses(stream.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), stream.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
+	}
+
+	private record Addresses(@Nullable SocketAddress local, @Nullable SocketAddress remote) {
 	}
 
 }
