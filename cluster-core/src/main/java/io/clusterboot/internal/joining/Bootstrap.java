@@ -551,6 +551,11 @@ public final class Bootstrap {
 		if (this.seed && first && enoughAnswers && !this.objections.preventFormation() && awaitedNodes(now).isEmpty()) {
 			return formOrQueryTheRest(now);
 		}
+		if (this.phase == Phase.ASKING && this.waitingFor.isEmpty() && this.underWay.isEmpty()
+				&& followed(now).isEmpty() && !this.queried.containsAll(unanswered(now))) {
+			// all calls have ended, and only further first queries can end the wait
+			return nextRound(now);
+		}
 		return pauseBeforeNextRound(now);
 	}
 

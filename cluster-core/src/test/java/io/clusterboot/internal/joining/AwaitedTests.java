@@ -133,6 +133,14 @@ class AwaitedTests {
 	}
 
 	@Test
+	void theFreshRowsOfNodesThatRefuseAreCheckedWithoutPauses() {
+		this.usual = Peer.REFUSES;
+		start(SEEDLESS, 1, List.of(), ROWS);
+		runUntil(100);
+		assertThat(this.queried).hasSize(49);
+	}
+
+	@Test
 	void theLowestNodeWaitsForSlowOnesForALimitedTime() {
 		start(SEEDLESS, 1, List.of(), ROWS);
 		runUntil(Awaited.ANSWERS_MS - 1);
