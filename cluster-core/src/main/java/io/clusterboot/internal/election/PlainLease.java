@@ -66,6 +66,8 @@ final class PlainLease {
 			}
 			return false;
 		}
+		// only a request without an answer delays the next one by the timeout factor
+		this.askFrom = this.askedAt + RENEWAL_MS;
 		if (result instanceof LeaseResult.Held) {
 			this.validUntil = this.askedAt + this.validity;
 		}

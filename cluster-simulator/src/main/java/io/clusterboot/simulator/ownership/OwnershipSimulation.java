@@ -236,11 +236,12 @@ public final class OwnershipSimulation implements SimulationListener {
 	private void transmit(SimulatedProcess from, NodeId to, Message message, long delay) {
 		NodeId sender = from.node().id();
 		SimulatedNode target = this.cluster.node(SimulatedCluster.indexOf(to.address()));
-		this.cluster.at(this.cluster.now() + delay, () -> {
+		from.node().transfer(() -> this.cluster.at(this.cluster.now() + delay, () -> {
 			if (target.isRunning() && !this.cluster.network().isCut(from.node(), target)) {
-				process(target).receive(sender, message);
+				// the handler runs on the thread of the network
+				target.transfer(() -> process(target).receive(sender, message));
 			}
-		});
+		}));
 	}
 
 	/** Invariants 22 and 23: the work of other owners has ended, and tokens grow. */

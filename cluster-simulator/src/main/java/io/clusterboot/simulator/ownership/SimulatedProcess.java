@@ -220,7 +220,7 @@ final class SimulatedProcess {
 			this.node.cluster().at(at, () -> {
 				if (this.wakeAt == at) {
 					this.wakeAt = Long.MAX_VALUE;
-					input(this::tick);
+					this.node.compute(() -> input(this::tick));
 				}
 			});
 		}

@@ -57,8 +57,8 @@ import org.springframework.util.StringUtils;
  * @param weaklyUpAfter Time that joining members wait for agreement before they become
  * WEAKLY_UP.
  * @param formationTimeout Time to wait for the other seed nodes before a seed node may
- * form a cluster without them. With contact points and no seed nodes, any node may form
- * one after this time.
+ * form a cluster without them. With contact points and no seed nodes, the lowest node
+ * forms one after this time. A node waits longer for nodes that show signs of life.
  * @param joinTimeout Maximum time to find a cluster before the application is closed. By
  * default, the node tries indefinitely.
  * @param shutdownDelay Time to keep serving requests at shutdown, so that load balancers
