@@ -9,8 +9,9 @@ import java.util.List;
 /**
  * Sends all claims once, and then only their changes, in numbered batches that the
  * coordinator applies once and in order. Changes that occur while a batch awaits its
- * answer share the next one. A batch is repeated only when an answer shows that it is
- * missing, so a silent coordinator gets nothing but empty renewals.
+ * answer share the next one, which a renewal takes along if the answer is late. A batch
+ * is repeated only when an answer shows that it is missing, so a silent coordinator soon
+ * gets nothing but empty renewals.
  */
 final class BatchReporter extends Reporter {
 
@@ -19,6 +20,9 @@ final class BatchReporter extends Reporter {
 	 * releases only at each half of this number.
 	 */
 	static final int WINDOW = 64;
+
+	/** How many batches may be under way to a late coordinator. */
+	private static final int LATE_WINDOW = 6;
 
 	private final Sender sender;
 
@@ -109,6 +113,9 @@ final class BatchReporter extends Reporter {
 	@Override
 	void renew(long now) {
 		long awaitedBefore = this.awaited;
+		if (awaitsAnswer() && !this.unsent.isEmpty() && this.unconfirmed.size() < LATE_WINDOW) {
+			sendNext(now);
+		}
 		flush(now);
 		if (this.awaited == awaitedBefore) {
 			this.sender.send(false, List.of(), List.of(), position(this.sent, isWhole()), now);
@@ -124,16 +131,21 @@ final class BatchReporter extends Reporter {
 		if (answer.hasChanges() && position.sent() == this.received + 1) {
 			this.received++;
 		}
-		this.confirmed = Math.max(this.confirmed, position.received());
-		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= this.confirmed) {
-			this.unconfirmed.removeFirst();
-		}
+		onReceipt(position);
 		if (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().report <= answer.number()) {
 			this.unconfirmed.forEach((batch) -> send(batch, now));
 		}
 		if (position.check() > this.check) {
 			this.check = position.check();
 			renew(now);
+		}
+	}
+
+	@Override
+	void onReceipt(Message.Position position) {
+		this.confirmed = Math.max(this.confirmed, position.received());
+		while (!this.unconfirmed.isEmpty() && this.unconfirmed.getFirst().number <= this.confirmed) {
+			this.unconfirmed.removeFirst();
 		}
 	}
 

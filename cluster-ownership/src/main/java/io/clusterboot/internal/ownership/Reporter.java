@@ -36,6 +36,10 @@ abstract sealed class Reporter permits BatchReporter, CompleteReporter {
 	void onAnswer(Message.Answer answer, long now) {
 	}
 
+	/** Notes which reports have arrived, which even an outdated answer shows. */
+	void onReceipt(Message.Position position) {
+	}
+
 	/** Whether changes wait for an answer, so that its loss must be noticed early. */
 	boolean awaitsAnswer() {
 		return false;

@@ -325,6 +325,9 @@ public final class Session {
 			this.abandonAt = Math.max(this.abandonAt, validUntil + answer.timeoutFactor() * Lease.GRACE_PERIOD);
 		}
 		if (now >= validUntil) {
+			if (answer.position() != null) {
+				this.reporter.onReceipt(answer.position());
+			}
 			return;
 		}
 		this.answeredAt = now;

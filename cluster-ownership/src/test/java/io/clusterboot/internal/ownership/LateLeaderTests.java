@@ -53,6 +53,19 @@ class LateLeaderTests {
 	}
 
 	@Test
+	void aClaimDoesNotWaitForTheLateAnswerToAnEarlierOne() {
+		Processes processes = new Processes(2);
+		Processes.Process late = processes.get(2);
+		late.claim(ClaimKind.SINGLETON, "job");
+		processes.deaf.add(2);
+		late.claim(ClaimKind.LOCK, "first");
+		late.claim(ClaimKind.LOCK, "second");
+		processes.pass(Lease.RENEWAL);
+		assertThat(processes.get(1).coordinator.owners(processes.now)).extracting(Message.KeyState::key)
+			.contains("second");
+	}
+
+	@Test
 	void aSilentLeaderGetsHardlyMoreReportsThanOneThatAnswers() {
 		Processes processes = new Processes(2);
 		Processes.Process owner = processes.get(2);
