@@ -1,5 +1,6 @@
 package io.clusterboot.internal.logging;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,6 +21,8 @@ public final class Lateness {
 	private static final long PERIOD_MS = 10_000;
 
 	private final LongSupplier clock;
+
+	private volatile long lastDelayAt = Long.MIN_VALUE;
 
 	private long periodStart;
 
@@ -45,6 +48,7 @@ public final class Lateness {
 		if (delayMs >= TOLERANCE_MS) {
 			synchronized (this) {
 				forgetOldDelays();
+				this.lastDelayAt = this.clock.getAsLong();
 				this.longest = Math.max(this.longest, delayMs);
 			}
 		}
@@ -57,6 +61,18 @@ public final class Lateness {
 	public synchronized long recentMs() {
 		forgetOldDelays();
 		return Math.max(this.longest, this.longestBefore);
+	}
+
+	/**
+	 * Returns a test of whether a delay was reported in the last 20 s, and after this
+	 * call. The test takes no lock.
+	 */
+	public BooleanSupplier fromNowOn() {
+		long since = this.clock.getAsLong();
+		return () -> {
+			long delayAt = this.lastDelayAt;
+			return delayAt > since && this.clock.getAsLong() - delayAt < 2 * PERIOD_MS;
+		};
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.logging;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,19 @@ class LatenessTests {
 		assertThat(this.lateness.explainOr("Check the firewall"))
 			.startsWith("This process was itself up to 1200 ms late")
 			.doesNotContain("firewall");
+	}
+
+	@Test
+	void aTestFromNowOnSeesOnlyLaterDelaysForTwentySeconds() {
+		this.lateness.record(1200);
+		BooleanSupplier late = this.lateness.fromNowOn();
+		assertThat(late.getAsBoolean()).isFalse();
+		this.now.addAndGet(1);
+		this.lateness.record(1200);
+		this.now.addAndGet(19_999);
+		assertThat(late.getAsBoolean()).isTrue();
+		this.now.addAndGet(1);
+		assertThat(late.getAsBoolean()).isFalse();
 	}
 
 	@Test

@@ -357,7 +357,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 		this.mayRest = accepted.getMayRest() && this.windowBytes > 0;
 		seekWriterIfAllowed();
 		accept();
-		startWatch(new SilenceWatch(this.windowBytes > 0, this.toleratedPause));
+		startWatch(new SilenceWatch(this.windowBytes > 0, this.toleratedPause, Lateness.PROCESS.fromNowOn()));
 	}
 
 	private void onBatch(List<Envelope> batch, Listener listener) {

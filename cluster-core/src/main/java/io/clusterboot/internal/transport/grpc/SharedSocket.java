@@ -5,12 +5,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -32,10 +34,15 @@ import org.jspecify.annotations.Nullable;
  * and, for a change of keys, when it reads. Another thread only tries the lock, and the
  * socket is non-blocking, so that it never waits. Netty writes what the socket did not
  * take, before anything else.
+ * <p>
+ * While the process is late, only Netty writes. A thread that loses its processor under
+ * the lock would stop the event loop, and with it all its connections.
  */
 final class SharedSocket extends ChannelDuplexHandler {
 
 	private final ReentrantLock lock = new ReentrantLock();
+
+	private final BooleanSupplier late = Lateness.PROCESS.fromNowOn();
 
 	private final NioSocketChannel channel;
 
@@ -95,7 +102,7 @@ final class SharedSocket extends ChannelDuplexHandler {
 	 * @return whether the frame was taken. It is lost if the connection fails
 	 */
 	boolean tryWrite(Supplier<@Nullable ByteBuffer> frame) {
-		if (this.lock.isHeldByCurrentThread() || !this.lock.tryLock()) {
+		if (this.late.getAsBoolean() || this.lock.isHeldByCurrentThread() || !this.lock.tryLock()) {
 			return false;
 		}
 		try (WriteBuffer buffer = (this.idle && this.socket.isOpen()) ? WriteBuffer.borrow() : null) {

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when the side that dialled considers a conversation dead, as when a firewall
@@ -25,7 +26,12 @@ final class SilenceWatch {
 	/** The limit with the default settings, and the lowest one. */
 	static final int SILENT_TICKS = 8;
 
+	/** How many times longer a process waits that is late itself. */
+	private static final int LATE_FACTOR = 4;
+
 	private final long limit;
+
+	private final BooleanSupplier late;
 
 	private State state;
 
@@ -43,8 +49,10 @@ final class SilenceWatch {
 	 * @param toleratedPause the silence after which a member is suspected. The limit is
 	 * twice that, so that a frozen member becomes unreachable first and its conversations
 	 * outlast the pause
+	 * @param late whether this process is late itself
 	 */
-	SilenceWatch(boolean heartbeats, Duration toleratedPause) {
+	SilenceWatch(boolean heartbeats, Duration toleratedPause, BooleanSupplier late) {
+		this.late = late;
 		this.limit = Math.max(SILENT_TICKS, 2 * toleratedPause.toMillis() / TICK_MS);
 		this.state = heartbeats ? State.SENDS_HEARTBEATS : State.READS;
 	}
@@ -58,14 +66,18 @@ final class SilenceWatch {
 		this.silentTicks = (received || !reachable) ? 0 : this.silentTicks + 1;
 		this.ticksSinceProbe++;
 		return switch (this.state) {
-			case SENDS_HEARTBEATS, MUST_ANSWER -> (this.silentTicks >= this.limit) ? Step.END : Step.NONE;
+			case SENDS_HEARTBEATS, MUST_ANSWER -> (this.silentTicks >= limit()) ? Step.END : Step.NONE;
 			case READS, MAY_NOT_READ -> (this.ticksSinceProbe >= HEARTBEAT_TICKS) ? probe() : Step.NONE;
 			case MAY_ANSWER -> Step.NONE;
 		};
 	}
 
 	long limitSeconds() {
-		return this.limit * TICK_MS / 1000;
+		return limit() * TICK_MS / 1000;
+	}
+
+	private long limit() {
+		return this.late.getAsBoolean() ? LATE_FACTOR * this.limit : this.limit;
 	}
 
 	/** Returns what to do before a frame of messages is sent. */

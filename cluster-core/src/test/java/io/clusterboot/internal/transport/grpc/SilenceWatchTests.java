@@ -18,9 +18,9 @@ class SilenceWatchTests {
 
 	private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(4);
 
-	private final SilenceWatch current = new SilenceWatch(true, DEFAULT_PAUSE);
+	private final SilenceWatch current = new SilenceWatch(true, DEFAULT_PAUSE, () -> false);
 
-	private final SilenceWatch released = new SilenceWatch(false, DEFAULT_PAUSE);
+	private final SilenceWatch released = new SilenceWatch(false, DEFAULT_PAUSE, () -> false);
 
 	@Test
 	void endsAConversationWithinTenSecondsOfTheLastHeartbeat() {
@@ -33,7 +33,13 @@ class SilenceWatchTests {
 
 	@Test
 	void waitsLongerIfLongerPausesAreTolerated() {
-		assertThat(silence(new SilenceWatch(true, Duration.ofSeconds(20)), 40)).containsOnlyOnce(Step.END)
+		assertThat(silence(new SilenceWatch(true, Duration.ofSeconds(20), () -> false), 40)).containsOnlyOnce(Step.END)
+			.endsWith(Step.END);
+	}
+
+	@Test
+	void waitsLongerWhileThisProcessIsLate() {
+		assertThat(silence(new SilenceWatch(true, DEFAULT_PAUSE, () -> true), 32)).containsOnlyOnce(Step.END)
 			.endsWith(Step.END);
 	}
 
