@@ -24,6 +24,7 @@ import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
 import io.clusterboot.internal.buckets.protocol.BucketRules;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -57,6 +58,8 @@ public final class Buckets implements AutoCloseable {
 
 	private final VitalTimer timer = new VitalTimer("cluster-buckets");
 
+	private final Alarm alarm = new Alarm(this.timer, () -> input(BucketProtocol::onTick));
+
 	private final Map<Served, Long> served = new EnumMap<>(Served.class);
 
 	private final CompletableFuture<@Nullable Void> admitted = new CompletableFuture<>();
@@ -75,14 +78,13 @@ public final class Buckets implements AutoCloseable {
 
 	public Buckets(String application, long maxBytes, BucketRules rules) {
 		this.protocol = new BucketProtocol(application, maxBytes, rules, new Output());
-		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> input(BucketProtocol::onTick),
-				BucketProtocol.TICK_MS, BucketProtocol.TICK_MS, TimeUnit.MILLISECONDS);
 	}
 
 	/** Shares the buckets with the members that have the same application. */
 	public void share(Cluster cluster, Messenger messenger) {
 		if (cluster instanceof ClusterRuntime node) {
 			node.putInitialMetadata(this.protocol.flag());
+			input((protocol) -> protocol.stretchTimeouts(node.timeoutFactor()));
 		}
 		this.membership = new Membership(cluster, messenger);
 		this.timer.reportTo(Watchdog.of(cluster));
@@ -114,6 +116,7 @@ public final class Buckets implements AutoCloseable {
 	private void input(Consumer<BucketProtocol> input) {
 		synchronized (this) {
 			input.accept(this.protocol);
+			setAlarm();
 		}
 		runAll(this.completions);
 		// one thread sends at a time, so that frames keep their order
@@ -127,6 +130,10 @@ public final class Buckets implements AutoCloseable {
 		}
 	}
 
+	private void setAlarm() {
+		this.protocol.nextTickMs().ifPresent((delay) -> this.alarm.setFor(Alarm.now() + delay));
+	}
+
 	private static void runAll(Queue<Runnable> tasks) {
 		for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
 			task.run();
@@ -138,6 +145,7 @@ public final class Buckets implements AutoCloseable {
 		Answer answer;
 		synchronized (this) {
 			answer = this.protocol.onRequest(request);
+			setAlarm();
 		}
 		return BucketFrameCodec.encode(answer);
 	}

@@ -81,6 +81,7 @@ final class PeerRegistry {
 		this.deadLetters = deadLetters;
 		this.exits = new ExitClassifier(cluster.state());
 		this.acceptor = new StreamAcceptor(cluster, settings, handlers, this.counters, this.timer);
+		this.timer.setRemoveOnCancelPolicy(true);
 		this.timer.reportTo(Watchdog.of(cluster));
 		conversations.serve(this.acceptor);
 		this.subscription = cluster.subscribe(this::onEvent);

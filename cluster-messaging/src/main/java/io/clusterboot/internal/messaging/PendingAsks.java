@@ -1,10 +1,10 @@
 package io.clusterboot.internal.messaging;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingAsks {
 
-	/** The maximum delay of a timeout. */
+	/** The least time between two searches for timeouts, and so their maximum delay. */
 	private static final long SWEEP_INTERVAL_MS = 20;
 
 	private final Map<Long, Ask> byCorrelation = new ConcurrentHashMap<>();
@@ -29,19 +29,17 @@ final class PendingAsks {
 
 	private final AtomicLong lastCorrelation = new AtomicLong();
 
-	private final AtomicBoolean sweeping = new AtomicBoolean();
-
 	private final NodeId peer;
 
 	private volatile String timeoutDetail;
 
-	private final ScheduledExecutorService timer;
+	private final Alarm alarm;
 
 	PendingAsks(NodeId peer, int limit, ScheduledExecutorService timer) {
 		this.peer = peer;
 		this.timeoutDetail = timeoutDetail(peer, null);
 		this.open = Shares.ofQueue(limit);
-		this.timer = timer;
+		this.alarm = new Alarm(timer, this::sweep);
 	}
 
 	/** Sets why no connection can be opened, so that timeouts name it; null if one is. */
@@ -65,7 +63,7 @@ final class PendingAsks {
 			}
 		}
 		this.byCorrelation.put(ask.envelope.correlation(), ask);
-		sweepSoon();
+		sweepFor(ask, System.nanoTime());
 		return true;
 	}
 
@@ -113,19 +111,19 @@ final class PendingAsks {
 		}
 	}
 
-	private void sweepSoon() {
-		if (this.sweeping.compareAndSet(false, true)) {
-			this.timer.schedule(this::sweep, SWEEP_INTERVAL_MS, TimeUnit.MILLISECONDS);
-		}
+	private void sweepFor(Ask ask, long now) {
+		// the difference is right even if a very long timeout has made the sum overflow
+		long left = TimeUnit.NANOSECONDS.toMillis(ask.deadline - now) + 2;
+		this.alarm.setFor(TimeUnit.NANOSECONDS.toMillis(now) + Math.max(left, SWEEP_INTERVAL_MS));
 	}
 
 	private void sweep() {
-		this.sweeping.set(false);
 		long now = System.nanoTime();
 		failIf((ask) -> now - ask.deadline >= 0, Reason.TIMEOUT, this.timeoutDetail);
-		if (!this.byCorrelation.isEmpty()) {
-			sweepSoon();
-		}
+		this.byCorrelation.values()
+			.stream()
+			.min(Comparator.comparingLong((ask) -> ask.deadline - now))
+			.ifPresent((first) -> sweepFor(first, now));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BucketProtocol {
 
-	/** The time between two calls of {@link #onTick}. */
+	/** The time between two calls of {@link #onTick} while something waits. */
 	public static final int TICK_MS = 50;
 
 	/** The commands that may wait for other hosts, which each tick examines. */
@@ -54,7 +55,7 @@ public final class BucketProtocol {
 
 	private static final int PROBE_TICKS = 200 / TICK_MS;
 
-	private static final int EXPIRY_TICKS = 1000 / TICK_MS;
+	private static final int EXPIRY_MS = 1000;
 
 	private static final int LEAVE_TICKS = 5000 / TICK_MS;
 
@@ -86,7 +87,11 @@ public final class BucketProtocol {
 	/** The incarnation that has announced the flag of the present phase. */
 	private @Nullable NodeId announcedAs;
 
+	private int timeoutFactor = 1;
+
 	private long tick;
+
+	private long expiredAt;
 
 	private long searchUntil;
 
@@ -99,6 +104,11 @@ public final class BucketProtocol {
 		this.copies = new Copies(maxBytes);
 		this.rules = rules;
 		this.output = output;
+	}
+
+	/** Multiplies the times for which this host waits for others. */
+	public void stretchTimeouts(int factor) {
+		this.timeoutFactor = factor;
 	}
 
 	/** Returns the metadata by which other members know this host. */
@@ -131,7 +141,7 @@ public final class BucketProtocol {
 		Hosts before = this.hosts;
 		this.hosts = Hosts.of(state, this.flag, this.silent, this.phase != Phase.SERVING);
 		if (!this.hosts.equals(before)) {
-			this.searchUntil = this.tick + SEARCH_TICKS;
+			this.searchUntil = this.tick + stretched(SEARCH_TICKS);
 			this.copies.markAllUnsent();
 			// a first connection can take longer than a command waits
 			this.hosts.all()
@@ -140,6 +150,10 @@ public final class BucketProtocol {
 				.forEach((host) -> probe(host.id()));
 			this.requests.abandon(this.tick, this.hosts::isAvailable);
 		}
+	}
+
+	private long stretched(int ticks) {
+		return (long) this.timeoutFactor * ticks;
 	}
 
 	private boolean isSelf(NodeId id) {
@@ -159,14 +173,14 @@ public final class BucketProtocol {
 			return;
 		}
 		List<NodeId> search = (this.tick < this.searchUntil) ? this.hosts.rank(key, SEARCHED_HOSTS) : List.of();
-		advance(new Call(Action.RUN, key, command, search.iterator(), onEnd), PATIENCE_TICKS);
+		advance(new Call(Action.RUN, key, command, search.iterator(), onEnd), stretched(PATIENCE_TICKS));
 	}
 
 	/** Removes a bucket, also from the hosts in which a search would find it. */
 	public void remove(String key, Consumer<Answer> onEnd) {
 		this.copies.remove(key);
 		advance(new Call(Action.REMOVE, key, NOTHING, this.hosts.rank(key, SEARCHED_HOSTS).iterator(), onEnd),
-				PATIENCE_TICKS);
+				stretched(PATIENCE_TICKS));
 	}
 
 	private void advance(Call call, long patience) {
@@ -273,9 +287,18 @@ public final class BucketProtocol {
 		return true;
 	}
 
+	/** Returns the ms until the next tick is due; empty while there is nothing to do. */
+	public OptionalInt nextTickMs() {
+		if (this.requests.count() > 0 || !this.silent.isEmpty() || this.copies.hasUnsent()
+				|| this.phase == Phase.LEAVING || this.tick < this.searchUntil) {
+			return OptionalInt.of(TICK_MS);
+		}
+		return (this.copies.count() > 0) ? OptionalInt.of(EXPIRY_MS) : OptionalInt.empty();
+	}
+
 	public void onTick() {
 		this.tick++;
-		for (NodeId host : this.requests.silentFor(SILENCE_TICKS, this.tick)) {
+		for (NodeId host : this.requests.silentFor(stretched(SILENCE_TICKS), this.tick)) {
 			this.silent.add(host);
 			this.output.onSilent(host);
 			updateHosts();
@@ -284,8 +307,11 @@ public final class BucketProtocol {
 		if (this.tick % PROBE_TICKS == 0) {
 			this.silent.forEach(this::probe);
 		}
-		if (this.tick % EXPIRY_TICKS == 0) {
-			this.copies.removeFull(this.rules.now());
+		long now = this.rules.now();
+		// the time of day may be set back
+		if (Math.abs(now - this.expiredAt) >= EXPIRY_MS) {
+			this.expiredAt = now;
+			this.copies.removeFull(now);
 		}
 		handOver();
 	}
@@ -295,7 +321,7 @@ public final class BucketProtocol {
 			Map<NodeId, Map<String, Copy>> batches = this.copies.takeUnsent(this::otherOwnerOf);
 			this.openHandOvers = batches.size();
 			batches.forEach((owner, batch) -> {
-				long id = this.requests.add(owner, this.tick, SILENCE_TICKS,
+				long id = this.requests.add(owner, this.tick, stretched(SILENCE_TICKS),
 						(answer) -> onHandedOver(owner, batch, answer));
 				this.output.send(owner, new HandOver(id, batch));
 			});
@@ -332,7 +358,7 @@ public final class BucketProtocol {
 	public void leave() {
 		if (this.phase == Phase.SERVING) {
 			this.phase = Phase.LEAVING;
-			this.leaveUntil = this.tick + LEAVE_TICKS;
+			this.leaveUntil = this.tick + stretched(LEAVE_TICKS);
 			this.announcedAs = null;
 			this.copies.forgetConfirmations();
 			this.copies.markAllUnsent();

@@ -48,7 +48,7 @@ final class Requests {
 	}
 
 	/** Returns the hosts that have been silent for a number of ticks. */
-	List<NodeId> silentFor(int ticks, long tick) {
+	List<NodeId> silentFor(long ticks, long tick) {
 		return this.open.values()
 			.stream()
 			.filter((request) -> silenceOf(request, tick) >= ticks)

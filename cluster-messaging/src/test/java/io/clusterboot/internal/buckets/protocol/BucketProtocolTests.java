@@ -53,6 +53,28 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 	}
 
 	@Test
+	void needsTicksOnlyWhileSomethingWaitsOrExpires() {
+		answer(Status.DONE);
+		assertThat(this.protocol.nextTickMs()).as("while it searches").hasValue(BucketProtocol.TICK_MS);
+		IntStream.range(0, 200).forEach((tick) -> this.protocol.onTick());
+		assertThat(this.protocol.nextTickMs()).hasValue(1000);
+		this.protocol.clear();
+		assertThat(this.protocol.nextTickMs()).isEmpty();
+	}
+
+	@Test
+	void waitsLongerForASlowHostWithStretchedTimeouts() {
+		answer(Status.DONE);
+		this.protocol.stretchTimeouts(3);
+		this.served.clear();
+		IntStream.range(0, KEYS).forEach((key) -> this.protocol.run("new" + key, new byte[0], this.sent::add));
+		IntStream.range(0, 17).forEach((tick) -> this.protocol.onTick());
+		assertThat(this.served).doesNotContain(Served.SUBSTITUTE);
+		this.protocol.onTick();
+		assertThat(this.served).contains(Served.SUBSTITUTE);
+	}
+
+	@Test
 	void repeatsCopiesUntilTheyAreConfirmedAndThenNoLonger() {
 		List<String> share = answer(Status.DECLINED);
 		assertThat(share).hasSizeBetween(1, KEYS - 1);
