@@ -10,9 +10,11 @@ import java.util.function.Consumer;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.LeaderAbsence;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
@@ -30,6 +32,7 @@ import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -53,6 +56,8 @@ final class ClusteredNetwork implements EntityNetwork {
 
 	private final Map<String, View> views = new ConcurrentHashMap<>();
 
+	private final LeaderAbsence absence;
+
 	private final ClusterRuntime cluster;
 
 	private final Messenger messenger;
@@ -63,6 +68,9 @@ final class ClusteredNetwork implements EntityNetwork {
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.ownership = ownership;
+		this.absence = new LeaderAbsence(cluster.timeoutFactor());
+		// it ends with the node
+		cluster.subscribe((event) -> this.absence.onState(event.state(), EntityWorkers.now()));
 	}
 
 	@Override
@@ -80,6 +88,22 @@ final class ClusteredNetwork implements EntityNetwork {
 	@Override
 	public @Nullable KeyDelay delay() {
 		return this.cluster.keyDelay();
+	}
+
+	/** A node that was removed and has formed a group of its own misses no member. */
+	@Override
+	public boolean isCutOff() {
+		ClusterState state = this.cluster.state();
+		return state.leader() == null && delay() == null && this.absence.outlastsFailover(EntityWorkers.now())
+				&& (!state.unreachable().isEmpty() || Problems.of(this.cluster)
+					.current()
+					.stream()
+					.anyMatch((problem) -> problem.type() == Problem.Type.SPLIT));
+	}
+
+	@Override
+	public int timeoutFactor() {
+		return this.cluster.timeoutFactor();
 	}
 
 	@Override
@@ -133,8 +157,10 @@ final class ClusteredNetwork implements EntityNetwork {
 		Problems.of(this.cluster).add(host::problems);
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = this.cluster.subscribe((event) -> {
-			publish(entry);
-			host.wake();
+			if (!(event instanceof LoadChangedEvent)) {
+				publish(entry);
+				host.wake();
+			}
 		});
 		return () -> {
 			events.close();

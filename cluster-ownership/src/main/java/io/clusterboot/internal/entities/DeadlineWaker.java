@@ -32,6 +32,9 @@ final class DeadlineWaker {
 	/** Shards arrive in bursts, which share a poll. */
 	private static final long AFTER_NEW_SHARD_MS = 1000;
 
+	/** How soon the end of a poll is noticed that has outlasted its interval. */
+	private static final long OVERRUN_CHECK_MS = 100;
+
 	/** Keeps a backlog of deadlines from crowding out the calls of users. */
 	private static final int MAX_WAKING = 64;
 
@@ -69,17 +72,26 @@ final class DeadlineWaker {
 		this.polledAt = EntityWorkers.now() - this.intervalMs;
 	}
 
-	/** Starts a poll if one is due. Only the thread of the host calls it. */
-	void tick(int shards, Duration timeout, Executor executor, long now) {
+	/**
+	 * Starts a poll if one is due. Only the thread of the host calls it.
+	 * @return when to call it again
+	 */
+	long tick(int shards, Duration timeout, Executor executor, long now) {
 		long age = now - this.polledAt;
 		if (this.querying && age > timeout.toMillis()) {
 			onFailure("the query takes more than " + timeout.toMillis() + " ms", null);
 		}
-		if (this.poll.isDone() && (age >= this.intervalMs || (shards > this.shards && age >= AFTER_NEW_SHARD_MS))) {
+		long pause = (shards > this.shards) ? Math.min(this.intervalMs, AFTER_NEW_SHARD_MS) : this.intervalMs;
+		if (age < pause) {
+			return this.polledAt + pause;
+		}
+		if (this.poll.isDone()) {
 			this.shards = shards;
 			this.polledAt = now;
 			this.poll = CompletableFuture.runAsync(this::poll, executor);
+			return now + this.intervalMs;
 		}
+		return now + OVERRUN_CHECK_MS;
 	}
 
 	private void poll() {

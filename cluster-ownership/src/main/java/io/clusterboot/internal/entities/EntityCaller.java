@@ -44,6 +44,9 @@ final class EntityCaller {
 	 */
 	private static final long SHORTEST_ATTEMPT_MS = 50;
 
+	/** Their pauses take less than 10 ms. */
+	private static final int ATTEMPTS_IN_SPLIT = 5;
+
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
 
 	private final Map<String, CalledType> types = new ConcurrentHashMap<>();
@@ -237,6 +240,11 @@ final class EntityCaller {
 			if (EntityCaller.this.stopping && holder == null
 					&& (this.host == null || this.host.equals(hosts().self()))) {
 				notCalled(Reason.STOPPED, "this node goes out of service, and knows no other host");
+				return;
+			}
+			// a host that still reaches the leader would have taken the call by now
+			if (this.count >= ATTEMPTS_IN_SPLIT && EntityCaller.this.network.isCutOff()) {
+				notCalled(Reason.NO_ROUTEE, "this node is on a side of a split that has no leader");
 				return;
 			}
 			long pause = Math.min(Routes.pauseAfter(++this.count), this.deadline - EntityWorkers.now());

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -27,6 +26,7 @@ import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -43,16 +43,13 @@ import org.slf4j.event.Level;
  */
 final class EntityHost {
 
-	/** How late a timeout, a renewed lease or an idle instance may be noticed. */
-	private static final long TICK_MS = 25;
-
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
 
 	private final VitalTimer timer = new VitalTimer("cluster-entities");
 
 	private final Map<String, Hosted> types = new LinkedHashMap<>();
 
-	private final AtomicBoolean waking = new AtomicBoolean();
+	private final Alarm alarm = new Alarm(this.timer, this::tick);
 
 	private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -64,23 +61,25 @@ final class EntityHost {
 
 	private final Duration timeout;
 
+	private final Watchdog watchdog;
+
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer) {
+			@Nullable MessageObserver observer, Watchdog watchdog) {
+		this.watchdog = watchdog;
 		this.network = network;
 		this.executor = executor;
 		this.timeout = settings.timeout();
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), this.timer, executor,
-				new TurnRunner(observer));
+				new TurnRunner(observer), watchdog::onWork);
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored") // it ends with the timer
-	void start(Watchdog watchdog) {
-		this.timer.reportTo(watchdog);
-		watchdog.watchWork(() -> runningTurns().stream());
-		watchdog.start();
-		this.timer.scheduleWithFixedDelay(() -> tick(true), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+	void start() {
+		this.timer.reportTo(this.watchdog);
+		this.watchdog.watchWork(() -> runningTurns().stream());
+		this.watchdog.start();
+		wake();
 	}
 
 	Set<String> typeNames() {
@@ -123,22 +122,14 @@ final class EntityHost {
 	 * Lets the placements take their next steps soon. Any thread may call it at any time.
 	 */
 	void wake() {
-		if (this.waking.compareAndSet(false, true)) {
-			this.timer.execute(() -> {
-				this.waking.set(false);
-				tick(false);
-			});
-		}
+		this.alarm.setFor(Long.MIN_VALUE);
 	}
 
-	private void tick(boolean periodic) {
+	private void tick() {
 		try {
 			boolean drained = true;
 			for (Hosted hosted : this.types.values()) {
 				drained &= hosted.tick();
-			}
-			if (periodic) {
-				this.workers.run(this.workers.mailboxes::tick);
 			}
 			if (drained && !this.drained.isDone()) {
 				// the next stage of the shutdown follows on that thread
@@ -146,13 +137,13 @@ final class EntityHost {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			// an exception would silently end all further ticks
 			this.workers.onInternalFailure(ex);
+			this.alarm.setFor(EntityWorkers.now() + EntityWorkers.RETRY_MS);
 		}
 	}
 
 	private List<WatchedTurn> runningTurns() {
-		return this.workers.call((now) -> this.workers.mailboxes.runningTurns()
+		return this.workers.read(() -> this.workers.mailboxes.runningTurns()
 			.stream()
 			.map((turn) -> new WatchedTurn(turn, (EntityInstance) turn.instance(), this.workers, this.timeout))
 			.toList());
@@ -160,16 +151,17 @@ final class EntityHost {
 
 	List<EntityStatistics> statistics() {
 		return this.workers
-			.call((now) -> this.types.values().stream().map((hosted) -> hosted.state.statistics()).toList());
+			.read(() -> this.types.values().stream().map((hosted) -> hosted.state.statistics()).toList());
 	}
 
+	/** Takes no lock, as health must not wait for busy entities. */
 	List<Problem> problems() {
-		return this.workers.call((now) -> this.types.values()
+		return this.types.values()
 			.stream()
-			.filter((hosted) -> !hosted.placement.isDraining())
+			.filter((hosted) -> !hosted.draining)
 			.flatMap((hosted) -> Stream.ofNullable(hosted.waker))
 			.flatMap(DeadlineWaker::problems)
-			.toList());
+			.toList();
 	}
 
 	/** See {@link Question#ENTITY}. */
@@ -210,14 +202,16 @@ final class EntityHost {
 
 		private final @Nullable DeadlineWaker waker;
 
+		private volatile boolean draining;
+
 		private Hosted(EntityType type) {
 			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
 			this.type = type;
 			this.waker = (type.deadlines() != null) ? new DeadlineWaker(type, this) : null;
 			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()));
 			this.shardLog = new ShardLog(this.state.statistics());
-			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()), this,
-					EntityWorkers.now());
+			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()),
+					EntityHost.this.network.timeoutFactor(), this, EntityWorkers.now());
 		}
 
 		/** Returns whether the type has drained. */
@@ -225,14 +219,17 @@ final class EntityHost {
 			Hosts hosts = EntityHost.this.network.hosts(this.type.name());
 			return EntityHost.this.workers.call((now) -> {
 				this.placement.onHosts(hosts, now);
-				this.placement.tick(now);
+				Alarm alarm = EntityHost.this.alarm;
+				alarm.setFor(this.placement.tick(now));
 				EntityStatistics statistics = this.state.statistics();
 				boolean draining = this.placement.isDraining();
-				EntityHost.this.workers.later.execute(() -> this.shardLog.update(statistics, draining, now));
+				this.draining = draining;
+				EntityHost.this.workers.later
+					.execute(() -> alarm.setFor(this.shardLog.update(statistics, draining, now)));
 				DeadlineWaker waker = this.waker;
 				if (waker != null && !draining) {
-					EntityHost.this.workers.later.execute(() -> waker.tick(statistics.shards(), EntityHost.this.timeout,
-							EntityHost.this.executor, now));
+					EntityHost.this.workers.later.execute(() -> alarm.setFor(
+							waker.tick(statistics.shards(), EntityHost.this.timeout, EntityHost.this.executor, now)));
 				}
 				return this.placement.isDrained();
 			});

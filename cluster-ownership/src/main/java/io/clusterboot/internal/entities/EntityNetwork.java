@@ -27,6 +27,16 @@ interface EntityNetwork {
 		return null;
 	}
 
+	/** Returns by how much this node stretches its leases, and its waits for others. */
+	default int timeoutFactor() {
+		return 1;
+	}
+
+	/** Whether only the end of a split can give a shard a host that this node reaches. */
+	default boolean isCutOff() {
+		return false;
+	}
+
 	/**
 	 * Sends a call to a host, once.
 	 * @param onReply is notified within the timeout, on a thread that may run user code

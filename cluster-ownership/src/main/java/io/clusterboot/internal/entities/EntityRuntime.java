@@ -105,10 +105,11 @@ public final class EntityRuntime implements AutoCloseable {
 			throw new IllegalStateException("This node hosts entities already");
 		}
 		if (!types.isEmpty() && !this.stopping) {
-			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer);
+			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer,
+					this.watchdog);
 			this.stopServing = this.network.serve(host);
 			this.host = host;
-			host.start(this.watchdog);
+			host.start();
 			Loggers.ENTITIES.info("Hosting entities: {}", String.join(", ", names));
 		}
 	}

@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.messaging.Alarm;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -20,6 +21,9 @@ import org.slf4j.event.Level;
  * start while turns wait.
  */
 final class EntityWorkers {
+
+	/** The pause after a step that has failed. */
+	static final long RETRY_MS = 25;
 
 	final Mailboxes mailboxes;
 
@@ -36,20 +40,38 @@ final class EntityWorkers {
 
 	final TurnRunner runner;
 
+	private final Alarm alarm;
+
+	/** Is notified under the lock when a turn has begun. */
+	private final Runnable onTurn;
+
 	private List<Runnable> deferred = new ArrayList<>();
 
 	private boolean starting;
 
-	EntityWorkers(Mailboxes mailboxes, ScheduledExecutorService timer, Executor executor, TurnRunner runner) {
+	EntityWorkers(Mailboxes mailboxes, ScheduledExecutorService timer, Executor executor, TurnRunner runner,
+			Runnable onTurn) {
+		this.onTurn = onTurn;
 		this.mailboxes = mailboxes;
 		this.timer = timer;
 		this.executor = executor;
 		this.runner = runner;
+		this.alarm = new Alarm(timer, this::tick);
+	}
+
+	private void tick() {
+		try {
+			run(this.mailboxes::tick);
+		}
+		catch (RuntimeException | Error ex) {
+			onInternalFailure(ex);
+			this.alarm.setFor(now() + RETRY_MS);
+		}
 	}
 
 	/** Returns the monotonic time in ms. */
 	static long now() {
-		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+		return Alarm.now();
 	}
 
 	/** Passes an input to the state machines. */
@@ -64,17 +86,20 @@ final class EntityWorkers {
 	<T extends @Nullable Object> T call(LongFunction<T> input) {
 		T result;
 		boolean start;
+		long dueAt;
 		List<Runnable> afterwards = List.of();
 		synchronized (this.lock) {
 			long now = now();
 			result = input.apply(now);
 			start = !this.starting && this.mailboxes.hasNext(now);
 			this.starting |= start;
+			dueAt = this.mailboxes.dueAt();
 			if (!this.deferred.isEmpty()) {
 				afterwards = this.deferred;
 				this.deferred = new ArrayList<>();
 			}
 		}
+		this.alarm.setFor(dueAt);
 		if (start) {
 			startThread();
 		}
@@ -91,6 +116,13 @@ final class EntityWorkers {
 		return result;
 	}
 
+	/** Reads the state machines, and neither starts a turn nor runs what is deferred. */
+	<T> T read(Supplier<T> query) {
+		synchronized (this.lock) {
+			return query.get();
+		}
+	}
+
 	void onInternalFailure(Throwable failure) {
 		this.runner.log.log(Level.ERROR, "internal", "A task of the entities failed: " + failure, failure);
 	}
@@ -104,10 +136,10 @@ final class EntityWorkers {
 			this.executor.execute(this::work);
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
-			// the next input tries again
 			synchronized (this.lock) {
 				this.starting = false;
 			}
+			this.alarm.setFor(now() + RETRY_MS);
 			this.runner.log.log(this.timer.isShutdown() ? Level.DEBUG : Level.WARN, "thread",
 					"No thread is available for entities: " + ex);
 		}
@@ -142,6 +174,7 @@ final class EntityWorkers {
 		if (turn != null) {
 			((EntityInstance) turn.instance()).thread = Thread.currentThread();
 			turn.interruptWith(interrupt);
+			this.onTurn.run();
 		}
 		return turn;
 	}

@@ -13,7 +13,7 @@ final class ShardLog {
 
 	private EntityStatistics last;
 
-	private long changedAt;
+	private long changedAt = Long.MIN_VALUE;
 
 	ShardLog(EntityStatistics initial) {
 		this.logged = initial;
@@ -23,15 +23,16 @@ final class ShardLog {
 	/**
 	 * Handles the present state.
 	 * @param draining whether this host gives up all shards
+	 * @return when to call it again for a burst that has not ended
 	 */
-	void update(EntityStatistics present, boolean draining, long now) {
+	long update(EntityStatistics present, boolean draining, long now) {
 		if (present.shardsMoved() != this.last.shardsMoved() || present.shardsLost() != this.last.shardsLost()) {
 			this.changedAt = now;
 		}
 		this.last = present;
 		boolean drained = draining && present.shards() == 0;
-		if (!drained && now - this.changedAt < QUIET_MS) {
-			return;
+		if (!drained && now < this.changedAt + QUIET_MS) {
+			return this.changedAt + QUIET_MS;
 		}
 		if (present.shardsMoved() > this.logged.shardsMoved()) {
 			Loggers.ENTITIES.info("Shards released: {} of type {}, {}. This member now holds {} of {}",
@@ -45,6 +46,7 @@ final class ShardLog {
 					present.shardsLost() - this.logged.shardsLost(), present.type());
 		}
 		this.logged = present;
+		return Long.MAX_VALUE;
 	}
 
 }

@@ -60,6 +60,39 @@ class EntitiesTests {
 	}
 
 	@Test
+	void idleHostsPassivateTheirEntitiesAndThenDoNothing() {
+		forSeeds(1, 4, () -> {
+			this.entities.calling = false;
+			this.cluster.runFor(15_000);
+			this.entities.running().forEach((process) -> process.ticks = 0);
+			this.cluster.runFor(5000);
+			assertThat(this.entities.running())
+				.allMatch((process) -> process.ticks == 0 && process.instances.isEmpty());
+		});
+	}
+
+	@Test
+	void hostsWithoutCallsComeAndGoWithoutAnnouncements() {
+		this.cluster = newCluster(1, 4);
+		this.entities = new EntitySimulation(this.cluster);
+		this.entities.calling = false;
+		this.cluster.startAll();
+		awaitAgreement();
+		restart(this.cluster.node(3), 1000);
+		assertThat(this.entities.announcements).isZero();
+	}
+
+	@Test
+	void mostHostsLeaveAtOnceWithoutAFailedCall() {
+		forSeeds(1, Integer.getInteger("entities.hosts", 7), () -> {
+			List<SimulatedNode> leaving = this.cluster.nodes().subList(3, this.cluster.nodes().size());
+			leaving.forEach(SimulatedNode::leave);
+			this.cluster.runUntil("left", 4000, () -> leaving.stream().noneMatch(SimulatedNode::isRunning));
+			assertThat(endedCalls()).isNotEmpty().allMatch((call) -> call.outcome instanceof Reply.Value);
+		});
+	}
+
+	@Test
 	void aHolderKeepsServingWhileANewLeaderWithholdsKeys() {
 		forSeeds(1, 4, () -> {
 			this.entities.losesHandovers = true;
@@ -155,6 +188,7 @@ class EntitiesTests {
 			int shards = added.type.statistics().shards();
 			EntityProcess leaving = this.entities.process(this.cluster.node(2));
 			leaving.placement.drain(8000, leaving.now());
+			leaving.wake();
 			this.cluster.runUntil("moved", 1000, () -> added.type.statistics().shards() > shards);
 			assertThat(added.type.statistics().activations()).isZero();
 		});
@@ -284,10 +318,14 @@ class EntitiesTests {
 			.limit(5)).isEmpty();
 	}
 
+	private static SimulatedCluster newCluster(long seed, int nodes) {
+		return new SimulatedCluster(Setup.of(seed, nodes, 3,
+				(settings) -> settings.metadata(Map.of(Hosts.METADATA_KEY, EntitySimulation.TYPE))));
+	}
+
 	private void forSeeds(int count, int nodes, Runnable test) {
 		for (long seed = 1; seed <= Integer.getInteger("entities.seeds", count); seed++) {
-			this.cluster = new SimulatedCluster(Setup.of(seed, nodes, 3,
-					(settings) -> settings.metadata(Map.of(Hosts.METADATA_KEY, EntitySimulation.TYPE))));
+			this.cluster = newCluster(seed, nodes);
 			this.entities = new EntitySimulation(this.cluster);
 			try {
 				this.cluster.startAll();

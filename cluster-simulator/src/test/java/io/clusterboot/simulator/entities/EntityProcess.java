@@ -60,6 +60,8 @@ final class EntityProcess implements Placement.Output {
 
 	int postponed;
 
+	int ticks;
+
 	/** Whether activations wait, as for a connection pool that starts. */
 	boolean cold;
 
@@ -74,6 +76,8 @@ final class EntityProcess implements Placement.Output {
 	final Placement placement;
 
 	private boolean waking;
+
+	private long placementDueAt;
 
 	private long resumedAt = Long.MIN_VALUE;
 
@@ -90,7 +94,7 @@ final class EntityProcess implements Placement.Output {
 		this.order = new CallOrder<>(simulation.random.nextLong());
 		this.locks = new SimulatedLocks(this);
 		this.hosts = new Hosts(new NodeId(node.address(), 1), false, false, Set.of(), Map.of(), List.of());
-		this.placement = new Placement(this.type, this.mailboxes, this.hosts, this, now());
+		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, this, now());
 		node.setBeforeLeaving((leave) -> this.leave = leave);
 		after(TICK_MS, this::tick);
 	}
@@ -154,24 +158,35 @@ final class EntityProcess implements Placement.Output {
 			this.waking = true;
 			after(this.simulation.random.nextInt(2), () -> {
 				this.waking = false;
-				this.placement.tick(now());
+				tickPlacement();
 			});
 		}
+	}
+
+	private void tickPlacement() {
+		this.ticks++;
+		this.placementDueAt = this.placement.tick(now());
 	}
 
 	private void tick() {
 		this.locks.session.tick(now());
 		this.locks.coordinator.tick(now());
-		this.placement.tick(now());
-		this.mailboxes.tick(now());
-		this.queued.forEach((call) -> require(now() < call.deadline(), "a call outlasts its deadline", call));
+		if (now() >= this.placementDueAt) {
+			tickPlacement();
+		}
+		if (now() >= this.mailboxes.dueAt()) {
+			this.ticks++;
+			this.mailboxes.tick(now());
+		}
+		this.queued.forEach((call) -> require(now() < call.deadline() + TICK_MS, "a call outlasts its deadline", call));
 		if (this.leave == null) {
-			if (this.hosts.up().contains(this.hosts.self()) && this.openCalls < 50) {
+			if (this.simulation.calling && this.hosts.up().contains(this.hosts.self()) && this.openCalls < 50) {
 				callFromAThread();
 			}
 		}
 		else if (this.openCalls == 0 && !this.left) {
 			this.placement.drain(8000, now());
+			wake();
 			if (this.placement.isDrained()) {
 				this.left = true;
 				this.node.putMetadata(ProcessWatch.RELEASED);

@@ -45,6 +45,8 @@ final class EntitySimulation implements SimulationListener {
 
 	boolean unreliable;
 
+	boolean calling = true;
+
 	/** Whether a new leader learns nothing from the former one, and withholds keys. */
 	boolean losesHandovers;
 

@@ -35,6 +35,9 @@ public final class HostedType {
 	/** For instances that end while no call waits for them. */
 	final Lane endings;
 
+	/** Whether any call has arrived at this host. */
+	boolean called;
+
 	int instances;
 
 	int endingInstances;

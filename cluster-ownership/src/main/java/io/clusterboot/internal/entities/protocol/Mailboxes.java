@@ -28,6 +28,9 @@ public final class Mailboxes {
 	/** After about this time, a passivation counts as blocked. */
 	private static final long OVERDUE_MS = 1000;
 
+	/** The least time between two ticks, and so how late a timeout may be noticed. */
+	private static final long TICK_MS = 25;
+
 	private final MailboxLimits limits;
 
 	private final Runnable placementDue;
@@ -55,6 +58,8 @@ public final class Mailboxes {
 
 	private long bytes;
 
+	private long dueAt = Long.MAX_VALUE;
+
 	/** The index of the type that may start a turn first. The types take turns. */
 	private int firstType;
 
@@ -76,9 +81,15 @@ public final class Mailboxes {
 	/** Queues or refuses a call. */
 	public void onCall(HostedType type, String id, Call call, long now) {
 		Shard shard = type.shards.get(Shards.of(id));
+		if (!type.called) {
+			type.called = true;
+			this.placementDue.run();
+		}
 		if (shard.redirect != null) {
 			call.refuse(shard.redirect);
-			shard.onRedirected(now);
+			if (shard.onRedirected(now)) {
+				this.placementDue.run();
+			}
 			return;
 		}
 		Mailbox mailbox = shard.mailboxes.computeIfAbsent(id, (absent) -> new Mailbox(shard, id));
@@ -98,6 +109,7 @@ public final class Mailboxes {
 		else {
 			mailbox.add(call);
 			countBytes(mailbox, call.bytes());
+			tickBy(call.deadline(), now);
 			if (shard.state == Shard.State.FREE) {
 				this.placementDue.run();
 			}
@@ -143,6 +155,13 @@ public final class Mailboxes {
 	/** Puts a mailbox into the list of what it waits for. */
 	private void schedule(Mailbox mailbox, long now) {
 		MailboxList list = listFor(mailbox, now);
+		if (this.parked.equals(list) && mailbox.shard.admits(mailbox.depth())) {
+			// only the time ends the pause after a failed activation
+			tickBy(now, now);
+		}
+		else if (mailbox.instance != null && mailbox.ending == null && mailbox.isIdle()) {
+			tickBy(idleUntil(mailbox), now);
+		}
 		if (list == null) {
 			mailbox.place.remove();
 			if (mailbox.instance == null) {
@@ -255,6 +274,7 @@ public final class Mailboxes {
 		}
 		if (mailbox.ending != Turn.Kind.DISCARD && !mailbox.shard.lock().isHeld()) {
 			mailbox.shard.lapsed = true;
+			this.placementDue.run();
 			schedule(mailbox, now);
 			return null;
 		}
@@ -380,6 +400,7 @@ public final class Mailboxes {
 			this.endingInstances++;
 			mailbox.shard.type.endingInstances++;
 			mailbox.age.remove();
+			tickBy(now, now);
 			take(mailbox, Call::isTimer);
 		}
 		if (mailbox.ending != Turn.Kind.DISCARD) {
@@ -420,10 +441,23 @@ public final class Mailboxes {
 		}
 	}
 
-	/**
-	 * Ends overdue calls and idle instances, and retries what is parked. Call it often.
-	 */
+	/** Returns when to call {@link #tick}; {@link Long#MAX_VALUE} if nothing waits. */
+	public long dueAt() {
+		return this.dueAt;
+	}
+
+	private void tickBy(long time, long now) {
+		this.dueAt = Math.min(this.dueAt, Math.max(time, now + TICK_MS));
+	}
+
+	private static long idleUntil(Mailbox mailbox) {
+		long until = mailbox.calledAt + mailbox.shard.type.idleTimeoutMs;
+		return (until < mailbox.calledAt) ? Long.MAX_VALUE : until;
+	}
+
+	/** Ends overdue calls and idle instances, and retries what is parked. */
 	public void tick(long now) {
+		this.dueAt = Long.MAX_VALUE;
 		if (now >= this.overdueAt) {
 			this.overdueAt = now + OVERDUE_MS;
 			this.overdueEndings = this.endingInstances;
@@ -437,11 +471,16 @@ public final class Mailboxes {
 		for (Mailbox mailbox : busy) {
 			expireCalls(mailbox, now);
 			schedule(mailbox, now);
+			mailbox.calls().forEach((call) -> tickBy(call.deadline(), now));
+		}
+		if (this.endingInstances > 0) {
+			tickBy(now, now);
 		}
 		for (HostedType type : this.types) {
 			while (type.endingInstances < MAX_IDLE_ENDINGS) {
 				Mailbox idle = type.byLastCall.first(Mailbox::isIdle);
-				if (idle == null || now - idle.calledAt < type.idleTimeoutMs) {
+				if (idle == null || now < idleUntil(idle)) {
+					tickBy((idle != null) ? idleUntil(idle) : Long.MAX_VALUE, now);
 					break;
 				}
 				end(idle, Turn.Kind.PASSIVATE, now);

@@ -3,21 +3,37 @@ package io.clusterboot.internal.entities.protocol;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.ExponentialBackoff;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges announcements with the other hosts of a type, and tells what they hold. */
+/**
+ * Exchanges announcements with the other hosts of a type, and tells what they hold. A
+ * host that has announced nothing counts as holding nothing, so hosts without shards and
+ * calls need no connection to each other.
+ */
 final class PeerHosts {
 
+	/** The pause before the first repetition. It doubles, as the peer may be slow. */
 	private static final long REPEAT_MS = 200;
+
+	private static final long LONGEST_REPEAT_MS = 1600;
+
+	/** Far fewer hosts are removed before one of them returns with a merge. */
+	private static final int FORMER_PEERS = 256;
 
 	private final BiConsumer<NodeId, ShardAnnouncement> output;
 
 	private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
+
+	/** One that returns must learn that this host has forgotten what they have agreed. */
+	private final Set<NodeId> former = new LinkedHashSet<>();
 
 	private final @Nullable NodeId[] holders = new NodeId[Shards.COUNT];
 
@@ -41,20 +57,25 @@ final class PeerHosts {
 		// the peers know nothing of a new incarnation of this node
 		boolean rejoined = !hosts.self().equals(this.hosts.self());
 		this.hosts = hosts;
+		this.peers.keySet().stream().filter((peer) -> !hosts.all().contains(peer)).forEach(this.former::add);
 		this.peers.keySet().removeIf((peer) -> rejoined || !hosts.all().contains(peer));
+		this.former.removeAll(this.former.stream().limit(Math.max(0, this.former.size() - FORMER_PEERS)).toList());
 		for (NodeId host : hosts.all()) {
 			if (!host.equals(hosts.self())) {
-				this.peers.computeIfAbsent(host, (added) -> new Peer(++this.versions));
+				this.peers.computeIfAbsent(host, (added) -> new Peer(this.former.remove(added) ? ++this.versions : 0));
 			}
 		}
 		index();
 	}
 
-	void onAnnouncement(NodeId from, ShardAnnouncement announcement) {
+	/** Returns whether it is the first announcement of a peer. */
+	boolean onAnnouncement(NodeId from, ShardAnnouncement announcement) {
 		Peer peer = this.peers.get(from);
 		if (peer == null) {
-			return;
+			return false;
 		}
+		boolean first = !peer.hasAnnounced;
+		peer.hasAnnounced = true;
 		peer.confirmed = announcement.seen();
 		peer.awaitsAnswer |= announcement.unconfirmed();
 		if (announcement.version() > peer.receivedVersion) {
@@ -62,6 +83,7 @@ final class PeerHosts {
 			peer.received = announcement.content();
 			index();
 		}
+		return first;
 	}
 
 	private void index() {
@@ -95,11 +117,15 @@ final class PeerHosts {
 		return (peer != null) ? peer.received : ShardAnnouncement.Content.EMPTY;
 	}
 
-	/** Sets what each peer must learn. */
-	void update(Function<NodeId, ShardAnnouncement.Content> contents) {
+	/**
+	 * Sets what peers must learn.
+	 * @param all false if it concerns only those that have announced something
+	 */
+	void update(boolean all, Function<NodeId, ShardAnnouncement.Content> contents) {
 		this.peers.forEach((id, peer) -> {
 			ShardAnnouncement.Content content = contents.apply(id);
-			if (!content.equals(peer.sent)) {
+			// a first announcement also asks for the state of the peer, which may be late
+			if ((all && peer.sentVersion == 0) || ((all || peer.hasAnnounced) && !content.equals(peer.sent))) {
 				peer.sent = content;
 				peer.sentVersion = ++this.versions;
 				peer.repeatAt = Long.MIN_VALUE;
@@ -107,17 +133,28 @@ final class PeerHosts {
 		});
 	}
 
-	/** Sends what is due. Hosts that agree send nothing. */
-	void flush(long now) {
-		this.peers.forEach((id, peer) -> {
+	/**
+	 * Sends what is due. Hosts that agree send nothing.
+	 * @return the time of the next repetition
+	 */
+	long flush(long now) {
+		long due = Long.MAX_VALUE;
+		for (Map.Entry<NodeId, Peer> entry : this.peers.entrySet()) {
+			Peer peer = entry.getValue();
 			boolean unconfirmed = peer.confirmed < peer.sentVersion;
-			if (peer.awaitsAnswer || (unconfirmed && now >= peer.repeatAt && this.hosts.isReachable(id))) {
+			boolean repeats = unconfirmed && this.hosts.isReachable(entry.getKey());
+			if (!repeats || peer.repeatAt == Long.MIN_VALUE) {
+				peer.pauses.reset();
+			}
+			if (peer.awaitsAnswer || (repeats && now >= peer.repeatAt)) {
 				peer.awaitsAnswer = false;
-				peer.repeatAt = now + REPEAT_MS;
-				this.output.accept(id,
+				peer.repeatAt = now + peer.pauses.next(LONGEST_REPEAT_MS);
+				this.output.accept(entry.getKey(),
 						new ShardAnnouncement(peer.sentVersion, peer.receivedVersion, unconfirmed, peer.sent));
 			}
-		});
+			due = repeats ? Math.min(due, peer.repeatAt) : due;
+		}
+		return due;
 	}
 
 	private static final class Peer {
@@ -132,7 +169,11 @@ final class PeerHosts {
 
 		private long confirmed;
 
+		private boolean hasAnnounced;
+
 		private boolean awaitsAnswer;
+
+		private final ExponentialBackoff pauses = new ExponentialBackoff(REPEAT_MS);
 
 		private long repeatAt = Long.MIN_VALUE;
 

@@ -66,6 +66,14 @@ public final class Placement {
 
 	private static final int MAX_MOVES = 8;
 
+	/**
+	 * How often a shard is examined while its calls wait for something without an input.
+	 */
+	private static final long URGENT_TICK_MS = 25;
+
+	/** The same while a claim, an offer or a lease is awaited. */
+	private static final long TICK_MS = 250;
+
 	private final HostedType type;
 
 	private final Mailboxes mailboxes;
@@ -73,6 +81,8 @@ public final class Placement {
 	private final Output output;
 
 	private final PeerHosts peers;
+
+	private final int timeoutFactor;
 
 	/** The hosts that take shards. */
 	private List<NodeId> candidates = List.of();
@@ -85,8 +95,8 @@ public final class Placement {
 
 	private long acceptAt = Long.MIN_VALUE;
 
-	/** When this host last had a lease, or needed none. */
-	private long leaseAt;
+	/** When this host gives up waiting for the lease that it needs. */
+	private long leaseBy = Long.MAX_VALUE;
 
 	/** A private claim while this host has no lease, by which it notices the next one. */
 	private @Nullable ShardLock leaseProbe;
@@ -105,11 +115,18 @@ public final class Placement {
 
 	private boolean changed;
 
-	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, Output output, long now) {
+	/** Whether others may depend on this host, as it has had a call or a shard. */
+	private boolean involved;
+
+	/**
+	 * Creates the placement.
+	 * @param timeoutFactor stretches the times that follow from those of leases
+	 */
+	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, int timeoutFactor, Output output, long now) {
+		this.timeoutFactor = timeoutFactor;
 		this.type = type;
 		this.mailboxes = mailboxes;
 		this.output = output;
-		this.leaseAt = now;
 		this.peers = new PeerHosts(hosts, output::send);
 		updateCandidates(now);
 	}
@@ -127,7 +144,7 @@ public final class Placement {
 	}
 
 	public void onAnnouncement(NodeId from, ShardAnnouncement announcement, long now) {
-		this.peers.onAnnouncement(from, announcement);
+		this.changed |= this.peers.onAnnouncement(from, announcement);
 		updateCandidates(now);
 	}
 
@@ -188,8 +205,11 @@ public final class Placement {
 		return this.preferred[shard.number];
 	}
 
-	/** Does what is due. Call it after inputs, after a change of a lock, and often. */
-	public void tick(long now) {
+	/**
+	 * Does what is due. Call it after inputs, and after a change of a lock.
+	 * @return when to call it at the latest; {@link Long#MAX_VALUE} if nothing waits
+	 */
+	public long tick(long now) {
 		watchLease(now);
 		watchLostShards(now);
 		BitSet accepted = new BitSet();
@@ -204,14 +224,45 @@ public final class Placement {
 			accepted.set(shard.number, shard.probe != null && shard.probe.token() != 0);
 		}
 		offerShards(now);
+		if (!this.involved && (this.type.called || this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
+			this.involved = true;
+			this.changed = true;
+		}
 		if (this.changed || !accepted.equals(this.accepted)) {
 			this.changed = false;
 			this.accepted = accepted;
 			BitSet held = shards(Shard::isOwned);
-			this.peers.update((peer) -> new ShardAnnouncement.Content(refusesShards(), held,
+			this.peers.update(this.involved, (peer) -> new ShardAnnouncement.Content(refusesShards(), held,
 					shards((shard) -> peer.equals(shard.successor)), accepted));
 		}
-		this.peers.flush(now);
+		long due = Math.min(this.peers.flush(now), (this.leaseBy != Long.MAX_VALUE) ? now + TICK_MS : Long.MAX_VALUE);
+		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidatesSince + RECOVERY_MS, now)));
+		for (Shard shard : this.type.shards) {
+			due = Math.min(due, dueAt(shard, now));
+		}
+		return due;
+	}
+
+	private static long ahead(long time, long now) {
+		return (time > now) ? time : Long.MAX_VALUE;
+	}
+
+	private long dueAt(Shard shard, long now) {
+		return switch (shard.state) {
+			case FREE -> (shard.instances > 0) ? now + TICK_MS : ahead(shard.until, now);
+			case CLAIMING ->
+				now + ((shard.probe == null && this.peers.isOffered(shard.number)) ? URGENT_TICK_MS : TICK_MS);
+			case SERVING -> shard.lapsed ? now + URGENT_TICK_MS : moveDueAt(shard, now);
+			case FINISHING, PASSIVATING, ABORTING -> now + URGENT_TICK_MS;
+		};
+	}
+
+	/** A shard that only waits for room among the moves follows the end of one. */
+	private long moveDueAt(Shard shard, long now) {
+		if (shard.successor != null) {
+			return now + TICK_MS;
+		}
+		return (moveTarget(shard) != null) ? ahead(offerAt(shard), now) : Long.MAX_VALUE;
 	}
 
 	/**
@@ -227,9 +278,13 @@ public final class Placement {
 					.map(Shard::lock)
 					.orElse(null);
 		if (any == null || any.hasLease() || isDraining() || (probe != null && probe.isLost())) {
-			this.leaseAt = now;
+			this.leaseBy = Long.MAX_VALUE;
 		}
-		if ((now >= this.leaseAt + NO_LEASE_MS) != (probe != null)) {
+		else {
+			// an idle host does not watch its lease, and the loss shows a long lack of it
+			this.leaseBy = Math.min(this.leaseBy, any.isLost() ? now : now + this.timeoutFactor * NO_LEASE_MS);
+		}
+		if ((now >= this.leaseBy) != (probe != null)) {
 			if (probe != null) {
 				probe.release();
 			}
@@ -264,7 +319,7 @@ public final class Placement {
 
 	private void step(Shard shard, long now) {
 		if (shard.isOwned() && shard.lock().isLost()) {
-			abort(shard, now + ABORT_MS, now);
+			abort(shard, now + this.timeoutFactor * ABORT_MS, now);
 		}
 		if (shard.lapsed && shard.isOwned() && shard.lock().isHeld()) {
 			shard.lapsed = false;
@@ -370,17 +425,26 @@ public final class Placement {
 
 	private void offerShards(long now) {
 		for (Shard shard : this.type.shards) {
-			boolean due = isDraining()
-					|| (now >= this.candidatesSince + STABLE_MS && now >= shard.until && now >= this.offerAt);
-			if (due && this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null) {
-				NodeId preferred = preferredHost(shard);
-				if (preferred != null && !preferred.equals(this.peers.hosts().self())) {
-					setSuccessor(shard, preferred);
-					shard.until = now + OFFER_MS;
+			if (this.moves < MAX_MOVES && shard.state == Shard.State.SERVING && shard.successor == null
+					&& now >= offerAt(shard)) {
+				NodeId target = moveTarget(shard);
+				if (target != null) {
+					setSuccessor(shard, target);
+					shard.until = now + this.timeoutFactor * OFFER_MS;
 					this.offerAt = now + OFFER_PAUSE_MS;
 				}
 			}
 		}
+	}
+
+	private long offerAt(Shard shard) {
+		return isDraining() ? Long.MIN_VALUE
+				: Math.max(this.candidatesSince + STABLE_MS, Math.max(shard.until, this.offerAt));
+	}
+
+	private @Nullable NodeId moveTarget(Shard shard) {
+		NodeId preferred = preferredHost(shard);
+		return this.peers.hosts().self().equals(preferred) ? null : preferred;
 	}
 
 	private void updateRedirect(Shard shard, long now) {

@@ -85,9 +85,12 @@ final class Shard {
 		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
 	}
 
-	void onRedirected(long now) {
+	/** Returns whether it is the first call with which it {@link #keepsRedirecting}. */
+	boolean onRedirected(long now) {
+		boolean before = now < this.redirectsUntil && keepsRedirecting(this.redirectsUntil - RETURN_MS);
 		this.redirectsSince = (now < this.redirectsUntil) ? this.redirectsSince : now;
 		this.redirectsUntil = now + RETURN_MS;
+		return !before && keepsRedirecting(now);
 	}
 
 	/** Whether callers keep returning, so that the known holder may be outdated. */

@@ -1,0 +1,95 @@
+package io.clusterboot.internal.entities;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.MailboxLimits;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
+import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.entities.protocol.Ticket;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for how long calls wait while their hosts have no lease. */
+class EntityCallerTests implements EntityNetwork {
+
+	private final AtomicInteger redirects = new AtomicInteger();
+
+	private boolean cutOff;
+
+	@Test
+	void aCallInASplitFailsWithoutWaitingForItsTimeout() {
+		this.cutOff = true;
+		assertThat(callAfter(Integer.MAX_VALUE)).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withMessageContaining("was not called: this node is on a side of a split that has no leader");
+	}
+
+	@Test
+	void aCallInASplitStillReachesAHostThatHasALease() {
+		this.cutOff = true;
+		assertThat(callAfter(2)).succeedsWithin(Patience.LIMIT);
+	}
+
+	@Test
+	void aCallWaitsThroughAFailover() {
+		assertThat(callAfter(10)).succeedsWithin(Patience.LIMIT);
+	}
+
+	private CompletableFuture<byte[]> callAfter(int redirects) {
+		this.redirects.set(redirects);
+		return new EntityCaller(this, new EntitySettings(Duration.ofHours(1), MailboxLimits.DEFAULT),
+				ForkJoinPool.commonPool(), null)
+			.call(new EntityCall(new EntityKey("Account", "a"), "run", new Arguments(List.of()), CallChain.NONE));
+	}
+
+	@Override
+	public Hosts hosts(String type) {
+		return Hosts.alone(new NodeId(new NodeAddress("host", 1), 1));
+	}
+
+	@Override
+	public boolean isMember() {
+		return true;
+	}
+
+	@Override
+	public boolean isCutOff() {
+		return this.cutOff;
+	}
+
+	@Override
+	public void send(NodeId to, EntityCall call, Ticket ticket, Map<String, String> headers, long timeoutMs,
+			Consumer<Reply> onReply) {
+		onReply.accept((this.redirects.getAndDecrement() > 0) ? new Reply.Redirect(null) : new Reply.Value(null));
+	}
+
+	@Override
+	public Runnable serve(EntityHost host) {
+		throw new AssertionError("A caller hosts nothing");
+	}
+
+	@Override
+	public void announce(NodeId to, String type, ShardAnnouncement announcement) {
+		throw new AssertionError("A caller hosts nothing");
+	}
+
+	@Override
+	public ShardLock claim(String name, Executor later, Runnable onChange) {
+		throw new AssertionError("A caller hosts nothing");
+	}
+
+}
