@@ -179,11 +179,16 @@ public final class DefaultTopic<T> implements Topic<T> {
 	/**
 	 * Returns a value of {@link System#nanoTime()} such that the listeners have handled
 	 * all that members published between the subscription and that time, or were notified
-	 * of a gap. It advances once a second, while this node can reach all members. A
-	 * member counts from the time at which this node knows that it uses topics.
+	 * of a gap. It advances every 3 s, while this node can reach all members. A member
+	 * counts from the time at which this node knows that it uses topics.
 	 */
 	public long currentAsOfNanos() {
 		return this.counters.currentAsOfNanos();
+	}
+
+	/** Lets {@link #currentAsOfNanos} advance each second for a time. */
+	public void stayEager(Duration time) {
+		this.runtime.stayEager(time.toMillis());
 	}
 
 	public synchronized TopicStatistics statistics() {

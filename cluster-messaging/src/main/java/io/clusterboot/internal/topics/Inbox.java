@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -33,6 +34,9 @@ final class Inbox<T> {
 
 	/** Whether a {@link Delivery.Current} waits, so that further ones do not pile up. */
 	private final AtomicBoolean currentWaits = new AtomicBoolean();
+
+	/** The deliveries that the worker has not finished. */
+	private final AtomicInteger unfinished = new AtomicInteger();
 
 	private final String topic;
 
@@ -93,9 +97,25 @@ final class Inbox<T> {
 
 	/** Queues a delivery. Never blocks. */
 	void add(long subscription, Delivery delivery) {
-		if (!(delivery instanceof Delivery.Current) || this.currentWaits.compareAndSet(false, true)) {
-			this.worker.execute(() -> handle(subscription, delivery));
+		if (delivery instanceof Delivery.Current current && this.unfinished.get() == 0) {
+			// an idle topic wakes no worker
+			advance(current);
 		}
+		else if (!(delivery instanceof Delivery.Current) || this.currentWaits.compareAndSet(false, true)) {
+			this.unfinished.incrementAndGet();
+			this.worker.execute(() -> {
+				try {
+					handle(subscription, delivery);
+				}
+				finally {
+					this.unfinished.decrementAndGet();
+				}
+			});
+		}
+	}
+
+	private void advance(Delivery.Current current) {
+		this.counters.advanceTo(TimeUnit.MILLISECONDS.toNanos(current.asOf()));
 	}
 
 	private void handle(long subscription, Delivery delivery) {
@@ -112,7 +132,7 @@ final class Inbox<T> {
 			onGap(gap.publisher());
 		}
 		else if (delivery instanceof Delivery.Current current) {
-			this.counters.advanceTo(TimeUnit.MILLISECONDS.toNanos(current.asOf()));
+			advance(current);
 			this.currentWaits.set(false);
 		}
 		else {

@@ -23,6 +23,7 @@ import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -50,7 +51,8 @@ final class TopicRuntime {
 	/** How long a publisher waits for slow subscribers. */
 	private static final long MAX_WAIT_MS = 1000;
 
-	private static final long NANOS_PER_MS = 1_000_000;
+	/** The pause after a tick that has failed. */
+	private static final long RETRY_MS = 100;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
@@ -60,6 +62,8 @@ final class TopicRuntime {
 	private final Condition progress = this.lock.newCondition();
 
 	private final VitalTimer timer = new VitalTimer("cluster-topics");
+
+	private final Alarm alarm = new Alarm(this.timer, () -> guarded(this::tick));
 
 	private final Map<String, Inbox<?>> inboxes = new HashMap<>();
 
@@ -91,25 +95,24 @@ final class TopicRuntime {
 		if (cluster instanceof ClusterRuntime node) {
 			node.putInitialMetadata(TopicProtocol.flagOf(process));
 		}
-		this.protocol = new TopicProtocol(cluster.state(), process, limits, new Output(), now());
+		this.protocol = new TopicProtocol(cluster.state(), process, limits, new Output());
 		run(this.protocol::start);
 		// it stays until the messenger closes, so that late frames are not dead letters
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
 		this.events = cluster.subscribe(this::onEvent);
 		this.timer.reportTo(Watchdog.of(cluster));
-		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> guarded(this::tick), TopicProtocol.TICK_MS,
-				TopicProtocol.TICK_MS, TimeUnit.MILLISECONDS);
 	}
 
 	private static long now() {
-		return Math.floorDiv(System.nanoTime(), NANOS_PER_MS);
+		return Alarm.now();
 	}
 
 	private void run(LongConsumer input) {
 		this.lock.lock();
 		try {
 			input.accept(now());
+			this.alarm.setFor(this.protocol.dueAt());
 			this.progress.signalAll();
 		}
 		finally {
@@ -140,20 +143,21 @@ final class TopicRuntime {
 		run((now) -> this.protocol.onTick(this.cluster.state(), now));
 	}
 
-	/** The timer would swallow a failure, and end its ticks. */
+	/** The timer would swallow a failure. */
 	private void guarded(Runnable task) {
 		try {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
 			this.log.log(Level.ERROR, "tick", "A task of the topics failed: " + ex, ex);
+			this.alarm.setFor(now() + RETRY_MS);
 		}
 	}
 
 	private @Nullable Object onFrame(IncomingMessage message) {
 		TopicFrame frame = TopicFrameCodec.decode((byte[]) message.payload());
 		if (frame != null) {
-			run((now) -> this.protocol.onFrame(message.sender(), frame, now));
+			run((now) -> this.protocol.onFrame(message.sender(), frame, this.cluster.state(), now));
 		}
 		return null;
 	}
@@ -181,6 +185,7 @@ final class TopicRuntime {
 			if (!this.protocol.publish(topic, message, afterPause, now())) {
 				throw leaving(topic);
 			}
+			this.alarm.setFor(this.protocol.dueAt());
 		}
 		finally {
 			this.lock.unlock();
@@ -241,6 +246,10 @@ final class TopicRuntime {
 		if (failure != null) {
 			inbox.fail(failure);
 		}
+	}
+
+	void stayEager(long millis) {
+		run((now) -> this.protocol.stayEager(millis, now));
 	}
 
 	void unsubscribe(String topic) {

@@ -26,7 +26,9 @@ class TopicFrameCodecTests {
 	private static final List<TopicFrame> FRAMES = List.of(new TopicFrame.Poll("t", 1, 2, TopicFrame.AT_END, 4),
 			new TopicFrame.Ack("t", 1, 2), new TopicFrame.Resend("t", 1, 2), new TopicFrame.Cancel("t", 1),
 			new TopicFrame.Batch("t", 1, 2, 3, ByteBuffer.wrap(ENTRY)),
-			new TopicFrame.Status("t", 1, TopicFrame.UNASKED, 3, 4, 5, true), new TopicFrame.Finishing(),
+			new TopicFrame.Status("t", 1, TopicFrame.UNASKED, 3, 4, 5, true, 6), new TopicFrame.Invitation("t"),
+			new TopicFrame.RoundRequest(-1), new TopicFrame.RollCall(-2), new TopicFrame.Report(1, 2, 3, true),
+			new TopicFrame.Summary(List.of(new TopicFrame.Summary.Entry(-1, 2, -3))), new TopicFrame.Finishing(),
 			new TopicFrame.Finished());
 
 	@Test

@@ -51,6 +51,10 @@ final class TopicProcess implements TopicOutput {
 
 	private ClusterState state;
 
+	private long alarmAt = Long.MAX_VALUE;
+
+	int ticks;
+
 	private Runnable leave = () -> {
 	};
 
@@ -73,13 +77,15 @@ final class TopicProcess implements TopicOutput {
 
 	private void start() {
 		this.state = ClusterState.outside("simulation", this.node.id(), 0, List.of());
-		this.protocol = new TopicProtocol(this.state, this.number, this.simulation.limits, this, now());
+		this.protocol = new TopicProtocol(this.state, this.number, this.simulation.limits, this);
 		this.protocol.start(now());
 		for (String topic : TopicSimulation.TOPICS) {
 			subscribe(topic);
 			publish(topic);
 		}
-		tick();
+		if (this.simulation.eager) {
+			this.protocol.stayEager(Integer.MAX_VALUE, now());
+		}
 	}
 
 	private void subscribe(String topic) {
@@ -108,18 +114,37 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	private void tick() {
+		this.ticks++;
 		this.protocol.onTick(this.state, now());
 		long retained = TopicSimulation.TOPICS.stream().mapToLong(this.protocol::retainedBytes).sum();
 		assertThat(retained).isLessThanOrEqualTo(this.simulation.limits.totalBytes());
-		after(TopicProtocol.TICK_MS, this::tick);
+	}
+
+	private void setAlarm() {
+		long dueAt = this.protocol.dueAt();
+		if (dueAt < this.alarmAt) {
+			this.alarmAt = dueAt;
+			after(Math.max(dueAt, now() + 1) - now(), () -> {
+				if (this.alarmAt == dueAt) {
+					this.alarmAt = Long.MAX_VALUE;
+					tick();
+				}
+			});
+		}
 	}
 
 	private void publish(String topic) {
 		int burst = (this.random.nextInt(20) == 0) ? this.random.nextInt(100) : 1;
+		// some publishers are silent, or mostly so
+		burst = (!this.simulation.sparse || this.random.nextInt(1 + 100 * (this.number % 3)) == 1) ? burst : 0;
 		for (int i = 0; i < burst && this.simulation.publishing; i++) {
 			publishOne(topic, i == 0);
 		}
 		after(this.random.nextInt(400), () -> publish(topic));
+	}
+
+	void publishOnce(String topic) {
+		input(() -> publishOne(topic, true));
 	}
 
 	private void publishOne(String topic, boolean afterPause) {
@@ -150,11 +175,13 @@ final class TopicProcess implements TopicOutput {
 	void onResumed() {
 		while (isRunning() && !this.node.isPaused() && !this.waitingInput.isEmpty()) {
 			this.waitingInput.remove().run();
+			setAlarm();
 		}
 	}
 
-	void onState(ClusterState next) {
+	void onState(ClusterState published) {
 		input(() -> {
+			ClusterState next = this.simulation.asSeen(published);
 			List<ClusterEvent> events = StateDifference.between(this.state, next);
 			this.state = next;
 			this.listeners.values().forEach((listener) -> listener.onState(next));
@@ -167,7 +194,7 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	void onFrame(NodeId from, TopicFrame frame) {
-		input(() -> this.protocol.onFrame(from, frame, now()));
+		input(() -> this.protocol.onFrame(from, frame, this.state, now()));
 	}
 
 	@Override

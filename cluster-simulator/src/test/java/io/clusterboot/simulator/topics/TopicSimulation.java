@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 import io.clusterboot.ClusterState;
@@ -37,6 +38,19 @@ final class TopicSimulation implements SimulationListener {
 	boolean publishing = true;
 
 	boolean unreliable;
+
+	boolean sparse;
+
+	boolean eager = true;
+
+	/** The nodes that lack the capability for hubs, and so poll and are polled. */
+	Set<Integer> released = Set.of();
+
+	/** Two nodes that reach each other, but whose frames of topics are lost. */
+	Set<Integer> blocked = Set.of();
+
+	/** The number of frames for each sender and receiver. */
+	final Map<List<Integer>, Integer> frames = new HashMap<>();
 
 	private final SplittableRandom random;
 
@@ -87,15 +101,29 @@ final class TopicSimulation implements SimulationListener {
 		process(node).onState(after);
 	}
 
+	ClusterState asSeen(ClusterState state) {
+		return state.toBuilder()
+			.members(state.members()
+				.stream()
+				.map((member) -> this.released.contains(SimulatedCluster.indexOf(member.address()))
+						? member.toBuilder().capabilities(Set.of()).build() : member)
+				.toList())
+			.build();
+	}
+
 	void send(SimulatedNode from, NodeId to, TopicFrame frame) {
+		List<Integer> pair = List.of(from.index(), SimulatedCluster.indexOf(to.address()));
+		this.frames.merge(pair, 1, Integer::sum);
+		if (this.blocked.containsAll(pair)) {
+			return;
+		}
 		int fate = this.unreliable ? this.random.nextInt(50) : -1;
 		if (fate == 0 || fate == 1) {
 			transmit(from, to, frame, this.cluster.now() + this.random.nextInt(40_000));
 		}
 		if (fate != 1 && fate != 2) {
 			transmit(from, to, frame,
-					this.lastArrival.merge(List.of(from.index(), SimulatedCluster.indexOf(to.address())),
-							this.cluster.now() + this.random.nextInt(3), Math::max));
+					this.lastArrival.merge(pair, this.cluster.now() + this.random.nextInt(3), Math::max));
 		}
 	}
 

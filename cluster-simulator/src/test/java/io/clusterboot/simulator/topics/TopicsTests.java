@@ -1,7 +1,9 @@
 package io.clusterboot.simulator.topics;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -31,6 +33,9 @@ class TopicsTests {
 
 	private TopicSimulation topics;
 
+	private Consumer<TopicSimulation> configuration = (topics) -> {
+	};
+
 	@Test
 	void aRollingRestartCausesNoGap() {
 		forSeeds(2, USUAL, (seed) -> {
@@ -45,6 +50,84 @@ class TopicsTests {
 			settle();
 			this.topics.processes.forEach((process) -> assertThat(gapsOf(process)).as("%s", process).isZero());
 		});
+	}
+
+	@Test
+	void membersThatNeverPublishTalkOnlyToTheHubAndRestartWithoutAGap() {
+		this.configuration = (topics) -> {
+			topics.publishing = false;
+			topics.eager = false;
+		};
+		forSeeds(1, USUAL, (seed) -> {
+			int hub = hub();
+			this.topics.frames.clear();
+			SimulatedNode node = this.cluster.node(3);
+			node.leave();
+			this.cluster.runUntil("left", 2000, () -> !node.isRunning());
+			this.topics.start(node);
+			this.cluster.runFor(5000);
+			assertThat(listeners()).allMatch((listener) -> listener.isReady() && listener.gaps() == 0);
+			assertThat(this.topics.frames.keySet()).isNotEmpty().allMatch((pair) -> pair.contains(hub));
+		});
+	}
+
+	@Test
+	void idleMembersStayCurrentWithThreeFramesInThreeSecondsAndNoTimer() {
+		this.configuration = (topics) -> topics.eager = false;
+		forSeeds(1, USUAL, (seed) -> {
+			this.topics.publishing = false;
+			this.cluster.runFor(35_000);
+			this.topics.frames.clear();
+			this.topics.running().forEach((process) -> process.ticks = 0);
+			this.cluster.runFor(30_000);
+			assertThat(this.topics.frames.values().stream().mapToInt(Integer::intValue).sum()).isBetween(81, 99);
+			assertThat(this.topics.running()).filteredOn((process) -> process.ticks > 0).hasSize(1);
+			assertThat(listeners()).allMatch((listener) -> listener.currentAsOf > this.cluster.now() - 3100);
+		});
+	}
+
+	@Test
+	void aFirstMessageArrivesAtOnceAndALostOneWithTheNextRound() {
+		this.configuration = (topics) -> topics.publishing = false;
+		forSeeds(1, USUAL, (seed) -> {
+			TopicProcess publisher = this.topics.process(this.cluster.node(3));
+			publisher.publishOnce("first");
+			this.cluster.runFor(20);
+			listeners().forEach(CheckingListener::assertComplete);
+			this.cluster.runFor(5000);
+			this.topics.blocked = Set.of(3, (hub() + 1) % 3);
+			publisher.publishOnce("first");
+			this.cluster.runFor(3000);
+			this.topics.blocked = Set.of();
+			settle();
+			assertThat(listeners()).allMatch((listener) -> listener.gaps() == 0);
+		});
+	}
+
+	@Test
+	void aMemberThatTheHubCannotReachIsPolledByTheOthers() {
+		this.configuration = (topics) -> topics.publishing = false;
+		forSeeds(1, USUAL, (seed) -> {
+			this.topics.blocked = Set.of(3, hub());
+			TopicProcess other = this.topics.process(this.cluster.node((hub() + 1) % 3));
+			other.resubscribe("first");
+			this.cluster.runFor(20_000);
+			assertThat(other.listeners.values())
+				.allMatch((listener) -> listener.isReady() && listener.currentAsOf > this.cluster.now() - 7000);
+		});
+	}
+
+	@Test
+	void aRollingRestartWithReleasedMembersCausesNoGap() {
+		this.configuration = (topics) -> {
+			topics.sparse = true;
+			topics.released = Set.of(0, 3);
+		};
+		aRollingRestartCausesNoGap();
+	}
+
+	private int hub() {
+		return SimulatedCluster.indexOf(this.cluster.node(0).state().leader().address());
 	}
 
 	@Test
@@ -149,13 +232,21 @@ class TopicsTests {
 	@Test
 	@Tag("slow")
 	void nothingIsLostSilentlyUnderRandomFaults() {
+		this.configuration = TopicsTests::vary;
 		forSeeds(3, TINY, this::injectRandomFaults);
 	}
 
 	@Test
 	@Tag("slow")
 	void nothingIsLostSilentlyUnderManyRandomFaults() {
+		this.configuration = TopicsTests::vary;
 		forSeeds(30, TINY, this::injectRandomFaults);
+	}
+
+	private static void vary(TopicSimulation topics) {
+		long seed = topics.cluster.setup().seed();
+		topics.sparse = seed % 3 != 0;
+		topics.released = (seed % 5 == 0) ? Set.of(1) : Set.of();
 	}
 
 	private void injectRandomFaults(long seed) {
@@ -217,6 +308,7 @@ class TopicsTests {
 		for (long seed = 1; seed <= Integer.getInteger("topics.seeds", count); seed++) {
 			this.cluster = new SimulatedCluster(Setup.of(seed, 4, 3, UnaryOperator.identity()));
 			this.topics = new TopicSimulation(this.cluster, limits);
+			this.configuration.accept(this.topics);
 			try {
 				this.cluster.nodes().forEach(this.topics::start);
 				this.cluster.runFor(8000 + seed * 171 % 1000);

@@ -3,12 +3,14 @@ package io.clusterboot.internal.topics.protocol;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.topics.protocol.Delivery.Cause;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Ack;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Batch;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Poll;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Resend;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Summary;
 
 /**
  * The position of a subscription in the log of one publisher. It only moves forward: over
@@ -17,6 +19,9 @@ import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
 final class Cursor {
 
 	private static final long UNKNOWN = Long.MAX_VALUE;
+
+	/** A summary and a tick may both ask for a poll. */
+	private static final long POLL_PAUSE_MS = 500;
 
 	private final String topic;
 
@@ -52,6 +57,19 @@ final class Cursor {
 
 	private long goalPolledAt;
 
+	private long goalVersion;
+
+	/** All messages of the publisher up to this version have been delivered. */
+	private long version;
+
+	private long polledAt = Validity.NEVER;
+
+	/** What the last poll has reported as handled. */
+	private long polledHandled;
+
+	/** Whether the log may have more than the publisher knows to be handled. */
+	private boolean unsettled;
+
 	Cursor(String topic, long subscription, Peer peer, int windowBytes, Consumer<Delivery> listeners) {
 		this.topic = topic;
 		this.subscription = subscription;
@@ -80,10 +98,47 @@ final class Cursor {
 	}
 
 	void poll(long now) {
+		this.unsettled = true;
+		this.polledAt = now;
+		this.polledHandled = this.handled;
 		this.peer.send(new Poll(this.topic, this.subscription, now, this.received, this.handled));
 	}
 
+	void pollUnlessJustPolled(long now) {
+		if (now - this.polledAt >= POLL_PAUSE_MS) {
+			poll(now);
+		}
+	}
+
+	/**
+	 * Takes what a {@link Hub} knows of the publisher.
+	 * @param afterSubscribing whether the statement is later than the subscription
+	 */
+	void onSummary(Summary.Entry entry, boolean afterSubscribing, long now) {
+		// the answer to a poll names the start, which may be after a first message
+		if (entry.version() == 0 && afterSubscribing && !this.unsettled) {
+			startAt(0);
+			this.confirmed = true;
+		}
+		if (entry.version() > this.version) {
+			this.unsettled = true;
+			pollUnlessJustPolled(now);
+		}
+		else if (hasStarted()) {
+			this.currentAsOf = Math.max(this.currentAsOf, Math.min(entry.asOf(), now));
+		}
+	}
+
+	/** The publisher has ended without any message. */
+	void onEndedEmpty() {
+		startAt(0);
+		this.confirmed = true;
+		this.unsettled = false;
+		this.last = 0;
+	}
+
 	void onBatch(Batch batch) {
+		this.unsettled = true;
 		skipTo(batch.oldest());
 		long end = batch.position() + batch.messages().remaining();
 		if (batch.position() <= this.received && this.received < end) {
@@ -113,8 +168,10 @@ final class Cursor {
 		if (this.goal == UNKNOWN || this.received >= status.end()) {
 			this.goal = status.end();
 			this.goalPolledAt = Math.min(status.polledAt(), now);
+			this.goalVersion = status.version();
 		}
 		checkGoal();
+		this.unsettled = this.received < status.end() || Math.max(this.polledHandled, status.oldest()) < this.received;
 	}
 
 	private void skipTo(long oldest) {
@@ -128,6 +185,7 @@ final class Cursor {
 	private void checkGoal() {
 		if (this.received >= this.goal) {
 			this.currentAsOf = Math.max(this.currentAsOf, this.goalPolledAt);
+			this.version = Math.max(this.version, this.goalVersion);
 			this.goal = UNKNOWN;
 		}
 	}
@@ -149,6 +207,10 @@ final class Cursor {
 
 	boolean hasStarted() {
 		return this.received != TopicFrame.AT_END;
+	}
+
+	boolean isUnsettled() {
+		return this.unsettled;
 	}
 
 	boolean isConfirmed() {

@@ -19,6 +19,15 @@ final class Peer {
 
 	boolean reachable = true;
 
+	/** Whether it and this process rely on a {@link Hub} instead of regular polls. */
+	boolean quiet;
+
+	/** Whether its metadata says that it ends without ever having published. */
+	boolean endsEmpty;
+
+	/** Whether it waits for this process to confirm its end marks. */
+	boolean finishing;
+
 	/** When it was removed after it had asked to leave. */
 	long leftAt = Validity.NEVER;
 

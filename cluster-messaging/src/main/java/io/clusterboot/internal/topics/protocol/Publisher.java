@@ -2,14 +2,18 @@ package io.clusterboot.internal.topics.protocol;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Ack;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Invitation;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Poll;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Resend;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToPublisher;
@@ -28,6 +32,9 @@ final class Publisher {
 
 	private long totalBytes;
 
+	/** The number of messages in all logs, including those that were discarded. */
+	private long version;
+
 	private boolean closed;
 
 	Publisher(TopicLimits limits) {
@@ -43,10 +50,47 @@ final class Publisher {
 		makeRoom(feed, message.length, (any) -> true);
 		feed.log.append(message, now);
 		this.totalBytes += message.length;
+		this.version++;
 		if (feed.batching.onAppended(afterPause)) {
 			feed.push(false);
 		}
 		return feed.batching.isCollecting();
+	}
+
+	boolean hasPublished(String topic) {
+		return feed(topic).log.end() > 0;
+	}
+
+	long version() {
+		return this.version;
+	}
+
+	/**
+	 * Asks a peer whether it reads a topic that has its first message. Until it answers,
+	 * it is awaited like a reader.
+	 */
+	void invite(Peer peer, String topic) {
+		Feed feed = feed(topic);
+		if (feed.invite(peer, topic)) {
+			feed.awaited.add(peer);
+		}
+	}
+
+	/** Asks a new peer whether it reads the topics that have messages. */
+	void invite(Peer peer) {
+		this.feeds.forEach((topic, feed) -> {
+			if (feed.log.end() > 0) {
+				feed.invite(peer, topic);
+			}
+		});
+	}
+
+	/** Repeats the invitations that lack an answer, and returns whether there are any. */
+	boolean inviteAgain() {
+		this.feeds.forEach((topic, feed) -> feed.invited.stream()
+			.filter((peer) -> peer.reachable)
+			.forEach((peer) -> peer.send(new Invitation(topic))));
+		return this.feeds.values().stream().anyMatch((feed) -> !feed.invited.isEmpty());
 	}
 
 	/** Sends what was collected, and returns whether it needs another flush. */
@@ -115,7 +159,11 @@ final class Publisher {
 			.filter((reader) -> reader.isAwaited(position))
 			.toList();
 		slow.forEach(Reader::disregard);
-		return slow.stream().map((reader) -> reader.peer.id).toList();
+		List<Peer> silent = feed(topic).awaited.stream().filter((peer) -> peer.reachable).toList();
+		feed(topic).awaited.clear();
+		return Stream.concat(slow.stream().map((reader) -> reader.peer), silent.stream())
+			.map((peer) -> peer.id)
+			.toList();
 	}
 
 	void onFrame(Peer peer, ToPublisher frame) {
@@ -123,6 +171,9 @@ final class Publisher {
 			register(peer, poll);
 		}
 		Feed feed = this.feeds.get(frame.topic());
+		if (feed != null) {
+			feed.endInvitation(peer);
+		}
 		Reader reader = (feed != null) ? feed.readers.get(peer) : null;
 		if (feed == null || reader == null || reader.subscription != frame.subscription()) {
 			return;
@@ -148,7 +199,7 @@ final class Publisher {
 		Reader present = (known != null) ? known.readers.get(peer) : null;
 		if ((present != null) ? present.subscription < poll.subscription() : readersOf(peer) < MAX_READERS_OF_PEER) {
 			Feed feed = feed(poll.topic());
-			feed.readers.put(peer, new Reader(peer, poll, feed.log, this.limits.windowBytes()));
+			feed.readers.put(peer, new Reader(peer, poll, feed.log, this.limits.windowBytes(), this::version));
 		}
 	}
 
@@ -157,7 +208,10 @@ final class Publisher {
 	}
 
 	void onGone(Peer peer) {
-		this.feeds.values().forEach((feed) -> feed.readers.remove(peer));
+		for (Feed feed : this.feeds.values()) {
+			feed.readers.remove(peer);
+			feed.endInvitation(peer);
+		}
 	}
 
 	/** Discards what has expired. A log that was written to keeps its positions. */
@@ -184,6 +238,10 @@ final class Publisher {
 		return this.closed;
 	}
 
+	boolean retainsMessages() {
+		return this.totalBytes > 0;
+	}
+
 	long retainedBytes(String topic) {
 		return feed(topic).log.size();
 	}
@@ -205,11 +263,30 @@ final class Publisher {
 
 		private final Map<Peer, Reader> readers = new LinkedHashMap<>();
 
+		/** The peers that have not answered their invitation. */
+		private final Set<Peer> invited = new LinkedHashSet<>();
+
+		/** Those of them that may have subscribed before the first message. */
+		private final Set<Peer> awaited = new LinkedHashSet<>();
+
 		private final Batching batching;
 
 		private Feed(TopicLog log) {
 			this.log = log;
 			this.batching = new Batching(log);
+		}
+
+		private boolean invite(Peer peer, String topic) {
+			boolean unknown = !this.readers.containsKey(peer) && this.invited.add(peer);
+			if (unknown) {
+				peer.send(new Invitation(topic));
+			}
+			return unknown;
+		}
+
+		private void endInvitation(Peer peer) {
+			this.invited.remove(peer);
+			this.awaited.remove(peer);
 		}
 
 		private void push(boolean last) {
@@ -219,7 +296,8 @@ final class Publisher {
 		}
 
 		private boolean isAwaited(long position) {
-			return this.readers.values().stream().anyMatch((reader) -> reader.isAwaited(position));
+			return this.readers.values().stream().anyMatch((reader) -> reader.isAwaited(position))
+					|| this.awaited.stream().anyMatch((peer) -> peer.reachable);
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.clusterboot.internal.topics.protocol;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongSupplier;
 
 import io.clusterboot.internal.topics.protocol.TopicFrame.Batch;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Poll;
@@ -24,6 +25,8 @@ final class Reader {
 
 	private final int windowBytes;
 
+	private final LongSupplier version;
+
 	/** Nothing before this position is meant for the subscription. */
 	private final long start;
 
@@ -38,7 +41,8 @@ final class Reader {
 	/** Whether publishers have given up waiting for it. */
 	private boolean lagging;
 
-	Reader(Peer peer, Poll first, TopicLog log, int windowBytes) {
+	Reader(Peer peer, Poll first, TopicLog log, int windowBytes, LongSupplier version) {
+		this.version = version;
 		this.peer = peer;
 		this.subscription = first.subscription();
 		this.topic = first.topic();
@@ -93,7 +97,8 @@ final class Reader {
 	}
 
 	void sendStatus(long polledAt, boolean last) {
-		this.peer.send(new Status(this.topic, this.subscription, polledAt, oldest(), this.sent, this.log.end(), last));
+		this.peer.send(new Status(this.topic, this.subscription, polledAt, oldest(), this.sent, this.log.end(), last,
+				this.version.getAsLong()));
 	}
 
 	private long oldest() {

@@ -1,19 +1,24 @@
 package io.clusterboot.internal.topics.protocol;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.topics.protocol.Delivery.Cause;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Batch;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Cancel;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Summary;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToSubscriber;
 
 /**
  * The subscription of this process to one topic, with a {@link Cursor} for each
  * publisher. Until it is ready, it starts at the ends of their logs. Afterwards, it reads
- * each further log from its beginning.
+ * each further log from its beginning. It polls a quiet publisher only while that has
+ * messages for it, and otherwise relies on the summaries of a {@link Hub}.
  */
 final class Subscription {
 
@@ -23,7 +28,12 @@ final class Subscription {
 	 */
 	private static final int FORMER_CURSORS = 256;
 
+	/** How long a publisher may lack in summaries before this subscription is ready. */
+	private static final long FIRST_PATIENCE_MS = 500;
+
 	final long number;
+
+	private final long subscribedAt;
 
 	private final String topic;
 
@@ -47,6 +57,7 @@ final class Subscription {
 		this.number = number;
 		this.limits = limits;
 		this.output = output;
+		this.subscribedAt = now;
 		this.currentAsOf = now;
 	}
 
@@ -63,7 +74,49 @@ final class Subscription {
 			cursor.startAtBeginning();
 		}
 		this.cursors.put(peer.process, cursor);
-		cursor.poll(now);
+		if (peer.endsEmpty) {
+			cursor.onEndedEmpty();
+		}
+		else if (!peer.quiet) {
+			cursor.poll(now);
+		}
+	}
+
+	void onEndedEmpty(Peer peer) {
+		Cursor cursor = this.cursors.get(peer.process);
+		if (cursor != null) {
+			cursor.onEndedEmpty();
+		}
+	}
+
+	/** Polls a publisher that has asked for it, unless its end mark has arrived. */
+	void poll(Peer peer, long now) {
+		Cursor cursor = this.cursors.get(peer.process);
+		if (cursor != null && !cursor.hasEnded()) {
+			cursor.poll(now);
+		}
+	}
+
+	/**
+	 * Takes a summary. It polls a publisher that the hub does not seem to reach. The
+	 * other entries are the measure for that, so that a late summary causes no polls.
+	 * @param patienceMs by how much a publisher may lag behind the others
+	 */
+	void onSummary(Summary summary, long patienceMs, long now) {
+		long newest = Validity.NEVER;
+		for (Summary.Entry entry : summary.entries()) {
+			newest = Math.max(newest, entry.asOf());
+			Cursor cursor = this.cursors.get(entry.process());
+			if (cursor != null) {
+				cursor.onSummary(entry, entry.asOf() >= this.subscribedAt, now);
+			}
+		}
+		for (Cursor cursor : this.cursors.values()) {
+			long patience = (this.ready || cursor.isConfirmed()) ? patienceMs : FIRST_PATIENCE_MS;
+			if (cursor.peer.reachable && cursor.currentAsOf() < newest - patience) {
+				cursor.pollUnlessJustPolled(now);
+			}
+		}
 	}
 
 	/** Removes the cursor of a peer, and returns whether messages may be missing. */
@@ -110,13 +163,36 @@ final class Subscription {
 		}
 	}
 
-	/** Polls all publishers, or only those whose first answer is missing. */
-	void poll(boolean all, long now) {
+	/** Polls the publishers for which no summary suffices. */
+	void poll(long now) {
 		for (Cursor cursor : this.cursors.values()) {
-			if (all || (!cursor.isConfirmed() && cursor.peer.reachable)) {
+			if (!cursor.peer.quiet) {
 				cursor.poll(now);
 			}
+			else if (cursor.isUnsettled()) {
+				cursor.pollUnlessJustPolled(now);
+			}
 		}
+	}
+
+	boolean needsPolls() {
+		return this.cursors.values().stream().anyMatch((cursor) -> !cursor.peer.quiet || cursor.isUnsettled());
+	}
+
+	/** Repeats the polls whose first answer is missing; returns whether there are any. */
+	boolean pollUnconfirmed(long now) {
+		List<Cursor> waiting = unconfirmed().filter(Cursor::isUnsettled).toList();
+		waiting.forEach((cursor) -> cursor.poll(now));
+		return !waiting.isEmpty();
+	}
+
+	/** Returns whether it lacks a summary to become ready. */
+	boolean needsRound() {
+		return !this.ready && unconfirmed().anyMatch((cursor) -> !cursor.isUnsettled());
+	}
+
+	private Stream<Cursor> unconfirmed() {
+		return this.cursors.values().stream().filter((cursor) -> !cursor.isConfirmed() && cursor.peer.reachable);
 	}
 
 	/**
@@ -125,7 +201,7 @@ final class Subscription {
 	 */
 	void report(long completeAsOf) {
 		if (!this.ready) {
-			if (this.cursors.values().stream().anyMatch((cursor) -> !cursor.isConfirmed() && cursor.peer.reachable)) {
+			if (unconfirmed().findAny().isPresent()) {
 				return;
 			}
 			this.ready = true;

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.topics.protocol;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * What two members that use topics send to each other. A position is an offset in the
@@ -13,6 +14,9 @@ public sealed interface TopicFrame {
 
 	/** The time of a {@link Status} that answers no poll. */
 	long UNASKED = Long.MIN_VALUE;
+
+	/** The subscription in a {@link Cancel} that declines an {@link Invitation}. */
+	long NO_SUBSCRIPTION = 0;
 
 	/** A frame for the publishing half of a process. */
 	sealed interface ToPublisher extends TopicFrame {
@@ -104,9 +108,68 @@ public sealed interface TopicFrame {
 	 * @param sent the position up to which batches were sent
 	 * @param end the end of the log
 	 * @param last whether this is the end mark: the process publishes nothing further
+	 * @param version the number of messages that the process has published to all topics
 	 */
-	record Status(String topic, long subscription, long polledAt, long oldest, long sent, long end,
-			boolean last) implements ToSubscriber {
+	record Status(String topic, long subscription, long polledAt, long oldest, long sent, long end, boolean last,
+			long version) implements ToSubscriber {
+	}
+
+	/**
+	 * Asks for a {@link Poll} or a {@link Cancel}, because the sender has messages.
+	 *
+	 * @param topic the name of the topic
+	 */
+	record Invitation(String topic) implements TopicFrame {
+	}
+
+	/**
+	 * Asks the {@link Hub} for a round.
+	 *
+	 * @param sentAt the time of the sender
+	 */
+	record RoundRequest(long sentAt) implements TopicFrame {
+	}
+
+	/**
+	 * Asks for a {@link Report}.
+	 *
+	 * @param calledAt the time of the hub, which the answer repeats
+	 */
+	record RollCall(long calledAt) implements TopicFrame {
+	}
+
+	/**
+	 * Answers a {@link RollCall}.
+	 *
+	 * @param calledAt the time of that call
+	 * @param sentAt the time of the sender
+	 * @param version see {@link Status}
+	 * @param eager whether the sender wants a round each second
+	 */
+	record Report(long calledAt, long sentAt, long version, boolean eager) implements TopicFrame {
+	}
+
+	/**
+	 * Passes on the last {@link Report} of processes.
+	 *
+	 * @param entries one for each process
+	 */
+	record Summary(List<Entry> entries) implements TopicFrame {
+
+		/**
+		 * States that a process had published no more than a version.
+		 *
+		 * @param process the process
+		 * @param version see {@link Status}
+		 * @param asOf a time of the receiver that is not after the report
+		 */
+		public record Entry(long process, long version, long asOf) {
+
+			/** Its size in a frame. */
+			public static final int BYTES = 3 * Long.BYTES;
+
+		}
+
 	}
 
 	/** Announces that the sender is about to leave, and asks for {@link Finished}. */

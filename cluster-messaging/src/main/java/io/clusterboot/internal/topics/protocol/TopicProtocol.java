@@ -1,6 +1,7 @@
 package io.clusterboot.internal.topics.protocol;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,29 +15,34 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.clusterboot.Capability;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.ExponentialBackoff;
+import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Cancel;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finished;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finishing;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Invitation;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Report;
+import io.clusterboot.internal.topics.protocol.TopicFrame.RollCall;
+import io.clusterboot.internal.topics.protocol.TopicFrame.RoundRequest;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
+import io.clusterboot.internal.topics.protocol.TopicFrame.Summary;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToPublisher;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToSubscriber;
 
 /**
  * The topics of one process. It follows the members that use topics, and passes their
- * frames to the {@link Publisher} or a {@link Subscription}. Times are milliseconds of a
- * monotonic clock. Not thread-safe.
+ * frames to the {@link Publisher}, a {@link Subscription} or the {@link Hub}. Times are
+ * milliseconds of a monotonic clock. Not thread-safe.
  */
 public final class TopicProtocol {
-
-	/** The interval at which to call {@link #onTick}. */
-	public static final long TICK_MS = 100;
 
 	/** How long the messages of a burst wait for further ones. */
 	public static final long FLUSH_DELAY_MS = 2;
@@ -46,7 +52,21 @@ public final class TopicProtocol {
 	 */
 	public static final String FLAG = "clusterboot.topics";
 
+	/** The metadata that replaces the end marks of a process that has never published. */
+	private static final Map.Entry<String, String> ENDS_EMPTY = Map.entry("clusterboot.topics.end", "0");
+
 	private static final long POLL_INTERVAL_MS = 1000;
+
+	/** The first pause before a request is repeated. It doubles up to that of polls. */
+	private static final long RETRY_MS = 100;
+
+	/** How far a publisher may lag in the summaries before an eager member polls it. */
+	private static final long EAGER_PATIENCE_MS = 4000;
+
+	/** The same for other members: half of the time for which messages are retained. */
+	private static final long PATIENCE_MS = TopicLimits.RETENTION_MS / 2;
+
+	private static final long OFF = Long.MAX_VALUE;
 
 	/** How long a process that leaves waits for its end marks to be confirmed. */
 	private static final long FINISH_TIMEOUT_MS = 5000;
@@ -67,7 +87,14 @@ public final class TopicProtocol {
 
 	private final Publisher publisher;
 
+	private final Hub hub;
+
+	private final ExponentialBackoff retryPauses = new ExponentialBackoff(RETRY_MS);
+
 	private final Peer self;
+
+	/** The process whose hub this one relies on; null if it relies on none. */
+	private @Nullable Peer elected;
 
 	private ClusterState state;
 
@@ -75,9 +102,16 @@ public final class TopicProtocol {
 
 	private long subscriptionCount;
 
-	private long nextPollAt;
+	private long nextPollAt = OFF;
 
-	/** The last poll at which all members were known and reachable. */
+	private long retryAt = OFF;
+
+	/** The next end of a wait for end marks, or for their confirmation. */
+	private long timeoutAt = OFF;
+
+	private long eagerUntil = Validity.NEVER;
+
+	/** The last time at which all members were known and reachable. */
 	private long completeAsOf = Validity.NEVER;
 
 	/** The number of messages that are promised, and neither published nor given up. */
@@ -96,18 +130,44 @@ public final class TopicProtocol {
 	 * @param initial the state of the cluster; later states arrive with their events
 	 * @param process a random number that identifies this process
 	 */
-	public TopicProtocol(ClusterState initial, long process, TopicLimits limits, TopicOutput output, long now) {
+	public TopicProtocol(ClusterState initial, long process, TopicLimits limits, TopicOutput output) {
 		this.self = new Peer(process, initial.self(), (to, frame) -> this.loopback.add(frame));
 		this.limits = limits;
 		this.output = output;
 		this.publisher = new Publisher(limits);
-		this.nextPollAt = now;
+		this.hub = new Hub(limits.batchBytes());
 		this.state = initial;
 	}
 
 	/** Reads the initial state. Call it before any other method. */
 	public void start(long now) {
 		onState(this.state, now);
+	}
+
+	/** Returns when to call {@link #onTick}. Each input may make it earlier. */
+	public long dueAt() {
+		return Math.min(Math.min(this.nextPollAt, this.retryAt), Math.min(this.timeoutAt, this.hub.dueAt()));
+	}
+
+	private void planPolls(long now) {
+		this.nextPollAt = Math.min(this.nextPollAt, now + POLL_INTERVAL_MS);
+	}
+
+	private void planRetries(long now) {
+		this.retryPauses.reset();
+		this.retryAt = Math.min(this.retryAt, now + this.retryPauses.next(POLL_INTERVAL_MS));
+	}
+
+	/**
+	 * Lets subscriptions become current each second, instead of every few, for a time.
+	 */
+	public void stayEager(long millis, long now) {
+		boolean begins = now >= this.eagerUntil;
+		this.eagerUntil = Math.max(this.eagerUntil, now + millis);
+		if (begins && this.elected != null) {
+			this.elected.send(new RoundRequest(now));
+			loop(now);
+		}
 	}
 
 	/**
@@ -159,9 +219,22 @@ public final class TopicProtocol {
 		if (this.publisher.isClosed() || hasLeft()) {
 			return false;
 		}
+		boolean first = !this.publisher.hasPublished(topic);
 		requestFlushIf(this.publisher.publish(topic, message, afterPause, now));
+		if (first) {
+			this.peers.values()
+				.stream()
+				.filter(TopicProtocol::isInvitable)
+				.forEach((peer) -> this.publisher.invite(peer, topic));
+			planRetries(now);
+		}
+		planPolls(now);
 		loop(now);
 		return true;
+	}
+
+	private static boolean isInvitable(Peer peer) {
+		return peer.quiet && !peer.hasLeft();
 	}
 
 	/** Sends the messages of a burst. */
@@ -187,10 +260,24 @@ public final class TopicProtocol {
 		this.subscriptions.put(topic, added);
 		if (own) {
 			added.onAppeared(this.self, now);
+			added.poll(this.self, now);
 		}
 		this.peers.values().forEach((peer) -> added.onAppeared(peer, now));
+		requestRound(now);
+		planPolls(now);
+		planRetries(now);
 		loop(now);
 		report(added);
+	}
+
+	/** Asks for the summary that a subscription waits for; returns whether one does. */
+	private boolean requestRound(long now) {
+		Peer hub = this.elected;
+		if (hub == null || this.subscriptions.values().stream().noneMatch(Subscription::needsRound)) {
+			return false;
+		}
+		hub.send(new RoundRequest(now));
+		return true;
 	}
 
 	public void unsubscribe(String topic, long now) {
@@ -210,11 +297,18 @@ public final class TopicProtocol {
 		}
 	}
 
-	/** Handles a frame. That of a node whose flag is not known yet counts as lost. */
-	public void onFrame(NodeId from, TopicFrame frame, long now) {
+	/**
+	 * Handles a frame. That of a node whose flag is not known yet counts as lost.
+	 * @param latest the state of the cluster, whose events may not have arrived yet
+	 */
+	public void onFrame(NodeId from, TopicFrame frame, ClusterState latest, long now) {
 		Peer peer = this.peers.get(from);
 		if (peer != null) {
+			if (frame instanceof Summary || frame instanceof Report) {
+				checkComplete(latest, now);
+			}
 			dispatch(peer, frame, now);
+			loop(now);
 		}
 	}
 
@@ -229,22 +323,73 @@ public final class TopicProtocol {
 			this.publisher.onFrame(peer, request);
 		}
 		else if (frame instanceof ToSubscriber answer) {
-			Subscription subscription = this.subscriptions.get(answer.topic());
-			if (subscription == null || subscription.number != answer.subscription()) {
-				peer.send(new Cancel(answer.topic(), answer.subscription()));
-				return;
-			}
-			subscription.onFrame(peer, answer, now);
-			if (answer instanceof Status) {
-				report(subscription);
-			}
+			onAnswer(peer, answer, now);
 		}
-		else if (frame instanceof Finishing && hasEnded(peer)) {
-			peer.send(new Finished());
+		else if (frame instanceof Invitation invitation) {
+			onInvitation(peer, invitation.topic(), now);
+		}
+		else if (frame instanceof RoundRequest request) {
+			this.hub.onRequest(peer, request, now);
+		}
+		else if (frame instanceof RollCall call) {
+			peer.send(new Report(call.calledAt(), now, this.publisher.version(), now < this.eagerUntil));
+		}
+		else if (frame instanceof Report report) {
+			this.hub.onReport(peer, report, now);
+		}
+		else if (frame instanceof Summary summary) {
+			onSummary(summary, now);
+		}
+		else if (frame instanceof Finishing) {
+			peer.finishing = true;
+			this.subscriptions.values().forEach((subscription) -> subscription.poll(peer, now));
+			confirmEnd(peer);
 		}
 		else if (frame instanceof Finished) {
 			peer.finished = true;
 			checkFinished(now);
+		}
+	}
+
+	private void onAnswer(Peer peer, ToSubscriber answer, long now) {
+		Subscription subscription = this.subscriptions.get(answer.topic());
+		if (subscription == null || subscription.number != answer.subscription()) {
+			peer.send(new Cancel(answer.topic(), answer.subscription()));
+			return;
+		}
+		subscription.onFrame(peer, answer, now);
+		planPolls(now);
+		if (answer instanceof Status) {
+			report(subscription);
+			confirmEnd(peer);
+		}
+	}
+
+	private void onInvitation(Peer peer, String topic, long now) {
+		Subscription subscription = this.subscriptions.get(topic);
+		if (subscription == null || subscription.hasEnded(peer)) {
+			peer.send(new Cancel(topic, TopicFrame.NO_SUBSCRIPTION));
+		}
+		else {
+			subscription.poll(peer, now);
+			planPolls(now);
+		}
+	}
+
+	private void onSummary(Summary summary, long now) {
+		for (Subscription subscription : this.subscriptions.values()) {
+			subscription.onSummary(summary, (now < this.eagerUntil) ? EAGER_PATIENCE_MS : PATIENCE_MS, now);
+			report(subscription);
+			if (subscription.needsPolls()) {
+				planPolls(now);
+			}
+		}
+	}
+
+	private void confirmEnd(Peer peer) {
+		if (peer.finishing && hasEnded(peer)) {
+			peer.finishing = false;
+			peer.send(new Finished());
 		}
 	}
 
@@ -275,6 +420,9 @@ public final class TopicProtocol {
 	private void onState(ClusterState next, long now) {
 		this.state = next;
 		this.self.id = next.self();
+		this.self.quiet = next.selfMember().filter((own) -> own.supports(Capability.QUIET)).isPresent();
+		int known = this.peers.size();
+		long unreachable = this.peers.values().stream().filter((peer) -> !peer.reachable).count();
 		for (Member other : next.members()) {
 			if (other.id().equals(next.self())) {
 				onOwnMember(other, now);
@@ -283,7 +431,46 @@ public final class TopicProtocol {
 				processOf(other).ifPresent((process) -> onMember(other, process, now));
 			}
 		}
+		boolean hubChanged = elect(now);
+		boolean returned = this.peers.values().stream().filter((peer) -> !peer.reachable).count() < unreachable;
+		if (returned && this.self.equals(this.elected)) {
+			// the members learn what they have missed
+			this.hub.request(now);
+		}
+		if (hubChanged || returned || this.peers.size() > known) {
+			requestRound(now);
+			planRetries(now);
+		}
+		if (this.subscriptions.values().stream().anyMatch(Subscription::needsPolls)) {
+			planPolls(now);
+		}
+		loop(now);
 		this.subscriptions.values().forEach(this::report);
+	}
+
+	/**
+	 * Chooses the hub: the leader, to which members are connected anyway, or else the
+	 * oldest member. Returns whether it is another one.
+	 */
+	private boolean elect(long now) {
+		Map<Peer, Member> quiet = new LinkedHashMap<>();
+		for (Member member : this.state.members()) {
+			Peer peer = member.id().equals(this.self.id) ? this.self : this.peers.get(member.id());
+			if (peer != null && peer.quiet && peer.reachable) {
+				quiet.put(peer, member);
+			}
+		}
+		Peer before = this.elected;
+		this.elected = quiet.entrySet()
+			.stream()
+			.min(Map.Entry.comparingByValue(Comparator.comparing((Member any) -> isLeaving(any.status()))
+				.thenComparing((any) -> !any.id().equals(this.state.leader()))
+				.thenComparingInt((any) -> (any.upNumber() > 0) ? any.upNumber() : Integer.MAX_VALUE)
+				.thenComparing(Member::id)))
+			.map(Map.Entry::getKey)
+			.orElse(null);
+		this.hub.onMembers(quiet.keySet(), this.self.equals(this.elected), now);
+		return !Objects.equals(before, this.elected);
 	}
 
 	private void onOwnMember(Member own, long now) {
@@ -304,7 +491,7 @@ public final class TopicProtocol {
 	private void onMember(Member other, long process, long now) {
 		Peer peer = this.peers.get(other.id());
 		if (peer != null) {
-			peer.reachable = isReachable(other);
+			update(peer, other);
 			return;
 		}
 		// a process may be listed with two incarnations, of which the later one counts
@@ -315,9 +502,26 @@ public final class TopicProtocol {
 		}
 		known.ifPresent(this::remove);
 		Peer added = new Peer(process, other.id(), this.output::send);
-		added.reachable = isReachable(other);
+		update(added, other);
 		this.peers.put(other.id(), added);
 		this.subscriptions.values().forEach((subscription) -> subscription.onAppeared(added, now));
+	}
+
+	private void update(Peer peer, Member member) {
+		boolean wasQuiet = peer.quiet;
+		peer.reachable = isReachable(member);
+		peer.quiet = this.self.quiet && member.supports(Capability.QUIET);
+		if (!wasQuiet && isInvitable(peer)) {
+			this.publisher.invite(peer);
+		}
+		if (!peer.endsEmpty && endsEmpty(member)) {
+			peer.endsEmpty = true;
+			this.subscriptions.values().forEach((subscription) -> subscription.onEndedEmpty(peer));
+		}
+	}
+
+	private static boolean endsEmpty(Member member) {
+		return member.metadata().entrySet().contains(ENDS_EMPTY);
 	}
 
 	private void onRemoved(MemberRemovedEvent removal, long now) {
@@ -333,6 +537,7 @@ public final class TopicProtocol {
 		}
 		else if (left && !hasEnded(peer)) {
 			peer.leftAt = now;
+			this.timeoutAt = Math.min(this.timeoutAt, now + END_MARK_GRACE_MS);
 			peer.reachable = false;
 			this.publisher.onGone(peer);
 		}
@@ -362,19 +567,42 @@ public final class TopicProtocol {
 			.filter((peer) -> peer.hasLeft() && (hasEnded(peer) || now - peer.leftAt >= END_MARK_GRACE_MS))
 			.toList()
 			.forEach(this::remove);
-		boolean due = now >= this.nextPollAt;
-		if (due) {
-			this.nextPollAt = now + POLL_INTERVAL_MS;
-			if (isComplete(latest)) {
-				this.completeAsOf = now;
-			}
+		checkComplete(latest, now);
+		if (now >= this.nextPollAt) {
+			this.subscriptions.values().forEach((subscription) -> subscription.poll(now));
+			boolean again = this.publisher.retainsMessages()
+					|| this.subscriptions.values().stream().anyMatch(Subscription::needsPolls);
+			this.nextPollAt = again ? now + POLL_INTERVAL_MS : OFF;
 		}
-		for (Subscription subscription : this.subscriptions.values()) {
-			subscription.poll(due, now);
-			report(subscription);
+		if (now >= this.retryAt) {
+			this.retryAt = retry(now) ? now + this.retryPauses.next(POLL_INTERVAL_MS) : OFF;
 		}
+		this.hub.advance(now);
 		loop(now);
-		advanceFinish(now);
+		this.subscriptions.values().forEach(this::report);
+		checkFinished(now);
+		this.timeoutAt = this.peers.values()
+			.stream()
+			.filter(Peer::hasLeft)
+			.mapToLong((peer) -> peer.leftAt + END_MARK_GRACE_MS)
+			.reduce((this.finishing && !this.finished) ? this.finishDeadline : OFF, Math::min);
+	}
+
+	/** Repeats the requests that lack an answer, and returns whether there are any. */
+	private boolean retry(long now) {
+		boolean waits = requestRound(now);
+		waits |= this.publisher.inviteAgain();
+		for (Subscription subscription : this.subscriptions.values()) {
+			waits |= subscription.pollUnconfirmed(now);
+		}
+		waits |= requestConfirmations();
+		return waits;
+	}
+
+	private void checkComplete(ClusterState latest, long now) {
+		if (this.completeAsOf != now && isComplete(latest)) {
+			this.completeAsOf = now;
+		}
 	}
 
 	/** Behind an unreachable member, there may be further ones that are not known. */
@@ -393,6 +621,7 @@ public final class TopicProtocol {
 		if (!this.finishing) {
 			this.finishing = true;
 			this.finishDeadline = now + FINISH_TIMEOUT_MS;
+			this.timeoutAt = Math.min(this.timeoutAt, this.finishDeadline);
 			advanceFinish(now);
 		}
 	}
@@ -401,11 +630,29 @@ public final class TopicProtocol {
 		if (this.finishing && this.reservations == 0 && !this.publisher.isClosed()) {
 			this.publisher.close();
 			loop(now);
+			if (this.publisher.version() == 0 && this.self.quiet
+					&& this.state.selfMember().filter(TopicProtocol::canAnnounceEnd).isPresent()) {
+				this.self.endsEmpty = true;
+				this.output.announce(Map.ofEntries(ENDS_EMPTY));
+			}
+			requestConfirmations();
+			planRetries(now);
 		}
 		checkFinished(now);
-		if (this.publisher.isClosed() && !this.finished) {
+	}
+
+	/** Metadata that precedes the leave spreads with it. */
+	private static boolean canAnnounceEnd(Member own) {
+		return !isLeaving(own.status()) && Limits.metadataBytes(own.metadata()) < Limits.METADATA_BYTES / 2;
+	}
+
+	/** Returns whether this process waits for the confirmation of its end marks. */
+	private boolean requestConfirmations() {
+		boolean waits = this.publisher.isClosed() && !this.finished;
+		if (waits) {
 			unconfirmed().forEach((peer) -> peer.send(new Finishing()));
 		}
+		return waits;
 	}
 
 	private void checkFinished(long now) {
@@ -418,7 +665,9 @@ public final class TopicProtocol {
 	/** Without its flag, members would take the leave for that of a silent node. */
 	private boolean isConfirmed() {
 		return this.publisher.isClosed() && unconfirmed().findAny().isEmpty()
-				&& this.state.selfMember().map((own) -> processOf(own).isPresent()).orElse(true);
+				&& this.state.selfMember()
+					.map((own) -> processOf(own).isPresent() && endsEmpty(own) == this.self.endsEmpty)
+					.orElse(true);
 	}
 
 	/** Returns whether this node has chosen to receive nothing further. */
@@ -427,7 +676,9 @@ public final class TopicProtocol {
 	}
 
 	private Stream<Peer> unconfirmed() {
-		return this.peers.values().stream().filter((peer) -> peer.reachable && !peer.finished);
+		return this.peers.values()
+			.stream()
+			.filter((peer) -> peer.reachable && !peer.finished && !(peer.quiet && this.self.endsEmpty));
 	}
 
 	/** Returns the size of the messages of a topic that this process retains. */

@@ -8,7 +8,8 @@
  * <p>
  * Read {@code TopicFrame}, then {@code TopicProtocol}, which knows the members. Its two
  * halves are {@code Publisher} with a {@code Reader} for each subscriber, and
- * {@code Subscription} with a {@code Cursor} for each publisher.
+ * {@code Subscription} with a {@code Cursor} for each publisher. The {@code Hub} of one
+ * member spares the others from polling publishers that have nothing new.
  */
 @NullMarked
 package io.clusterboot.internal.topics.protocol;

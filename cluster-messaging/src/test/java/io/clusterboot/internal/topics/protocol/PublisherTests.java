@@ -39,6 +39,18 @@ class PublisherTests {
 	}
 
 	@Test
+	void aFirstBurstWaitsForAnInvitedMemberUntilItDeclines() {
+		this.publisher.invite(this.peer, "a");
+		publish("a", 8);
+		assertThat(this.publisher.positionToAwait("a", 100)).hasValue(200);
+		assertThat(this.publisher.inviteAgain()).isTrue();
+		this.publisher.onFrame(this.peer, new TopicFrame.Cancel("a", TopicFrame.NO_SUBSCRIPTION));
+		publish("a", 8);
+		assertThat(this.publisher.inviteAgain()).isFalse();
+		assertThat(this.sent).containsExactly(new TopicFrame.Invitation("a"), new TopicFrame.Invitation("a"));
+	}
+
+	@Test
 	void aShortBurstIsSentAtOnceAndNeedsNoFlush() {
 		subscribe("a");
 		for (int i = 0; i < 10; i++) {
@@ -119,7 +131,8 @@ class PublisherTests {
 		this.publisher.expire(31_000);
 		assertThat(this.publisher.retainedBytes("a")).isZero();
 		this.publisher.onFrame(this.peer, new TopicFrame.Poll("a", 1, 5, 0, 0));
-		assertThat(this.sent).containsExactly(new TopicFrame.Status("a", 1, 5, 200, 0, 200, false));
+		assertThat(this.sent)
+			.containsExactly(new TopicFrame.Status("a", 1, 5, 200, 0, 200, false, this.publisher.version()));
 	}
 
 	@Test

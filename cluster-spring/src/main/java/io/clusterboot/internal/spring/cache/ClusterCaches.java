@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,14 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	private static final String TOPIC = "clusterboot.caches";
 
 	private static final long WARM_UP_WAIT_S = 10;
+
+	/** For how long after a read the topic proves each second that nothing is missing. */
+	private static final Duration EAGER_AFTER_READ = Duration.ofSeconds(30);
+
+	/** A shorter bound has no room for the slower proofs of an idle topic. */
+	private static final Duration SHORTEST_RESTING_BOUND = Duration.ofSeconds(10);
+
+	private static final Duration ALWAYS = ChronoUnit.CENTURIES.getDuration();
 
 	private final CacheNames names;
 
@@ -187,6 +196,9 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			this.topic = topic;
 		}
 		this.changedBeforeConnecting.forEach((name) -> send(Invalidation.ofAllKeys(name)));
+		if (this.maxStaleness.compareTo(SHORTEST_RESTING_BOUND) < 0) {
+			topic.stayEager(ALWAYS);
+		}
 		this.ready = topic.subscribe(this).ready();
 		this.ready.thenRun(this::onceReady);
 		List<String> covered = namesOf((cache) -> cache.local().hasTargets());
@@ -266,6 +278,10 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		if (split != null && split.losses() != this.losses) {
 			this.losses = split.losses();
 			this.bound.distrustAll();
+		}
+		DefaultTopic<CacheMessage> topic = this.topic;
+		if (topic != null) {
+			topic.stayEager(EAGER_AFTER_READ);
 		}
 		UnlistedOnMembers members = this.members;
 		if (members != null && this.subscribed) {

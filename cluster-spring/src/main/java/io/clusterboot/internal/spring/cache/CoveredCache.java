@@ -143,14 +143,17 @@ final class CoveredCache {
 
 	private Review addDue(LongConsumer invalidation) {
 		Review review = new Review(this.bound.nowNanos(), invalidation);
-		this.reviews.addFirst(review);
+		this.reviews.add(review);
 		this.trustedUntilNanos = review.dueNanos();
 		return review;
 	}
 
 	/** Runs an invalidation before the first read after the bound of a change. */
 	void review(LongConsumer invalidation) {
-		this.bound.locked(() -> this.reviews.add(new Review(this.bound.endForChange(), invalidation)));
+		this.bound.locked(() -> {
+			this.reviews.add(new Review(this.bound.endForChange(), invalidation));
+			this.bound.lateEndForChange().ifPresent((due) -> this.reviews.add(new Review(due, invalidation)));
+		});
 		if (findDue() != null) {
 			applyDue();
 		}

@@ -1,7 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -17,16 +17,11 @@ final class Reviews {
 	/** Beyond it, the oldest run early, which keeps the bound for all but late values. */
 	static final int CAPACITY = 20_000;
 
-	private final Deque<Review> waiting = new ArrayDeque<>();
+	private final Queue<Review> waiting = new PriorityQueue<>(
+			(one, other) -> Long.signum(one.dueNanos() - other.dueNanos()));
 
-	/** Adds a review that is due no earlier than those before it. */
 	void add(Review review) {
 		this.waiting.add(review);
-	}
-
-	/** Adds a review that is due already. */
-	void addFirst(Review review) {
-		this.waiting.addFirst(review);
 	}
 
 	void remove(Review review) {

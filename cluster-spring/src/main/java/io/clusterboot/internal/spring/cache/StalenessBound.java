@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.cache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * All caches lose the trust at once, because one may load its values from another.
  */
 final class StalenessBound {
+
+	/** The most by which the changes of all members are behind while caches are read. */
+	private static final long USUAL_LAG_NANOS = 1_000_000_000;
 
 	private final long maxStalenessNanos;
 
@@ -108,6 +112,18 @@ final class StalenessBound {
 	long endForChange() {
 		long end = this.times.receivedAsOfNanos() + this.maxStalenessNanos;
 		return (end - this.trustedUntilNanos > 0) ? end : this.trustedUntilNanos;
+	}
+
+	/**
+	 * Returns when to repeat a change once more. While no cache is read, the proof that
+	 * all changes have arrived is older, so {@link #endForChange} may precede an old
+	 * value that is stored within the bound. The caller holds the lock.
+	 */
+	OptionalLong lateEndForChange() {
+		long now = nowNanos();
+		long end = now + this.maxStalenessNanos - USUAL_LAG_NANOS;
+		boolean resting = now - this.trustedUntilNanos > this.maxStalenessNanos;
+		return (resting && end - endForChange() > 0) ? OptionalLong.of(end) : OptionalLong.empty();
 	}
 
 	/** Makes the next read of each cache clear it, which begins a new bound. */

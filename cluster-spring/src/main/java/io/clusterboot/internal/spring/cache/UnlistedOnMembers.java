@@ -3,6 +3,8 @@ package io.clusterboot.internal.spring.cache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +18,15 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.spring.report.ReplicaWatch;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 
 /**
  * Warns of a member that keeps a cache without listing it, and so sends no evictions.
- * That member cannot know that it should.
+ * That member cannot know that it should. Each member asks only the next few of each
+ * kind, among which some member finds one that differs.
  */
 final class UnlistedOnMembers {
 
@@ -30,6 +34,8 @@ final class UnlistedOnMembers {
 
 	/** Limits the questions if there is a cache for each tenant. */
 	private static final int MAX_CACHES = 32;
+
+	private static final int ASKED_OF_KIND = 2;
 
 	private final Cluster cluster;
 
@@ -43,19 +49,34 @@ final class UnlistedOnMembers {
 		this.messenger = messenger;
 	}
 
-	/** Asks each member about the caches that it has not had so far. Does not block. */
+	/** Asks members about the caches that they have not had so far. Does not block. */
 	void ask(List<String> caches) {
 		List<String> shuffled = new ArrayList<>(caches);
 		Collections.shuffle(shuffled);
 		List<Member> members = this.cluster.state().members();
 		this.settled.keySet()
 			.retainAll(members.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new)));
-		for (Member member : members) {
-			if (member.reachable() && !member.id().equals(this.cluster.self())) {
-				Set<String> done = this.settled.computeIfAbsent(member.id(), (id) -> ConcurrentHashMap.newKeySet());
-				shuffled.stream().filter(done::add).limit(MAX_CACHES).forEach((cache) -> ask(member, cache, done));
+		for (Member member : nextOfEachKind(members, this.cluster.self())) {
+			Set<String> done = this.settled.computeIfAbsent(member.id(), (id) -> ConcurrentHashMap.newKeySet());
+			shuffled.stream().filter(done::add).limit(MAX_CACHES).forEach((cache) -> ask(member, cache, done));
+		}
+	}
+
+	/** Members with the same roles and application are of one kind. */
+	static List<Member> nextOfEachKind(List<Member> members, NodeId self) {
+		Map<List<Object>, Integer> taken = new HashMap<>();
+		List<Member> next = new ArrayList<>();
+		for (Member member : members.stream()
+			.filter((other) -> other.reachable() && !other.id().equals(self))
+			.sorted(Comparator.comparing((Member other) -> other.id().compareTo(self) < 0).thenComparing(Member::id))
+			.toList()) {
+			List<Object> kind = List.of(member.roles(),
+					member.metadata().getOrDefault(ReplicaWatch.APPLICATION_KEY, ""));
+			if (taken.merge(kind, 1, Integer::sum) <= ASKED_OF_KIND) {
+				next.add(member);
 			}
 		}
+		return next;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // the callback receives a failure

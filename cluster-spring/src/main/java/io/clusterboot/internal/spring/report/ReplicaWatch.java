@@ -27,14 +27,15 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class ReplicaWatch implements SmartLifecycle {
 
-	private static final String APPLICATION_KEY = "clusterboot.application";
+	/** The metadata that names the application of a member. */
+	public static final String APPLICATION_KEY = "clusterboot.application";
 
 	private static final String LIGHTHOUSE = "lighthouse";
 
 	/** Keeps the first report out of the start. The delay doubles with each one. */
 	private static final long FIRST_DELAY_MS = 1000;
 
-	private static final long LONGEST_DELAY_MS = 10_000;
+	private static final long LONGEST_DELAY_MS = 120_000;
 
 	/** An application may create caches without end. */
 	private static final int MAX_LOGGED = 10_000;

@@ -28,6 +28,8 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 
 	boolean alone;
 
+	Duration lag = Duration.ZERO;
+
 	private boolean cutOff;
 
 	SharedCache share(Cache cache) {
@@ -71,7 +73,7 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 
 	@Override
 	public long receivedAsOfNanos() {
-		return this.cutOff ? -BOUND.toNanos() : nowNanos();
+		return this.cutOff ? -BOUND.toNanos() : nowNanos() - this.lag.toNanos();
 	}
 
 	@Override

@@ -68,6 +68,18 @@ class SharedCacheTests {
 	}
 
 	@Test
+	void oldValueThatIsLoadedLateEndsWithTheBoundAlthoughTheCachesWereIdle() {
+		pass(BOUND.multipliedBy(4));
+		this.two.member.lag = Duration.ofSeconds(3);
+		this.one.cache().evict("a");
+		pass(BOUND.minusSeconds(2));
+		this.two.load("a", "old");
+		assertThat(this.two.read("a")).isEqualTo("old");
+		pass(Duration.ofSeconds(2));
+		assertThat(this.two.read("a")).isNull();
+	}
+
+	@Test
 	void memberThatIsAloneKeepsWhatItPuts() {
 		this.one.member.alone = true;
 		Cache kept = this.one.cache();
