@@ -38,6 +38,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 
 	private final Cluster cluster;
 
+	private final Watchdog watchdog;
+
 	private final SharedJobBoard board;
 
 	private final JobCommands commands;
@@ -61,6 +63,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	public DefaultClusterJobs(Cluster cluster, Messenger messenger, Ownership ownership, JobCommandHandler handler,
 			String application) {
 		this.cluster = cluster;
+		this.watchdog = Watchdog.of(cluster);
 		this.board = new SharedJobBoard(cluster, messenger);
 		this.commands = new JobCommands(cluster, messenger, this.board, handler);
 		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
@@ -109,6 +112,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	 * not
 	 */
 	public Set<String> removedSingletons(Set<String> roles, Set<String> disabled) {
+		boolean listed = this.board.read(JobBoard::knowsAllLists);
 		Map<String, Presence> known = this.board.read(JobBoard::singletons);
 		Set<String> removed = new HashSet<>(disabled);
 		known.forEach((singleton, presence) -> {
@@ -123,7 +127,7 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 				removed.remove(singleton);
 			}
 		});
-		return isReadByAllMembers() ? removed : Set.of();
+		return (listed && isReadByAllMembers()) ? removed : Set.of();
 	}
 
 	@Override
@@ -196,6 +200,8 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public void onPlanned(String job, String schedule, @Nullable Instant nextRun, boolean paused) {
 		this.board.change((board) -> board.plan(job, schedule, nextRun, paused, Instant.now()));
+		// the check reads the timer under the lock of the job, so after it is set
+		this.watchdog.onWork();
 	}
 
 	@Override
@@ -217,16 +223,18 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	}
 
 	@Override
-	public Set<WatchedWork> watchedRuns() {
-		return this.watchedRuns;
+	public Runnable watch(WatchedWork run) {
+		this.watchedRuns.add(run);
+		this.watchdog.onWork();
+		return () -> this.watchedRuns.remove(run);
 	}
 
 	@Override
 	public void watchWaits(SingletonJobs singleton) {
 		this.failover.watchWaits(singleton);
 		if (this.watched.compareAndSet(false, true)) {
-			Watchdog.of(this.cluster).afterEachCheck(this.failover::checkWaits);
-			Watchdog.of(this.cluster).watchWork(this.watchedRuns::stream);
+			this.watchdog.afterEachCheck(() -> this.watchdog.expectWorkIn(this.failover.checkWaits()));
+			this.watchdog.watchWork(this.watchedRuns::stream);
 		}
 	}
 

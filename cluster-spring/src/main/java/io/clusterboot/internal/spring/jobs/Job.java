@@ -189,6 +189,11 @@ final class Job {
 		return waits ? new Wait(this.names, this.timetables.get(0).call().qualifier(), this.timerNumber) : null;
 	}
 
+	/** Returns the ms until its timer is due; {@link Long#MAX_VALUE} without one. */
+	synchronized long timerDelayMs() {
+		return (this.timer != null) ? this.timer.getDelay(TimeUnit.MILLISECONDS) : Long.MAX_VALUE;
+	}
+
 	/** Starts a run in addition to those of the schedules, unless one has just begun. */
 	synchronized void request() {
 		if (!isBusy()) {
@@ -347,8 +352,8 @@ final class Job {
 		WatchedRun watched = new WatchedRun(run.job, run.timetable, this.reports, run::hasLostKey);
 		run.watched = watched;
 		Throwable failure = null;
+		Runnable unwatch = this.reports.watch(watched);
 		try {
-			this.reports.watchedRuns().add(watched);
 			CurrentRun.runWith(run, run.timetable.call().task());
 		}
 		catch (Throwable ex) {
@@ -356,7 +361,7 @@ final class Job {
 			throw ex;
 		}
 		finally {
-			this.reports.watchedRuns().remove(watched);
+			unwatch.run();
 			failure = watched.end(failure);
 			if (recordEnd(run, failure, watched.age())) {
 				run.tenure.save();

@@ -39,11 +39,13 @@ import org.jspecify.annotations.Nullable;
  * The copy that one member has of all jobs, and what it still has to tell the others. A
  * pure state machine.
  * <p>
- * Each member tells all others which jobs it has. The owner of a job also tells them each
- * change, until they confirm it. A new member gets the history from the owner, and from
- * the two oldest members in case the job has none. These two also repeat the history of
- * an owner that has failed, as it may have reached only some of the members. They also
- * give a new member the {@link CheckpointCopies}.
+ * The metadata of each member refers to its {@link JobList}, and it tells its jobs only
+ * to members that do not read that. The owner of a job tells all others each change,
+ * until they confirm it. The routine changes of a frequent job wait for {@link #hurry}. A
+ * new member gets the history from the owner, and from the two oldest members in case the
+ * job has none. These two also repeat the history of an owner that has failed, as it may
+ * have reached only some of the members. They also give a new member the
+ * {@link CheckpointCopies}.
  */
 final class JobBoard {
 
@@ -60,6 +62,12 @@ final class JobBoard {
 
 	private static final int KEEPERS = 2;
 
+	/** A job is frequent if less than this lies between its runs. */
+	private static final long FREQUENT_MS = 15_000;
+
+	/** The first runs of an owner show at once that it works. */
+	private static final int PROMPT_RUNS = 3;
+
 	/** Stands for the version before all runs, including those of other members. */
 	private static final long EVERYTHING = JobEntry.FOREIGN - 1;
 
@@ -71,6 +79,16 @@ final class JobBoard {
 
 	/** The members that are known to keep a board. */
 	private final Set<NodeId> participants = new HashSet<>();
+
+	private final JobLists lists = new JobLists();
+
+	/** Null while this member has never had a job. */
+	private JobList.@Nullable Reference ownList;
+
+	private boolean ownListChanged;
+
+	/** Whether the metadata can refer to the list of this member. */
+	private boolean listing = true;
 
 	private ClusterState state;
 
@@ -96,12 +114,99 @@ final class JobBoard {
 				onRemoved(member.id());
 			}
 		}
+		readLists();
 		for (Member member : state.members()) {
 			NodeId id = member.id();
 			if (member.supports(Capability.JOBS) && !id.equals(state.self()) && !this.pending.containsKey(id)) {
-				this.pending.put(id, introduction());
+				this.pending.put(id, introduction(this.listing && member.supports(Capability.QUIET)));
 			}
 		}
+	}
+
+	private void readLists() {
+		updateOwnList();
+		boolean complete = this.lists.areComplete();
+		this.lists.resolve(this.state).forEach((member, reference) -> {
+			JobList list = Objects.requireNonNull(this.lists.of(member));
+			list.jobs().forEach((name, job) -> {
+				JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
+				entry.describe(job.getDescription().toBuilder().setMemberStarted(reference.memberStarted()).build());
+				entry.merge(job.getStanding());
+			});
+			this.entries.values().forEach((entry) -> entry.relate(member, list.relation(entry.name)));
+			this.participants.add(member);
+			this.compositionChanged = true;
+		});
+		this.compositionChanged |= !complete || !this.lists.areComplete();
+	}
+
+	private void updateOwnList() {
+		if (this.ownListChanged) {
+			this.ownListChanged = false;
+			JobUpdates own = ownJobs();
+			JobList list = new JobList(own.getUpdatesList());
+			this.lists.add(list);
+			this.lists.add(list.stopped());
+			this.ownList = new JobList.Reference(list.digest(),
+					own.getUpdatesList()
+						.stream()
+						.mapToLong((job) -> job.getDescription().getMemberStarted())
+						.max()
+						.orElse(0));
+			if (own.getSerializedSize() > MAX_BATCH_BYTES) {
+				stopListing();
+			}
+		}
+	}
+
+	/** Returns the {@link JobList} of this member. */
+	JobUpdates ownJobs() {
+		return JobUpdates.newBuilder()
+			.addAllUpdates(this.entries.values()
+				.stream()
+				.filter((entry) -> entry.own != JobRelation.JOB_RELATION_NONE)
+				.map(JobEntry::listed)
+				.toList())
+			.build();
+	}
+
+	/** Takes the {@link #ownJobs} of another member. */
+	void onList(JobUpdates jobs) {
+		this.lists.add(new JobList(jobs.getUpdatesList()));
+		readLists();
+	}
+
+	/**
+	 * Returns the value that the metadata of this member lacks under the key of lists.
+	 */
+	Optional<String> unpublishedList() {
+		if (this.ownListChanged) {
+			readLists();
+		}
+		String value = (this.listing && this.ownList != null) ? this.ownList.text() : "";
+		return this.state.selfMember()
+			.filter((self) -> !self.metadata().getOrDefault(JobList.KEY, "").equals(value))
+			.map((self) -> value);
+	}
+
+	/** Tells all members the jobs of this one from now on, as its list has no room. */
+	void stopListing() {
+		if (this.listing) {
+			this.listing = false;
+			this.pending.values().forEach((peer) -> peer.readsLists = false);
+			this.entries.values().forEach(this::sendUnlessListed);
+		}
+	}
+
+	/**
+	 * Returns, for each list that is unknown, a member to ask for its {@link #ownJobs}.
+	 */
+	Map<String, NodeId> missingLists() {
+		return this.lists.missing();
+	}
+
+	boolean knowsAllLists() {
+		return this.lists.areComplete();
 	}
 
 	private static List<NodeId> ids(ClusterState state) {
@@ -125,23 +230,27 @@ final class JobBoard {
 		for (JobEntry entry : this.entries.values()) {
 			entry.epochs.remove(member);
 			if (entry.others.remove(member) == JobRelation.JOB_RELATION_OWNS && keeper) {
-				send(entry, EVERYTHING);
+				send(entry, EVERYTHING, true);
 			}
 		}
 	}
 
-	private Pending introduction() {
+	private Pending introduction(boolean readsLists) {
 		boolean keeper = isKeeper();
-		Map<String, Long> jobs = new LinkedHashMap<>();
+		Pending peer = new Pending(readsLists);
 		for (JobEntry entry : this.entries.values()) {
-			if (keeper || entry.own == JobRelation.JOB_RELATION_OWNS) {
-				jobs.put(entry.name, EVERYTHING);
+			boolean unlisted = !readsLists || entry.standing.getEpoch() > 0 || relations(entry).isEmpty();
+			if ((keeper && unlisted) || entry.own == JobRelation.JOB_RELATION_OWNS) {
+				peer.add(entry.name, EVERYTHING, true);
 			}
-			else if (entry.own != JobRelation.JOB_RELATION_NONE) {
-				jobs.put(entry.name, JobEntry.FOREIGN);
+			else if (!readsLists && entry.own != JobRelation.JOB_RELATION_NONE) {
+				peer.add(entry.name, JobEntry.FOREIGN, true);
 			}
 		}
-		return new Pending(jobs, new HashSet<>(keeper ? this.checkpoints.singletons() : Set.of()));
+		if (keeper) {
+			this.checkpoints.singletons().forEach((singleton) -> peer.addCheckpoint(singleton, true));
+		}
+		return peer;
 	}
 
 	private boolean isKeeper() {
@@ -156,18 +265,24 @@ final class JobBoard {
 			.anyMatch((member) -> member.id().equals(this.state.self()));
 	}
 
-	private void send(JobEntry entry, long after) {
-		this.pending.values().forEach((peer) -> peer.jobs().merge(entry.name, after, Math::min));
+	private void send(JobEntry entry, long after, boolean urgent) {
+		this.pending.values().forEach((peer) -> peer.add(entry.name, after, urgent));
+	}
+
+	private void sendUnlessListed(JobEntry entry) {
+		this.pending.values()
+			.stream()
+			.filter((peer) -> !peer.readsLists)
+			.forEach((peer) -> peer.add(entry.name, this.version, true));
 	}
 
 	/** Records how this member relates to a job that it does not own. */
 	void declare(String name, JobRelation relation, JobDescription description) {
 		JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
 		entry.describe(description);
-		if (entry.own != JobRelation.JOB_RELATION_OWNS && entry.own != relation) {
-			entry.own = relation;
-			this.compositionChanged = true;
-			send(entry, this.version);
+		entry.ownDescription = description;
+		if (entry.own != JobRelation.JOB_RELATION_OWNS) {
+			disown(name, relation);
 		}
 	}
 
@@ -175,23 +290,30 @@ final class JobBoard {
 	void own(String name, long token) {
 		JobEntry entry = this.entries.computeIfAbsent(name, JobEntry::new);
 		entry.own = JobRelation.JOB_RELATION_OWNS;
+		this.ownListChanged = true;
+		this.compositionChanged = true;
 		// a bean that is created again continues under the same token
 		if (entry.ownToken != token) {
 			entry.ownToken = token;
 			entry.ownEpoch = Math.max(token, entry.standing.getEpoch() + 1);
 			entry.ownRuns = 0;
+			entry.frequent = false;
 			entry.standing = entry.standing.toBuilder().setEpoch(entry.ownEpoch).setRevision(0).build();
 		}
-		send(entry, this.version);
+		send(entry, this.version, true);
 	}
 
 	/** Records that all runs of this member have ended, and that it is not the owner. */
 	void disown(String name, JobRelation relation) {
 		JobEntry entry = this.entries.get(name);
 		if (entry != null && entry.own != relation) {
+			if (entry.own == JobRelation.JOB_RELATION_OWNS) {
+				send(entry, this.version, true);
+			}
 			entry.own = relation;
 			this.compositionChanged = true;
-			send(entry, this.version);
+			this.ownListChanged = true;
+			sendUnlessListed(entry);
 		}
 	}
 
@@ -205,6 +327,8 @@ final class JobBoard {
 		}
 		boolean owns = entry.own == JobRelation.JOB_RELATION_OWNS;
 		if (entry.standing.getEpoch() == (owns ? entry.ownEpoch : 0)) {
+			boolean routine = entry.frequent && paused == entry.standing.getPaused()
+					&& schedule.equals(entry.standing.getSchedule());
 			entry.standing = JobStanding.newBuilder(entry.standing)
 				.setRevision(owns ? entry.standing.getRevision() + 1 : 0)
 				.setWritten(now.toEpochMilli())
@@ -212,7 +336,12 @@ final class JobBoard {
 				.setNextRun((nextRun != null) ? nextRun.toEpochMilli() : 0)
 				.setPaused(paused)
 				.build();
-			send(entry, this.version);
+			if (owns) {
+				send(entry, this.version, !routine);
+			}
+			else {
+				sendUnlessListed(entry);
+			}
 		}
 	}
 
@@ -226,6 +355,8 @@ final class JobBoard {
 		boolean continues = last != null && last.getEpoch() == entry.ownEpoch
 				&& run.getOutcome() == JobOutcome.JOB_OUTCOME_SKIPPED && last.getOutcome() == run.getOutcome()
 				&& last.getDetail().equals(run.getDetail());
+		entry.frequent = last != null && entry.ownRuns >= PROMPT_RUNS && !run.getManual()
+				&& run.getDue() - last.getDue() < FREQUENT_MS;
 		put(entry,
 				run.setEpoch(entry.ownEpoch)
 					.setNumber(continues ? entry.ownRuns : ++entry.ownRuns)
@@ -242,7 +373,8 @@ final class JobBoard {
 	}
 
 	private void put(JobEntry entry, JobRunState.Builder run) {
-		send(entry, this.version);
+		boolean routine = run.getDetail().isEmpty() || run.getOutcome() == JobOutcome.JOB_OUTCOME_SKIPPED;
+		send(entry, this.version, !(entry.frequent && routine));
 		entry.ownRun = run.setRevision(++this.version).build();
 		entry.put(entry.ownRun, this.version);
 	}
@@ -250,18 +382,31 @@ final class JobBoard {
 	/** Records a checkpoint of this member that the leader has confirmed. */
 	void saveCheckpoint(String singleton, long token, String text) {
 		this.checkpoints.write(singleton, token, text);
-		this.pending.values().forEach((peer) -> peer.checkpoints().add(singleton));
+		boolean urgent = this.entries.values()
+			.stream()
+			.noneMatch((entry) -> entry.frequent && entry.ownDescription.getSingleton().equals(singleton));
+		this.pending.values().forEach((peer) -> peer.addCheckpoint(singleton, urgent));
 	}
 
 	Optional<JobCheckpoint> checkpoint(String singleton) {
 		return Optional.ofNullable(this.checkpoints.get(singleton));
 	}
 
-	/** Returns the members that this one has something to tell. */
+	/** Returns whether routine changes wait. */
+	boolean defersChanges() {
+		return this.pending.values().stream().anyMatch((peer) -> !peer.urgent && !peer.isEmpty());
+	}
+
+	/** Makes the members {@link #receivers} of the routine changes so far. */
+	void hurry() {
+		this.pending.values().forEach((peer) -> peer.urgent = !peer.isEmpty());
+	}
+
+	/** Returns the members that this one has something to tell now. */
 	List<NodeId> receivers() {
 		return this.pending.entrySet()
 			.stream()
-			.filter((peer) -> !peer.getValue().isEmpty())
+			.filter((peer) -> peer.getValue().urgent)
 			.map(Map.Entry::getKey)
 			.toList();
 	}
@@ -271,8 +416,8 @@ final class JobBoard {
 		Map<String, Long> taken = new HashMap<>();
 		JobUpdates.Builder updates = JobUpdates.newBuilder();
 		int bytes = 0;
-		Pending peer = this.pending.getOrDefault(to, new Pending(Map.of(), Set.of()));
-		Iterator<Map.Entry<String, Long>> jobs = peer.jobs().entrySet().iterator();
+		Pending peer = this.pending.getOrDefault(to, new Pending(false));
+		Iterator<Map.Entry<String, Long>> jobs = peer.jobs.entrySet().iterator();
 		while (jobs.hasNext() && bytes < MAX_BATCH_BYTES) {
 			Map.Entry<String, Long> job = jobs.next();
 			JobEntry entry = this.entries.get(job.getKey());
@@ -284,7 +429,7 @@ final class JobBoard {
 			}
 			jobs.remove();
 		}
-		Iterator<String> singletons = peer.checkpoints().iterator();
+		Iterator<String> singletons = peer.checkpoints.iterator();
 		// with room of their own, as frequent jobs can fill each batch
 		for (bytes = 0; singletons.hasNext() && bytes < MAX_BATCH_BYTES; singletons.remove()) {
 			JobCheckpoint checkpoint = this.checkpoints.get(singletons.next());
@@ -293,14 +438,15 @@ final class JobBoard {
 				bytes += checkpoint.getSerializedSize();
 			}
 		}
+		peer.urgent &= !peer.isEmpty();
 		return new Batch(to, updates.build(), taken);
 	}
 
 	void onFailed(Batch batch) {
 		Pending peer = this.pending.get(batch.to());
 		if (peer != null) {
-			batch.versions().forEach((name, after) -> peer.jobs().merge(name, after, Math::min));
-			batch.updates().getCheckpointsList().forEach((copy) -> peer.checkpoints().add(copy.getSingleton()));
+			batch.versions().forEach((name, after) -> peer.add(name, after, true));
+			batch.updates().getCheckpointsList().forEach((copy) -> peer.addCheckpoint(copy.getSingleton(), true));
 		}
 	}
 
@@ -312,6 +458,10 @@ final class JobBoard {
 			JobEntry entry = this.entries.computeIfAbsent(update.getName(), JobEntry::new);
 			boolean had = entry.others.containsKey(from);
 			entry.merge(from, update);
+			JobList list = this.lists.of(from);
+			if (list != null) {
+				entry.relate(from, list.relation(entry.name));
+			}
 			this.compositionChanged |= had != entry.others.containsKey(from);
 		}
 	}
@@ -467,15 +617,34 @@ final class JobBoard {
 		return found;
 	}
 
-	/**
-	 * What another member has yet to get.
-	 *
-	 * @param jobs the jobs, each with the last version that the member has
-	 * @param checkpoints the names of singletons
-	 */
-	private record Pending(Map<String, Long> jobs, Set<String> checkpoints) {
+	/** What another member has yet to get. */
+	private static final class Pending {
 
-		boolean isEmpty() {
+		/** The jobs, each with the last version that the member has. */
+		private final Map<String, Long> jobs = new LinkedHashMap<>();
+
+		/** The names of singletons. */
+		private final Set<String> checkpoints = new HashSet<>();
+
+		private boolean readsLists;
+
+		private boolean urgent;
+
+		private Pending(boolean readsLists) {
+			this.readsLists = readsLists;
+		}
+
+		private void add(String job, long after, boolean urgent) {
+			this.jobs.merge(job, after, Math::min);
+			this.urgent |= urgent;
+		}
+
+		private void addCheckpoint(String singleton, boolean urgent) {
+			this.checkpoints.add(singleton);
+			this.urgent |= urgent;
+		}
+
+		private boolean isEmpty() {
 			return this.jobs.isEmpty() && this.checkpoints.isEmpty();
 		}
 

@@ -38,6 +38,13 @@ final class JobEntry {
 
 	JobRelation own = JobRelation.JOB_RELATION_NONE;
 
+	JobDescription ownDescription = JobDescription.getDefaultInstance();
+
+	/**
+	 * Whether the runs of this member follow each other so soon that they are routine.
+	 */
+	boolean frequent;
+
 	/** The epoch in which this member was the owner last. */
 	long ownEpoch;
 
@@ -80,10 +87,31 @@ final class JobEntry {
 			this.epochs.put(from, update.getOwnEpoch());
 		}
 		describe(update.getDescription());
-		if (STANDINGS.compare(update.getStanding(), this.standing) > 0) {
-			this.standing = update.getStanding();
-		}
+		merge(update.getStanding());
 		update.getRunsList().forEach((run) -> put(run, FOREIGN));
+	}
+
+	void merge(JobStanding standing) {
+		if (STANDINGS.compare(standing, this.standing) > 0) {
+			this.standing = standing;
+		}
+	}
+
+	/** Takes a relation from a {@link JobList}, which does not show the owner. */
+	void relate(NodeId member, JobRelation listed) {
+		if (this.others.get(member) != JobRelation.JOB_RELATION_OWNS) {
+			this.others.compute(member, (id, known) -> (listed != JobRelation.JOB_RELATION_NONE) ? listed : null);
+		}
+	}
+
+	/** Returns the job for the {@link JobList} of this member. */
+	JobUpdate listed() {
+		return JobUpdate.newBuilder()
+			.setName(this.name)
+			.setRelation((this.own == JobRelation.JOB_RELATION_OWNS) ? JobRelation.JOB_RELATION_CAN_RUN : this.own)
+			.setDescription(this.ownDescription)
+			.setStanding(this.standing)
+			.build();
 	}
 
 	void describe(JobDescription description) {

@@ -73,8 +73,11 @@ final class JobFailover {
 		this.waitLimits.putIfAbsent(singleton, FIRST_WAIT_CHECKS);
 	}
 
-	/** Moves the singletons whose scheduler stands still. Only the watchdog calls it. */
-	void checkWaits() {
+	/**
+	 * Moves the singletons whose scheduler stands still. Only the watchdog calls it.
+	 * @return the ms until a run may wait; 0 or less if one does
+	 */
+	long checkWaits() {
 		Map<Job.Wait, Integer> ended = new HashMap<>(this.waited);
 		this.waitLimits.forEach((singleton, limit) -> {
 			List<Job.Wait> waits = singleton.waits();
@@ -93,6 +96,7 @@ final class JobFailover {
 		// a scheduler that works off many short runs is not blocked
 		List<String> advancing = ended.keySet().stream().map(Job.Wait::scheduler).distinct().toList();
 		this.waited.keySet().removeIf((run) -> advancing.contains(run.scheduler()));
+		return this.waitLimits.keySet().stream().mapToLong(SingletonJobs::timerDelayMs).min().orElse(Long.MAX_VALUE);
 	}
 
 	private void onNoThread(SingletonJobs singleton, JobNames job, int limit) {

@@ -3,7 +3,6 @@ package io.clusterboot.internal.spring.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.runtime.WatchedWork;
@@ -54,8 +53,11 @@ public interface JobReports {
 	/** Returns the time of the longest known run that has succeeded, on any member. */
 	Optional<Duration> longestSuccess(String job);
 
-	/** Returns the runs that the watchdog checks. A run adds and removes itself. */
-	Set<WatchedWork> watchedRuns();
+	/**
+	 * Lets the watchdog check a run.
+	 * @return what ends that
+	 */
+	Runnable watch(WatchedWork run);
 
 	/** Looks for runs of a singleton that get no thread, from now on. Idempotent. */
 	void watchWaits(SingletonJobs singleton);

@@ -17,6 +17,8 @@ import java.util.function.Function;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
@@ -24,6 +26,7 @@ import io.clusterboot.internal.ownership.v1.JobUpdates;
 import io.clusterboot.internal.runtime.VitalTimer;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.jobs.JobBoard.Batch;
+import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -39,6 +42,14 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private static final String HANDLER = "clusterboot.jobs";
 
+	private static final String LIST_HANDLER = "clusterboot.jobs.list";
+
+	/**
+	 * How long routine changes wait. It is no whole number of seconds, or members would
+	 * see a job only at the moments at which it starts.
+	 */
+	private static final long ROUTINE_MS = 4500;
+
 	/**
 	 * The minimum time between two rounds of updates, so that frequent jobs share them.
 	 */
@@ -51,7 +62,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private static final long IDLE_SECONDS = 10;
 
-	private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(5);
+	/** A broken connection fails an update at once, so this only spares a slow member. */
+	private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(30);
 
 	/** How long a member that stops waits until the others have its last runs. */
 	private static final long FLUSH_TIMEOUT_MS = 1000;
@@ -66,6 +78,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private final Runnable handler;
 
+	private final Runnable listHandler;
+
 	private final Cluster.Subscription subscription;
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -76,6 +90,9 @@ final class SharedJobBoard implements AutoCloseable {
 	/** Those of them that will never answer, such as nodes without Spring. */
 	private final Set<NodeId> withoutBoard = new HashSet<>();
 
+	/** The digests whose lists were recently asked for. */
+	private final Set<String> asked = new HashSet<>();
+
 	private final LeaderAge leaderAge = new LeaderAge();
 
 	private ClusterState state;
@@ -83,6 +100,10 @@ final class SharedJobBoard implements AutoCloseable {
 	private CompletableFuture<Void> flushed = new CompletableFuture<>();
 
 	private boolean sendPlanned;
+
+	private boolean routinePlanned;
+
+	private boolean publishing;
 
 	private long sentAt = System.nanoTime();
 
@@ -97,8 +118,14 @@ final class SharedJobBoard implements AutoCloseable {
 		this.timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));
-		this.subscription = cluster.subscribe((event) -> change((board) -> {
-		}));
+		this.listHandler = messenger
+			.handle(HandlerRegistration.of(LIST_HANDLER, (message) -> read(JobBoard::ownJobs), String.class));
+		this.subscription = cluster.subscribe((event) -> {
+			if (!(event instanceof LoadChangedEvent)) {
+				change((board) -> {
+				});
+			}
+		});
 	}
 
 	/** Runs an action after a change of the jobs that members have, or of the members. */
@@ -143,7 +170,67 @@ final class SharedJobBoard implements AutoCloseable {
 		return "";
 	}
 
+	/** Publishes the list of this member, and asks for those that it does not know. */
+	private void exchangeLists() {
+		Optional<String> own;
+		Map<String, NodeId> missing;
+		synchronized (this) {
+			updateState();
+			own = this.publishing ? Optional.empty() : this.board.unpublishedList();
+			this.publishing |= own.isPresent();
+			missing = this.board.missingLists();
+			missing.keySet().removeIf((digest) -> !this.asked.add(digest));
+			planSending();
+		}
+		own.ifPresent(this::publish);
+		missing.forEach(this::askForList);
+	}
+
+	private void publish(String list) {
+		Future<?> unused = this.cluster.putMetadata(Map.of(JobList.KEY, list)).whenCompleteAsync((done, failure) -> {
+			if (failure != null) {
+				Loggers.OWNERSHIP.debug("The metadata does not name the jobs: {}", String.valueOf(failure));
+			}
+			if (causeOf(failure) instanceof InvalidSettingException) {
+				change(JobBoard::stopListing);
+			}
+			schedule(() -> {
+				change((board) -> this.publishing = false);
+				exchangeLists();
+			}, (failure != null) ? RETRY_MS : PAUSE_MS);
+		}, this.timer);
+	}
+
+	private void askForList(String digest, NodeId member) {
+		Future<?> unused = this.messenger
+			.<JobUpdates>ask(member, LIST_HANDLER, "", Map.of(), JobUpdates.class, UPDATE_TIMEOUT, Failover.ALWAYS)
+			.whenCompleteAsync((jobs, failure) -> {
+				if (jobs != null) {
+					change((board) -> board.onList(jobs));
+				}
+				else {
+					Loggers.OWNERSHIP.debug("{} has not sent its jobs: {}", member, String.valueOf(failure));
+				}
+				// the member may have another list by now
+				schedule(() -> {
+					change((board) -> this.asked.remove(digest));
+					exchangeLists();
+				}, RETRY_MS);
+			}, this.timer);
+	}
+
+	private static @Nullable Throwable causeOf(@Nullable Throwable failure) {
+		return (failure instanceof CompletionException) ? failure.getCause() : failure;
+	}
+
 	private void planSending() {
+		if (!this.routinePlanned && this.board.defersChanges()) {
+			this.routinePlanned = true;
+			schedule(() -> change((board) -> {
+				this.routinePlanned = false;
+				board.hurry();
+			}), ROUTINE_MS);
+		}
 		if (!this.sendPlanned && !this.busy.containsAll(this.board.receivers())) {
 			this.sendPlanned = true;
 			schedule(this::send, PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.sentAt));
@@ -165,7 +252,7 @@ final class SharedJobBoard implements AutoCloseable {
 						onAnswered(batch.to());
 					}
 					else {
-						onFailed(batch, (failure instanceof CompletionException) ? failure.getCause() : failure);
+						onFailed(batch, causeOf(failure));
 					}
 				}, this.timer);
 		}
@@ -190,6 +277,7 @@ final class SharedJobBoard implements AutoCloseable {
 
 	/** Completes when the reachable members have all updates, or after a short time. */
 	CompletableFuture<Void> flush() {
+		change(JobBoard::hurry);
 		CompletableFuture<Void> done = read((board) -> this.flushed).copy();
 		completeFlush();
 		return done.completeOnTimeout(null, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -215,6 +303,7 @@ final class SharedJobBoard implements AutoCloseable {
 			this.notificationPlanned = false;
 			this.board.prune(Instant.now());
 		}
+		exchangeLists();
 		this.listeners.forEach(Runnable::run);
 	}
 
@@ -233,6 +322,7 @@ final class SharedJobBoard implements AutoCloseable {
 	public void close() {
 		this.subscription.close();
 		this.handler.run();
+		this.listHandler.run();
 		this.timer.shutdownNow();
 	}
 

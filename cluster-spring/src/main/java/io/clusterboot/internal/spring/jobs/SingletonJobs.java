@@ -82,6 +82,11 @@ public final class SingletonJobs {
 		return (this.claim != null) ? this.started.stream().map(Job::waiting).filter(Objects::nonNull).toList() : null;
 	}
 
+	/** Returns the ms until the next timer is due; {@link Long#MAX_VALUE} without one. */
+	synchronized long timerDelayMs() {
+		return this.started.stream().mapToLong(Job::timerDelayMs).min().orElse(Long.MAX_VALUE);
+	}
+
 	/** A move would stop a bean, wait for a run, and drop one that was requested. */
 	synchronized boolean isMovable() {
 		return this.withoutBeans.getAsBoolean() && this.started.stream().noneMatch(Job::isBusy);

@@ -39,9 +39,16 @@ class JobBoardTests {
 
 	private Instant now = Instant.parse("2026-12-20T12:00:00Z");
 
+	private int intervalSeconds = 60;
+
 	private int joined;
 
 	private long token;
+
+	/** Those of the next member. */
+	private Set<Capability> capabilities = Set.of(Capability.JOBS, Capability.QUIET);
+
+	private int listsAskedFor;
 
 	@Test
 	void aMemberWithoutTheJobKnowsItsOwnerItsNextRunAndTheLastTwentyRuns() {
@@ -145,6 +152,62 @@ class JobBoardTests {
 	}
 
 	@Test
+	void replicasKnowEachOthersJobsWithoutAMessageAlsoWhileTheyStop() {
+		NodeId first = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId second = join(JobRelation.JOB_RELATION_CAN_RUN);
+		exchangeLists();
+		assertThat(this.boards.get(first).hasOtherMember(JOB)).isTrue();
+		this.boards.get(second).disown(JOB, JobRelation.JOB_RELATION_HAS);
+		exchangeLists();
+		assertThat(this.boards.get(first).hasOtherMember(JOB)).isFalse();
+		assertThat(this.boards.values()).allMatch((board) -> board.receivers().isEmpty());
+		assertThat(this.listsAskedFor).isZero();
+	}
+
+	@Test
+	void aMemberAsksOnceForAListThatSeveralOthersHave() {
+		NodeId other = join(JobRelation.JOB_RELATION_NONE);
+		IntStream.range(0, 3).forEach((i) -> join(JobRelation.JOB_RELATION_CAN_RUN));
+		exchangeLists();
+		assertThat(status(other).state()).isEqualTo(State.NO_OWNER);
+		assertThat(this.listsAskedFor).isOne();
+	}
+
+	@Test
+	void jobsAreSentToAReleasedMemberAndToAllIfTheMetadataHasNoRoom() {
+		NodeId member = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId replica = join(JobRelation.JOB_RELATION_CAN_RUN);
+		this.capabilities = Set.of(Capability.JOBS);
+		NodeId released = join(JobRelation.JOB_RELATION_NONE);
+		assertThat(this.boards.get(member).receivers()).containsExactly(released);
+		this.boards.get(member).stopListing();
+		deliver();
+		assertThat(this.members.get(0).metadata()).isEmpty();
+		assertThat(this.boards.get(replica).hasOtherMember(JOB)).isTrue();
+	}
+
+	@Test
+	void theRoutineRunsOfAFrequentJobShareAMessageButAFailureDoesNotWait() {
+		NodeId other = join(JobRelation.JOB_RELATION_CAN_RUN);
+		NodeId owner = own(join(JobRelation.JOB_RELATION_CAN_RUN));
+		JobBoard board = this.boards.get(owner);
+		this.intervalSeconds = 1;
+		IntStream.range(0, 4).forEach((i) -> run(owner));
+		deliver();
+		run(owner);
+		board.saveCheckpoint(JOB, this.token, "routine");
+		assertThat(board.receivers()).isEmpty();
+		assertThat(board.defersChanges()).isTrue();
+		board.hurry();
+		deliver();
+		assertThat(status(other)).isEqualTo(status(owner));
+		assertThat(this.boards.get(other).checkpoint(JOB)).isPresent();
+		start(owner);
+		board.amend(JOB, (run) -> run.setOutcome(JobOutcome.JOB_OUTCOME_FAILED).setDetail("no connection"));
+		assertThat(board.receivers()).containsExactly(other);
+	}
+
+	@Test
 	void membersWithoutJobsSendNothing() {
 		NodeId first = join(JobRelation.JOB_RELATION_NONE);
 		join(JobRelation.JOB_RELATION_NONE);
@@ -156,7 +219,7 @@ class JobBoardTests {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);
 			List.copyOf(this.boards.keySet()).forEach(this::remove);
-			IntStream.range(0, 4).forEach((i) -> join(JobRelation.JOB_RELATION_CAN_RUN));
+			IntStream.range(0, 4).forEach((i) -> joinAnyBuild(random));
 			List<Instant> runs = new ArrayList<>();
 			NodeId owner = own(any(random));
 			for (int step = 0; step < 60; step++) {
@@ -165,7 +228,7 @@ class JobBoardTests {
 					runs.add(0, run(owner));
 				}
 				else if (choice == 3) {
-					join(JobRelation.JOB_RELATION_CAN_RUN);
+					joinAnyBuild(random);
 					NodeId leaving = any(random);
 					deliver();
 					remove(leaving);
@@ -207,13 +270,18 @@ class JobBoardTests {
 		assertThat(board.checkpoint(JOB)).as("dropped with its jobs").isEmpty();
 	}
 
+	private void joinAnyBuild(Random random) {
+		this.capabilities = random.nextBoolean() ? Set.of(Capability.JOBS) : Set.of(Capability.JOBS, Capability.QUIET);
+		join(JobRelation.JOB_RELATION_CAN_RUN);
+	}
+
 	private NodeId any(Random random) {
 		return this.members.get(random.nextInt(this.members.size())).id();
 	}
 
 	private NodeId join(JobRelation relation) {
 		NodeId id = new NodeId(new NodeAddress("127.0.0.1", 7000 + ++this.joined), 1);
-		this.members.add(Member.builder(id).upNumber(this.joined).capabilities(Set.of(Capability.JOBS)).build());
+		this.members.add(Member.builder(id).upNumber(this.joined).capabilities(this.capabilities).build());
 		JobBoard board = new JobBoard(ClusterState.outside("shop", id, 0, List.of()));
 		this.boards.put(id, board);
 		if (relation != JobRelation.JOB_RELATION_NONE) {
@@ -240,7 +308,7 @@ class JobBoardTests {
 	}
 
 	private void start(NodeId owner) {
-		this.now = this.now.plusSeconds(60);
+		this.now = this.now.plusSeconds(this.intervalSeconds);
 		this.boards.get(owner).add(JOB, JobRunState.newBuilder().setDue(this.now.toEpochMilli()));
 	}
 
@@ -251,7 +319,20 @@ class JobBoardTests {
 		return this.now;
 	}
 
+	private void exchangeLists() {
+		this.members.replaceAll((member) -> this.boards.get(member.id())
+			.unpublishedList()
+			.map((list) -> member.toBuilder().metadata(Map.of(JobList.KEY, list)).build())
+			.orElse(member));
+		publish();
+		this.boards.values().forEach((board) -> board.missingLists().values().forEach((member) -> {
+			this.listsAskedFor++;
+			board.onList(this.boards.get(member).ownJobs());
+		}));
+	}
+
 	private void deliver() {
+		exchangeLists();
 		this.boards.keySet().forEach((member) -> send(member, true, true));
 	}
 
