@@ -21,7 +21,8 @@ import io.clusterboot.messaging.UndeliveredException;
 
 /**
  * Sends the problems of this node to all members for as long as it has some, and keeps
- * theirs. So a healthy cluster sends nothing, and the endpoint waits for no member.
+ * theirs. So a healthy cluster sends nothing, and the endpoint waits for no member. As
+ * problems come with load, a larger cluster repeats them less often.
  */
 public final class ProblemSharing implements AutoCloseable {
 
@@ -33,6 +34,12 @@ public final class ProblemSharing implements AutoCloseable {
 
 	/** A report expires, because the empty one that withdraws it can be lost. */
 	private static final int EXPIRY_TICKS = 10;
+
+	/** Two reports are sent within that time. */
+	private static final int LONGEST_PAUSE_TICKS = 4;
+
+	/** The pause grows by one tick for this number of members. */
+	private static final int MEMBERS_PER_TICK = 10;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
 
@@ -47,6 +54,8 @@ public final class ProblemSharing implements AutoCloseable {
 	private final Runnable handler;
 
 	private boolean hadProblems;
+
+	private int ticksSinceSent;
 
 	public ProblemSharing(Cluster cluster, Problems problems, Messenger messenger) {
 		this.cluster = cluster;
@@ -72,22 +81,30 @@ public final class ProblemSharing implements AutoCloseable {
 		return (report != null) ? report.problems() : List.of();
 	}
 
-	/** One thread calls it once a second. */
-	public void tick() {
+	/**
+	 * Sends what is due. One thread calls it.
+	 * @return whether any member has problems, so that the next call is due in a second
+	 */
+	public boolean tick() {
 		if (this.reports.isEmpty() && !this.hadProblems && this.problems.current().isEmpty()) {
-			return;
+			return false;
 		}
 		this.reports.replaceAll((member, report) -> new Report(report.problems(), report.ticks() + 1));
 		this.reports.values().removeIf((report) -> report.ticks() >= EXPIRY_TICKS);
 		String text = Finding.format(describe(this.problems).stream().limit(MAX_SENT).toList());
-		if (!text.isEmpty() || this.hadProblems) {
-			for (Member member : this.cluster.state().members()) {
+		boolean hasProblems = !text.isEmpty();
+		List<Member> members = this.cluster.state().members();
+		int pause = Math.min(LONGEST_PAUSE_TICKS, 1 + members.size() / MEMBERS_PER_TICK);
+		if (hasProblems != this.hadProblems || (hasProblems && ++this.ticksSinceSent >= pause)) {
+			this.ticksSinceSent = 0;
+			for (Member member : members) {
 				if (member.reachable() && !member.id().equals(this.cluster.self())) {
 					send(member.id(), text);
 				}
 			}
 		}
-		this.hadProblems = !text.isEmpty();
+		this.hadProblems = hasProblems;
+		return true;
 	}
 
 	/** It asks, because a tell is a dead letter at a member of an earlier version. */

@@ -5,6 +5,7 @@ import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -21,12 +22,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * Samples the load of this node once a second from the management beans of the JDK, and
- * reports it to the other members when it has changed. Runs on its own thread.
+ * Samples the load of this node from the management beans of the JDK, and reports it to
+ * the other members when it has changed. Runs on its own thread: once a second, and less
+ * often in an idle process.
  */
 public final class LoadReporter implements AutoCloseable {
 
 	private static final long PERIOD_MILLIS = 1000;
+
+	private static final long IDLE_PERIOD_MILLIS = 5000;
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
 
@@ -39,6 +43,8 @@ public final class LoadReporter implements AutoCloseable {
 	private final VitalTimer timer = new VitalTimer("cluster-load");
 
 	private NodeId self;
+
+	private volatile BooleanSupplier otherReport = () -> false;
 
 	private volatile MemberLoad last = new MemberLoad(0, 0, 0, 0);
 
@@ -73,20 +79,34 @@ public final class LoadReporter implements AutoCloseable {
 
 	/** Starts to sample the load. */
 	public void start() {
-		this.timer.scheduleAtFixedRate(this::sample, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+		schedule(PERIOD_MILLIS);
 	}
 
-	/** Runs another short report once a second, which then needs no thread of its own. */
-	public void alsoRun(Runnable report) {
-		Future<?> unused = this.timer.scheduleWithFixedDelay(() -> {
-			try {
-				report.run();
-			}
-			catch (RuntimeException | Error ex) {
-				// it would end all further reports, also that of an OutOfMemoryError
-				this.log.log(Level.WARN, "report", "This node could not report to the other members: " + ex, ex);
-			}
-		}, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+	/**
+	 * Runs another short report after each sample, which then needs no thread of its own.
+	 * @param report returns whether it has to run again after a second
+	 */
+	public void alsoRun(BooleanSupplier report) {
+		this.otherReport = report;
+	}
+
+	private void schedule(long millis) {
+		Future<?> unused = this.timer.schedule(() -> {
+			sample();
+			boolean idle = !runOtherReport() && this.sampler != null && this.sampler.isIdle();
+			schedule(idle ? IDLE_PERIOD_MILLIS : PERIOD_MILLIS);
+		}, millis, TimeUnit.MILLISECONDS);
+	}
+
+	private boolean runOtherReport() {
+		try {
+			return this.otherReport.getAsBoolean();
+		}
+		catch (RuntimeException | Error ex) {
+			// it would end all further reports, also that of an OutOfMemoryError
+			this.log.log(Level.WARN, "report", "This node could not report to the other members: " + ex, ex);
+			return true;
+		}
 	}
 
 	/**

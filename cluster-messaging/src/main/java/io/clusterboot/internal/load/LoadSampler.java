@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * sample is always reported, because other members assume half load for a node without a
  * report. A later sample is reported if it differs enough and the last report is old
  * enough. The minimum interval between reports grows with the cluster, which limits the
- * number of reports that a member receives. Times are in monotonic ms. Not thread-safe.
+ * number of reports that a member receives. It grows much faster for a change that hardly
+ * matters to a router, such as the heap of an idle node that fills and is collected.
+ * Times are in monotonic ms. Not thread-safe.
  */
 final class LoadSampler {
 
@@ -22,6 +24,22 @@ final class LoadSampler {
 
 	/** A member receives up to 20 reports a second. */
 	private static final long PAUSE_PER_MEMBER_MS = 50;
+
+	/** A smaller change of {@link MemberLoad#spare} is minor. */
+	private static final double MAJOR_CHANGE = 0.1;
+
+	/**
+	 * The pause before a minor change grows with the square of the members, as each of
+	 * them sends and receives reports: 14 s with ten, and 8 min with fifty.
+	 */
+	private static final long MINOR_PAUSE_MS = 200;
+
+	private static final int FEW_MEMBERS = 3;
+
+	/** A process that computes for a smaller part of the time is idle: a twentieth. */
+	private static final long IDLE_CPU_NANOS_PER_MS = 50_000;
+
+	private static final int IDLE_QUEUE_DELAY_MICROS = 1000;
 
 	/**
 	 * In a container, the JDK reads several files for the load of the processors. That
@@ -50,6 +68,12 @@ final class LoadSampler {
 
 	private long cpuTimeAtReading;
 
+	private long cpuTimeAtSample;
+
+	private long sampledAt;
+
+	private boolean idle;
+
 	/**
 	 * Creates a sampler.
 	 * @param cpuTime the processor time of this process in ns; -1 if it is unknown
@@ -71,22 +95,38 @@ final class LoadSampler {
 			this.processCpu.sample(now);
 			this.systemCpu.sample(now);
 		}
-		return MemberLoad.of(this.heap.sample(now), this.processCpu.average().value(), this.systemCpu.average().value(),
-				this.queueDelay.sample(now));
+		MemberLoad sample = MemberLoad.of(this.heap.sample(now), this.processCpu.average().value(),
+				this.systemCpu.average().value(), this.queueDelay.sample(now));
+		this.idle = used >= 0 && used - this.cpuTimeAtSample < (now - this.sampledAt) * IDLE_CPU_NANOS_PER_MS
+				&& sample.queueDelayMicros() < IDLE_QUEUE_DELAY_MICROS;
+		this.cpuTimeAtSample = used;
+		this.sampledAt = now;
+		return sample;
+	}
+
+	/**
+	 * Whether the load is reported, and the process has been idle since the last sample.
+	 */
+	boolean isIdle() {
+		return this.idle && this.reported != null;
 	}
 
 	/**
 	 * Returns whether to report a sample now, and if so remembers it as the last report.
 	 */
 	boolean shouldReport(MemberLoad sample, int members, long now) {
-		boolean news = this.reported == null
-				|| (now - this.reportedAt >= Math.max(LEAST_PAUSE_MS, members * PAUSE_PER_MEMBER_MS)
-						&& sample.differsFrom(this.reported));
+		boolean news = this.reported == null || (sample.differsFrom(this.reported)
+				&& now - this.reportedAt >= pause(Math.abs(sample.spare() - this.reported.spare()), members));
 		if (news) {
 			this.reported = sample;
 			this.reportedAt = now;
 		}
 		return news;
+	}
+
+	private static long pause(double change, int members) {
+		long least = Math.max(LEAST_PAUSE_MS, members * PAUSE_PER_MEMBER_MS);
+		return (change >= MAJOR_CHANGE) ? least : Math.max(least, MINOR_PAUSE_MS * members * (members - FEW_MEMBERS));
 	}
 
 	/** Forgets the last report, when a new incarnation of this node begins. */

@@ -115,6 +115,32 @@ class LoadSamplerTests {
 	}
 
 	@Test
+	void aMinorChangeWaitsForMinutesInALargeClusterButAMajorOneDoesNot() {
+		assertThat(this.load.shouldReport(new MemberLoad(300, 0, 0, 0), 50, 0)).isTrue();
+		assertThat(this.load.shouldReport(new MemberLoad(550, 0, 0, 0), 50, 469_000)).isFalse();
+		assertThat(this.load.shouldReport(new MemberLoad(550, 0, 0, 0), 50, 470_000)).isTrue();
+		assertThat(this.load.shouldReport(new MemberLoad(550, 0, 0, 40_000), 50, 472_500)).isTrue();
+	}
+
+	@Test
+	void isIdleOnceReportedWhileItNeitherComputesNorQueues() {
+		this.cpuNanos = 0;
+		this.load.sample(0);
+		MemberLoad sample = this.load.sample(1000);
+		assertThat(this.load.isIdle()).isFalse();
+		this.load.shouldReport(sample, 3, 1000);
+		assertThat(this.load.isIdle()).isTrue();
+		this.cpuNanos = 250_000_000;
+		this.load.sample(6000);
+		assertThat(this.load.isIdle()).isFalse();
+		this.load.sample(7000);
+		assertThat(this.load.isIdle()).isTrue();
+		this.delay = 50_000;
+		this.load.sample(12_000);
+		assertThat(this.load.isIdle()).isFalse();
+	}
+
+	@Test
 	void reportsTheSameLoadAtOnceForANewIncarnation() {
 		MemberLoad sample = new MemberLoad(300, 0, 0, 0);
 		assertThat(this.load.shouldReport(sample, 3, 0)).isTrue();

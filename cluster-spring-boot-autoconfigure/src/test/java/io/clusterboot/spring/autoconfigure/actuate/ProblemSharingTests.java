@@ -45,12 +45,14 @@ class ProblemSharingTests {
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
 	void sendsOnlyWithAProblemAndWaitsForNoMember() {
-		this.sharing.tick();
+		assertThat(this.sharing.tick()).isFalse();
 		then(this.messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
 		given(this.messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
 		this.problems.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut")));
 		this.sharing.tick();
 		then(this.messenger).should(times(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
+		IntStream.range(0, 4).forEach((second) -> assertThat(this.sharing.tick()).isTrue());
+		then(this.messenger).should(times(2 * 499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
 	}
 
 	@Test
