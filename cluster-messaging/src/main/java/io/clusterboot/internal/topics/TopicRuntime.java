@@ -24,6 +24,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Alarm;
+import io.clusterboot.internal.messaging.Detour;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.VitalTimer;
@@ -64,6 +65,8 @@ final class TopicRuntime {
 	private final VitalTimer timer = new VitalTimer("cluster-topics");
 
 	private final Alarm alarm = new Alarm(this.timer, () -> guarded(this::tick));
+
+	private final Detour detour = new Detour(this.lock, this.timer);
 
 	private final Map<String, Inbox<?>> inboxes = new HashMap<>();
 
@@ -108,8 +111,22 @@ final class TopicRuntime {
 		return Alarm.now();
 	}
 
+	/** Runs an input of an event loop, which must not wait for the lock. */
+	private void offer(LongConsumer input) {
+		if (this.detour.tryLock()) {
+			runAndUnlock(input);
+		}
+		else {
+			this.detour.add(() -> guarded(() -> run(input)));
+		}
+	}
+
 	private void run(LongConsumer input) {
 		this.lock.lock();
+		runAndUnlock(input);
+	}
+
+	private void runAndUnlock(LongConsumer input) {
 		try {
 			input.accept(now());
 			this.alarm.setFor(this.protocol.dueAt());
@@ -157,7 +174,7 @@ final class TopicRuntime {
 	private @Nullable Object onFrame(IncomingMessage message) {
 		TopicFrame frame = TopicFrameCodec.decode((byte[]) message.payload());
 		if (frame != null) {
-			run((now) -> this.protocol.onFrame(message.sender(), frame, this.cluster.state(), now));
+			offer((now) -> this.protocol.onFrame(message.sender(), frame, this.cluster.state(), now));
 		}
 		return null;
 	}
@@ -283,6 +300,7 @@ final class TopicRuntime {
 			this.protocol.finish(now);
 			this.timer.shutdownNow();
 		});
+		this.detour.drain();
 		this.finished.complete(null);
 		fail(new UndeliveredException(Reason.STOPPED, "this node has stopped", false));
 	}

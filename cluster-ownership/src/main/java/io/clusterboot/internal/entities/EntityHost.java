@@ -104,17 +104,19 @@ final class EntityHost {
 			return;
 		}
 		int bytes = call.bytes(headers);
-		this.workers
-			.run((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), new ReceivedCall(sender, call,
-					ticket, headers, hosted.type, method, bytes, now + startWithinMs, onReply, this.workers.later),
-					now));
+		// the time counts from the arrival, also if the call takes a detour
+		ReceivedCall received = new ReceivedCall(sender, call, ticket, headers, hosted.type, method, bytes,
+				EntityWorkers.now() + startWithinMs, onReply, this.workers.later);
+		this.workers.offer((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), received, now));
 	}
 
 	void onAnnouncement(NodeId from, String type, ShardAnnouncement announcement) {
 		Hosted hosted = this.types.get(type);
 		if (hosted != null) {
-			this.workers.run((now) -> hosted.placement.onAnnouncement(from, announcement, now));
-			wake();
+			this.workers.offer((now) -> {
+				hosted.placement.onAnnouncement(from, announcement, now);
+				this.workers.later.execute(this::wake);
+			});
 		}
 	}
 
@@ -188,6 +190,7 @@ final class EntityHost {
 	void close() {
 		this.timer.shutdownNow();
 		abort();
+		this.workers.detour.drain();
 	}
 
 	private final class Hosted implements Placement.Output, DeadlineWaker.Target {

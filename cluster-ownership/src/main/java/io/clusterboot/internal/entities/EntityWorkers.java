@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.messaging.Alarm;
+import io.clusterboot.internal.messaging.Detour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -34,7 +37,9 @@ final class EntityWorkers {
 	 */
 	final Executor later = this::defer;
 
-	private final Object lock = new Object();
+	private final Lock lock = new ReentrantLock();
+
+	final Detour detour;
 
 	private final Executor executor;
 
@@ -47,7 +52,8 @@ final class EntityWorkers {
 
 	private List<Runnable> deferred = new ArrayList<>();
 
-	private boolean starting;
+	/** Set under the lock, and cleared also by the thread that fails to start one. */
+	private volatile boolean starting;
 
 	EntityWorkers(Mailboxes mailboxes, ScheduledExecutorService timer, Executor executor, TurnRunner runner,
 			Runnable onTurn) {
@@ -56,6 +62,7 @@ final class EntityWorkers {
 		this.timer = timer;
 		this.executor = executor;
 		this.runner = runner;
+		this.detour = new Detour(this.lock, timer);
 		this.alarm = new Alarm(timer, this::tick);
 	}
 
@@ -82,22 +89,51 @@ final class EntityWorkers {
 		});
 	}
 
+	/** Passes an input of an event loop, which must not wait for the lock. */
+	void offer(LongConsumer input) {
+		if (this.detour.tryLock()) {
+			callAndUnlock((now) -> {
+				input.accept(now);
+				return true;
+			});
+			return;
+		}
+		this.detour.add(() -> {
+			try {
+				run(input);
+			}
+			catch (RuntimeException | Error ex) {
+				onInternalFailure(ex);
+			}
+		});
+	}
+
 	/** Passes an input to the state machines, and returns their answer. */
 	<T extends @Nullable Object> T call(LongFunction<T> input) {
+		this.lock.lock();
+		return callAndUnlock(input);
+	}
+
+	private <T extends @Nullable Object> T callAndUnlock(LongFunction<T> input) {
 		T result;
 		boolean start;
 		long dueAt;
 		List<Runnable> afterwards = List.of();
-		synchronized (this.lock) {
+		try {
 			long now = now();
 			result = input.apply(now);
 			start = !this.starting && this.mailboxes.hasNext(now);
-			this.starting |= start;
+			if (start) {
+				this.starting = true;
+			}
 			dueAt = this.mailboxes.dueAt();
 			if (!this.deferred.isEmpty()) {
 				afterwards = this.deferred;
 				this.deferred = new ArrayList<>();
 			}
+		}
+		finally {
+			this.lock.unlock();
 		}
 		this.alarm.setFor(dueAt);
 		if (start) {
@@ -118,8 +154,12 @@ final class EntityWorkers {
 
 	/** Reads the state machines, and neither starts a turn nor runs what is deferred. */
 	<T> T read(Supplier<T> query) {
-		synchronized (this.lock) {
+		this.lock.lock();
+		try {
 			return query.get();
+		}
+		finally {
+			this.lock.unlock();
 		}
 	}
 
@@ -136,9 +176,7 @@ final class EntityWorkers {
 			this.executor.execute(this::work);
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
-			synchronized (this.lock) {
-				this.starting = false;
-			}
+			this.starting = false;
 			this.alarm.setFor(now() + RETRY_MS);
 			this.runner.log.log(this.timer.isShutdown() ? Level.DEBUG : Level.WARN, "thread",
 					"No thread is available for entities: " + ex);

@@ -1,0 +1,69 @@
+package io.clusterboot.internal.messaging;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * Keeps an event loop from waiting for a lock. In a busy process, the holder may get no
+ * processor for seconds, and votes and leases would wait behind it. An input that finds
+ * the lock taken goes to another thread, and later ones follow it in order.
+ */
+public final class Detour {
+
+	/** An input stays here until it has run, so that none overtakes it. */
+	private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
+
+	private final AtomicBoolean draining = new AtomicBoolean();
+
+	private final Lock lock;
+
+	private final ExecutorService executor;
+
+	public Detour(Lock lock, ExecutorService executor) {
+		this.lock = lock;
+		this.executor = executor;
+	}
+
+	/** Takes the lock if it is free and no input waits. Otherwise call {@link #add}. */
+	public boolean tryLock() {
+		return this.inputs.isEmpty() && this.lock.tryLock();
+	}
+
+	/** Queues an input that takes the lock itself, and handles its own failures. */
+	public void add(Runnable input) {
+		this.inputs.add(input);
+		this.executor.execute(this::drain);
+		if (this.executor.isShutdown()) {
+			drain();
+		}
+	}
+
+	/** Runs the inputs that wait. Call it after the executor was shut down. */
+	public void drain() {
+		// an input may add another one, which this loop then runs
+		while (!this.inputs.isEmpty() && this.draining.compareAndSet(false, true)) {
+			try {
+				Runnable input = this.inputs.peek();
+				if (input != null) {
+					run(input);
+				}
+			}
+			finally {
+				this.draining.set(false);
+			}
+		}
+	}
+
+	private void run(Runnable input) {
+		try {
+			input.run();
+		}
+		finally {
+			this.inputs.remove();
+		}
+	}
+
+}

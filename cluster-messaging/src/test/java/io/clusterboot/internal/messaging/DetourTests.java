@@ -1,0 +1,55 @@
+package io.clusterboot.internal.messaging;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.StampedLock;
+
+import io.clusterboot.internal.runtime.VitalTimer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class DetourTests {
+
+	/** Not reentrant, so that the test can stand for another holder. */
+	private final Lock lock = new StampedLock().asWriteLock();
+
+	private final VitalTimer timer = new VitalTimer("detour");
+
+	private final Detour detour = new Detour(this.lock, this.timer);
+
+	private final List<String> inputs = new CopyOnWriteArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.timer.shutdownNow();
+	}
+
+	@Test
+	void noInputOvertakesOneThatHasFoundTheLockTaken() {
+		CompletableFuture<Void> gate = new CompletableFuture<>();
+		this.lock.lock();
+		assertThat(this.detour.tryLock()).isFalse();
+		this.detour.add(() -> {
+			gate.join();
+			this.inputs.add("first");
+		});
+		this.lock.unlock();
+		assertThat(this.detour.tryLock()).isFalse();
+		this.detour.add(() -> this.inputs.add("second"));
+		gate.complete(null);
+		Nodes.await("the direct way is open again", this.detour::tryLock);
+		assertThat(this.inputs).containsExactly("first", "second");
+	}
+
+	@Test
+	void anInputAfterTheShutdownIsNotLost() {
+		this.timer.shutdownNow();
+		this.detour.add(() -> this.inputs.add("late"));
+		assertThat(this.inputs).containsExactly("late");
+	}
+
+}
