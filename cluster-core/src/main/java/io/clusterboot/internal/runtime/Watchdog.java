@@ -150,7 +150,7 @@ public final class Watchdog implements AutoCloseable {
 
 	/** Waits for the end of the rest, or for one interval from the time of a call. */
 	private void awaitCheck() {
-		long due = System.nanoTime() + (this.sources.isEmpty() ? this.restNanos : INTERVAL_NANOS);
+		long due = System.nanoTime() + this.restNanos;
 		for (long now = System.nanoTime(); due - now > 0 && !this.closed; now = System.nanoTime()) {
 			if (this.busy && due - now > INTERVAL_NANOS) {
 				due = now + INTERVAL_NANOS;

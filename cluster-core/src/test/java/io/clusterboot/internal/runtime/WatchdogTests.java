@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -39,6 +40,22 @@ class WatchdogTests {
 			}
 			watchdog.onWork();
 			assertThat(nextCheck()).containsExactly("thread", "work", "action");
+		}
+	}
+
+	@Test
+	void restsWithoutWork() throws InterruptedException {
+		try (Watchdog watchdog = new Watchdog()) {
+			watchdog.configure(WatchdogSettings.DEFAULT, (problems) -> this.steps.add("end"));
+			watchdog.watchWork(Stream::empty);
+			long start = System.nanoTime();
+			watchdog.start();
+			nextCheck();
+			String further = this.steps.poll(600, TimeUnit.MILLISECONDS);
+			// a busy machine may have used up the rest
+			assertThat(further == null || System.nanoTime() - start > TimeUnit.SECONDS.toNanos(5)).isTrue();
+			watchdog.onWork();
+			assertThat(nextCheck()).isEmpty();
 		}
 	}
 
