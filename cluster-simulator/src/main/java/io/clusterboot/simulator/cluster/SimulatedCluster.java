@@ -41,6 +41,8 @@ public final class SimulatedCluster {
 
 	private long changes;
 
+	private int timeoutFactor = 1;
+
 	/**
 	 * Creates a cluster whose nodes are not started yet.
 	 * @param setup the configuration
@@ -96,6 +98,18 @@ public final class SimulatedCluster {
 	 */
 	public Setup setup() {
 		return this.setup;
+	}
+
+	/**
+	 * Returns by how much the nodes may stretch their waits.
+	 * @return the highest timeout factor that a process has had
+	 */
+	public int timeoutFactor() {
+		return this.timeoutFactor;
+	}
+
+	void onStarting(SimulatedNode node) {
+		this.timeoutFactor = Math.max(this.timeoutFactor, node.settings().timeoutFactor());
 	}
 
 	/**

@@ -323,6 +323,7 @@ public final class SimulatedNode {
 		this.running = true;
 		this.paused = false;
 		this.process++;
+		this.cluster.onStarting(this);
 		this.threads = new ProcessThreads(this, this.processor);
 		this.eventLoop.reset();
 		this.state = null;

@@ -96,7 +96,7 @@ public final class RandomSchedules {
 		base = (random.nextInt(6) == 0) ? base.withSomePlainStores(random) : base;
 		// in a third of the runs the faults start immediately
 		long from = (random.nextInt(3) == 0) ? 1 : FORMATION_MS;
-		return base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis));
+		return new RandomLoads(seed).vary(base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis)));
 	}
 
 	/**
@@ -111,7 +111,23 @@ public final class RandomSchedules {
 	public static Schedule seedless(String name, long seed, int nodes, long millis) {
 		Random random = new Random(seed * 7_368_787 + 3);
 		BaseSchedule base = base(name, random, nodes, millis).withoutSeedNodes(random);
-		return base.schedule.withFaults(base.draw(random, base.nodes()).between(1, millis));
+		return new RandomLoads(seed).vary(base.schedule.withFaults(base.draw(random, base.nodes()).between(1, millis)));
+	}
+
+	/**
+	 * Draws a schedule whose only faults are overloads and starts, so that the cluster must
+	 * recover from each.
+	 * @param name the name of the schedule
+	 * @param seed the seed
+	 * @param nodes the number of nodes; 0 for a random number from 2 to 20
+	 * @param millis the length in virtual ms
+	 * @return the schedule
+	 */
+	public static Schedule overload(String name, long seed, int nodes, long millis) {
+		Random random = new Random(seed * 7_368_787 + 5);
+		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed, random);
+		return new RandomLoads(seed).overloaded(base.schedule, base.reserve)
+			.withExpectations(List.of(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), SECOND, MAX_MERGE_MS)));
 	}
 
 	/**
@@ -165,7 +181,7 @@ public final class RandomSchedules {
 			expectations.add(TimedExpectation
 				.always(new IntervalExpectation.NeverDowned(new Selector("not " + Selector.of(faulty).text()))));
 		}
-		return base.schedule.withFaults(faults).withExpectations(expectations);
+		return new RandomLoads(seed).sometimesOverloaded(base.schedule.withFaults(faults), end, faulty).withExpectations(expectations);
 	}
 
 	private static boolean kills(TimedFault timed) {

@@ -34,8 +34,11 @@ final class FaultInjector {
 
 	private final FaultOutcomes outcomes;
 
+	private final RecoveryInvariant recovery;
+
 	FaultInjector(SimulatedCluster cluster, Schedule schedule, NodeSelection selection, FaultHistory faultHistory,
-			Measurements measurements, DowningHistory downings) {
+			Measurements measurements, DowningHistory downings, RecoveryInvariant recovery) {
+		this.recovery = recovery;
 		this.cluster = cluster;
 		this.schedule = schedule;
 		this.selection = selection;
@@ -71,6 +74,7 @@ final class FaultInjector {
 		long now = this.cluster.now();
 		long until = timed.fault().lasts() && timed.duration() == 0 ? this.schedule.latestEnd()
 				: now + timed.duration();
+		this.recovery.onFault(timed.fault(), until);
 		List<Integer> nodes;
 		if (timed.fault() instanceof NodeFault fault) {
 			nodes = this.selection.select(fault.nodes(), timed.toString(), List.of(), round);

@@ -47,7 +47,7 @@ public final class Simulation {
 
 	private final SimulatedCluster cluster;
 
-	private final @Nullable OwnershipSimulation ownership;
+	private final StateExpectationChecker checker;
 
 	private final ViolationCollector violations;
 
@@ -72,16 +72,16 @@ public final class Simulation {
 		this.cluster = new SimulatedCluster(
 				new Setup(seed, nodes(schedule, named), schedule.wire(), processor(schedule)));
 		Invariants.watch(this.cluster);
-		this.ownership = schedule.ownership() ? OwnershipSimulation.watch(this.cluster) : null;
+		OwnershipSimulation ownership = schedule.ownership() ? OwnershipSimulation.watch(this.cluster) : null;
 		this.violations = new ViolationCollector(this.cluster);
 		this.cluster.listen(this.downings);
 		this.stateMonitor = new ProtocolStateMonitor(schedule.nodes());
 		this.cluster.listen(this.stateMonitor);
 		FaultHistory faultHistory = new FaultHistory(schedule.nodes());
-		this.measurements = new Measurements(this.cluster, this.ownership, this.stateMonitor, faultHistory);
+		this.measurements = new Measurements(this.cluster, ownership, this.stateMonitor, faultHistory);
 		this.selection = new NodeSelection(this.cluster, named);
-		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements,
-				this.downings);
+		this.checker = new StateExpectationChecker(this.cluster, this.selection, ownership);
+		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements, this.downings, new RecoveryInvariant(this.cluster, this.checker, schedule.ownership()));
 	}
 
 	/**
@@ -193,12 +193,11 @@ public final class Simulation {
 				this.measurements.trafficRate().end();
 			});
 		}
-		StateExpectationChecker checker = new StateExpectationChecker(this.cluster, this.selection, this.ownership);
 		for (TimedExpectation expected : this.schedule.expectations()) {
 			long at = (expected.at() == TimedExpectation.END) ? this.schedule.millis() : expected.at();
 			if (expected.expectation() instanceof StateExpectation expectation) {
 				this.pendingExpectations++;
-				this.cluster.at(at, () -> check(checker, expectation, expected, at + expected.within()));
+				this.cluster.at(at, () -> check( expectation, expected, at + expected.within()));
 			}
 			else if (expected.expectation() instanceof IntervalExpectation) {
 				ExpectationMonitor monitor = new ExpectationMonitor(this.cluster, this.selection, this.violations,
@@ -215,9 +214,9 @@ public final class Simulation {
 		return this.schedule.wire() && this.schedule.nodes() <= Schedule.MAX_ENCODED_NODES;
 	}
 
-	private void check(StateExpectationChecker checker, StateExpectation expectation, TimedExpectation expected,
+	private void check( StateExpectation expectation, TimedExpectation expected,
 			long until) {
-		String mismatch = checker.findMismatch(expectation);
+		String mismatch = this.checker.findMismatch(expectation);
 		if (mismatch == null) {
 			this.pendingExpectations--;
 		}
@@ -229,7 +228,7 @@ public final class Simulation {
 		}
 		else {
 			this.cluster.at(Math.min(until, this.cluster.now() + CHECK_INTERVAL_MS),
-					() -> check(checker, expectation, expected, until));
+					() -> check( expectation, expected, until));
 		}
 	}
 

@@ -73,9 +73,9 @@ class ScenariosTests {
 		try (Stream<Path> files = Files.list(Path.of("src/main/resources/scenarios"))) {
 			List<String> written = files.map((file) -> file.getFileName().toString().replace(".yaml", "")).toList();
 			assertThat(names()).containsAll(written)
-				.contains("random", "random-liveness", "random-seedless", "random-succession")
+				.contains("random", "random-liveness", "random-seedless", "random-succession", "random-overload")
 				.doesNotHaveDuplicates();
-			assertThat(names()).hasSize(written.size() + 4);
+			assertThat(names()).hasSize(written.size() + 5);
 		}
 	}
 
