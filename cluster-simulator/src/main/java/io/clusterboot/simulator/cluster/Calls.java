@@ -92,10 +92,10 @@ final class Calls {
 	}
 
 	/** Ends a call; null if it has ended already. */
-	private @Nullable Pending end(long id, boolean failed) {
+	private @Nullable Pending end(long id) {
 		Channels.Use use = this.uses.remove(id);
 		if (use != null) {
-			use.release(failed);
+			use.release(false);
 		}
 		return this.pending.remove(id);
 	}
@@ -113,7 +113,7 @@ final class Calls {
 	}
 
 	private void fail(long id, Disconnect reason) {
-		Pending call = end(id, true);
+		Pending call = end(id);
 		if (call != null && call.isWaiting()) {
 			call.caller.receive(new Input.CallFailed(call.number, reason, reason.name()));
 		}
@@ -135,7 +135,7 @@ final class Calls {
 			if (this.conditions.isRefused(call.caller, node)) {
 				fail(reply.call(), Disconnect.RESET);
 			}
-			else if (end(reply.call(), false) != null && call.isWaiting()) {
+			else if (end(reply.call()) != null && call.isWaiting()) {
 				call.caller.receive(new Input.CallAnswered(call.number, response));
 			}
 		});

@@ -1,23 +1,29 @@
 package io.clusterboot.simulator.cluster;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
  * The handshakes of TLS and gRPC, with the rules of the transport for keeping and sharing
- * their result. A side pays for each step that has reached it, even if the other side has
- * given up. Without a {@link Processor}, a handshake takes no time.
+ * their result: all links and calls of a node to another one share a channel, and an
+ * attempt outlives the request that began it. Without a {@link Processor}, a handshake
+ * takes no time.
  */
 final class Channels {
 
 	/** How long an unused channel stays open. */
-	private static final long IDLE_MS = 1000;
+	private static final long IDLE_MS = 8000;
+
+	/** How long an attempt lasts without a request; twice as long after a timeout. */
+	private static final long ATTEMPT_TIMEOUT_MS = 15_000;
 
 	/** How long the accepting side waits for the end of a handshake. */
-	private static final long HANDSHAKE_TIMEOUT_MS = 5000;
+	private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
 
 	private static final long RETRANSMISSION_MS = 200;
 
@@ -30,6 +36,9 @@ final class Channels {
 	private final TrafficMeter traffic;
 
 	private final Map<Route, Channel> shared = new LinkedHashMap<>();
+
+	/** The routes whose last attempt has timed out. */
+	private final Set<Route> timedOut = new HashSet<>();
 
 	Channels(SimulatedCluster cluster, NetworkConditions conditions, TrafficMeter traffic) {
 		this.cluster = cluster;
@@ -63,16 +72,17 @@ final class Channels {
 			.filter((channel) -> channel.route.dialler() == node || channel.route.target() == node)
 			.toList()
 			.forEach(Channel::close);
+		this.timedOut.removeIf((route) -> route.dialler() == node);
 	}
 
 	/** The use of a channel by one link or call. */
 	interface Use {
 
-		Use NONE = (failed) -> {
+		Use NONE = (reset) -> {
 		};
 
-		/** Ends the use. After a failure, later uses get another channel. */
-		void release(boolean failed);
+		/** Ends the use. After a reset, later uses get another channel. */
+		void release(boolean reset);
 
 	}
 
@@ -94,7 +104,12 @@ final class Channels {
 
 		private final List<Waiter> waiters = new ArrayList<>();
 
-		private int users;
+		private final long number = Channels.this.traffic.handshakes();
+
+		/** The links and calls, and the attempt until it ends. */
+		private int users = 1;
+
+		private boolean attempting = true;
 
 		private long releasedAt;
 
@@ -111,6 +126,8 @@ final class Channels {
 		void open() {
 			Channels.this.traffic.handshake();
 			compute(0);
+			Channels.this.cluster.after(ATTEMPT_TIMEOUT_MS * (Channels.this.timedOut.remove(this.route) ? 2 : 1),
+					this::endAttempt);
 			Channels.this.cluster.after(HANDSHAKE_TIMEOUT_MS, () -> {
 				if (!this.ready) {
 					close();
@@ -120,7 +137,18 @@ final class Channels {
 
 		/** The sides take turns, and the dialling one begins. */
 		private void compute(int step) {
-			((step % 2 == 0) ? this.dialler : this.target).shakeHands(() -> transmit(step + 1));
+			((step % 2 == 0) ? this.dialler : this.target).shakeHands(step % 2 == 0, this.number, () -> !this.closed,
+					() -> transmit(step + 1));
+		}
+
+		private void endAttempt() {
+			if (this.attempting && !this.closed) {
+				this.attempting = false;
+				if (!this.ready) {
+					Channels.this.timedOut.add(this.route);
+				}
+				release(!this.ready);
+			}
 		}
 
 		private void transmit(int step) {
@@ -140,6 +168,7 @@ final class Channels {
 		private void onReady() {
 			this.ready = true;
 			notifyWaiters(Waiter::ready);
+			endAttempt();
 		}
 
 		Use use(Waiter waiter) {
@@ -153,10 +182,10 @@ final class Channels {
 			return this::release;
 		}
 
-		private void release(boolean failed) {
+		private void release(boolean reset) {
 			this.users--;
 			this.releasedAt = Channels.this.cluster.now();
-			if (failed) {
+			if (reset) {
 				Channels.this.shared.remove(this.route, this);
 			}
 			if (this.users == 0) {

@@ -40,9 +40,9 @@ final class Connection {
 		return this.acceptedId != 0;
 	}
 
-	void close(boolean failed) {
+	void close(boolean reset) {
 		this.closed = true;
-		this.channel.release(failed);
+		this.channel.release(reset);
 		this.channel = Channels.Use.NONE;
 	}
 

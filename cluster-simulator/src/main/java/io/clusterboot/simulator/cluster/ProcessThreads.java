@@ -2,8 +2,12 @@ package io.clusterboot.simulator.cluster;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,8 @@ final class ProcessThreads {
 	/** A statement of JDBC costs as much as this many frames. */
 	private static final int FRAMES_PER_STATEMENT = 2;
 
+	private static final int HANDSHAKE_THREADS = 2;
+
 	private final SimulatedNode node;
 
 	private final @Nullable Processor processor;
@@ -30,6 +36,10 @@ final class ProcessThreads {
 	private final Worker engine = new Worker();
 
 	private final Worker features = new Worker();
+
+	private final Handshakes dialled = new Handshakes();
+
+	private final Handshakes accepted = new Handshakes();
 
 	/** The threads that continue when the process is resumed. */
 	private final List<Runnable> paused = new ArrayList<>();
@@ -51,9 +61,12 @@ final class ProcessThreads {
 		this.network.execute(frames * this.frameMicros, task);
 	}
 
-	/** Computes one of the two steps that each side has in a handshake. */
-	void shakeHands(Runnable task) {
-		this.network.execute((this.processor != null) ? this.processor.model().handshakeMicros() / 2 : 0, task);
+	/**
+	 * Computes one of the two steps that each side has in a handshake, unless the
+	 * connection has closed before its turn. The oldest connection goes first.
+	 */
+	void shakeHands(boolean dials, long connection, BooleanSupplier isOpen, Runnable task) {
+		(dials ? this.dialled : this.accepted).execute(new Step(connection, isOpen, task));
 	}
 
 	/** Runs a turn of the engine. */
@@ -95,6 +108,39 @@ final class ProcessThreads {
 	 * @param action the effect
 	 */
 	private record Task(long doneAfter, Runnable action) {
+
+	}
+
+	private record Step(long connection, BooleanSupplier isOpen, Runnable action) {
+
+	}
+
+	/** The threads that compute the handshakes of one direction. */
+	private final class Handshakes {
+
+		private final PriorityQueue<Step> waiting = new PriorityQueue<>(Comparator.comparingLong(Step::connection));
+
+		private int busy;
+
+		void execute(Step step) {
+			this.waiting.add(step);
+			startNext();
+		}
+
+		private void startNext() {
+			while (this.busy < HANDSHAKE_THREADS && !this.waiting.isEmpty()) {
+				Step step = this.waiting.remove();
+				if (step.isOpen().getAsBoolean()) {
+					this.busy++;
+					new Worker().execute(
+							Objects.requireNonNull(ProcessThreads.this.processor).model().handshakeMicros() / 2, () -> {
+								this.busy--;
+								step.action().run();
+								startNext();
+							});
+				}
+			}
+		}
 
 	}
 

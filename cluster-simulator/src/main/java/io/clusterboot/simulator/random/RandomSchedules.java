@@ -96,7 +96,8 @@ public final class RandomSchedules {
 		base = (random.nextInt(6) == 0) ? base.withSomePlainStores(random) : base;
 		// in a third of the runs the faults start immediately
 		long from = (random.nextInt(3) == 0) ? 1 : FORMATION_MS;
-		return new RandomLoads(seed).vary(base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis)));
+		return new RandomLoads(seed)
+			.vary(base.schedule.withFaults(base.draw(random, base.nodes()).between(from, millis)));
 	}
 
 	/**
@@ -115,8 +116,8 @@ public final class RandomSchedules {
 	}
 
 	/**
-	 * Draws a schedule whose only faults are overloads and starts, so that the cluster must
-	 * recover from each.
+	 * Draws a schedule whose only faults are overloads and starts, so that the cluster
+	 * must recover from each.
 	 * @param name the name of the schedule
 	 * @param seed the seed
 	 * @param nodes the number of nodes; 0 for a random number from 2 to 20
@@ -127,7 +128,8 @@ public final class RandomSchedules {
 		Random random = new Random(seed * 7_368_787 + 5);
 		BaseSchedule base = base(name, random, nodes, millis).forSeed(seed, random);
 		return new RandomLoads(seed).overloaded(base.schedule, base.reserve)
-			.withExpectations(List.of(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), SECOND, MAX_MERGE_MS)));
+			.withExpectations(
+					List.of(TimedExpectation.at(new StateExpectation.Agreed(Selector.RUNNING), SECOND, MAX_MERGE_MS)));
 	}
 
 	/**
@@ -181,7 +183,8 @@ public final class RandomSchedules {
 			expectations.add(TimedExpectation
 				.always(new IntervalExpectation.NeverDowned(new Selector("not " + Selector.of(faulty).text()))));
 		}
-		return new RandomLoads(seed).sometimesOverloaded(base.schedule.withFaults(faults), end, faulty).withExpectations(expectations);
+		return new RandomLoads(seed).sometimesOverloaded(base.schedule.withFaults(faults), end, faulty)
+			.withExpectations(expectations);
 	}
 
 	private static boolean kills(TimedFault timed) {

@@ -51,7 +51,8 @@ public final class SuccessionSchedules {
 		int size = (nodes > 0) ? nodes : 2 + schedules.random.nextInt(4);
 		Schedule empty = Schedule.withoutFaults(name, size, millis).withWire(false).withOwnership();
 		Schedule schedule = (seed % 2 == 0) ? schedules.withoutSeedNodes(empty) : schedules.withSeedNodes(empty);
-		return new RandomLoads(seed).vary(schedule.withFaults(schedules.rounds(millis, schedule.settings().containsKey(RandomSchedules.QUORUM_MODE))));
+		return new RandomLoads(seed).vary(schedule
+			.withFaults(schedules.rounds(millis, schedule.settings().containsKey(RandomSchedules.QUORUM_MODE))));
 	}
 
 	private Schedule withoutSeedNodes(Schedule schedule) {

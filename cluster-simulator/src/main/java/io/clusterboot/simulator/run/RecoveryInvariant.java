@@ -13,8 +13,8 @@ import io.clusterboot.simulator.schedule.StateExpectation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invariant 17: once a load ends, a cluster that was whole before it is whole again within
- * 30 s. It is whole with one group, a leader, an owner for each singleton and idle
+ * Invariant 17: once a load ends, a cluster that was whole before it is whole again
+ * within 30 s. It is whole with one group, a leader, an owner for each singleton and idle
  * processors. Overloads and starts are loads. Any other fault may cost the cluster its
  * votes, and therefore ends the check until the next load.
  */
@@ -56,8 +56,8 @@ final class RecoveryInvariant {
 			this.otherFaultsUntil = Math.max(this.otherFaultsUntil, end);
 			this.checking = false;
 		}
-		else if (this.checking || (this.cluster.setup().processor() != null && this.cluster.now() > this.otherFaultsUntil
-				&& findMismatch() == null)) {
+		else if (this.checking || (this.cluster.setup().processor() != null
+				&& this.cluster.now() > this.otherFaultsUntil && findMismatch() == null)) {
 			this.loadUntil = this.checking ? Math.max(this.loadUntil, end) : end;
 			this.checking = true;
 			checkAt(this.loadUntil + CHECK_INTERVAL_MS, ++this.check);

@@ -81,7 +81,8 @@ public final class Simulation {
 		this.measurements = new Measurements(this.cluster, ownership, this.stateMonitor, faultHistory);
 		this.selection = new NodeSelection(this.cluster, named);
 		this.checker = new StateExpectationChecker(this.cluster, this.selection, ownership);
-		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements, this.downings, new RecoveryInvariant(this.cluster, this.checker, schedule.ownership()));
+		this.faults = new FaultInjector(this.cluster, schedule, this.selection, faultHistory, this.measurements,
+				this.downings, new RecoveryInvariant(this.cluster, this.checker, schedule.ownership()));
 	}
 
 	/**
@@ -197,7 +198,7 @@ public final class Simulation {
 			long at = (expected.at() == TimedExpectation.END) ? this.schedule.millis() : expected.at();
 			if (expected.expectation() instanceof StateExpectation expectation) {
 				this.pendingExpectations++;
-				this.cluster.at(at, () -> check( expectation, expected, at + expected.within()));
+				this.cluster.at(at, () -> check(expectation, expected, at + expected.within()));
 			}
 			else if (expected.expectation() instanceof IntervalExpectation) {
 				ExpectationMonitor monitor = new ExpectationMonitor(this.cluster, this.selection, this.violations,
@@ -214,8 +215,7 @@ public final class Simulation {
 		return this.schedule.wire() && this.schedule.nodes() <= Schedule.MAX_ENCODED_NODES;
 	}
 
-	private void check( StateExpectation expectation, TimedExpectation expected,
-			long until) {
+	private void check(StateExpectation expectation, TimedExpectation expected, long until) {
 		String mismatch = this.checker.findMismatch(expectation);
 		if (mismatch == null) {
 			this.pendingExpectations--;
@@ -228,7 +228,7 @@ public final class Simulation {
 		}
 		else {
 			this.cluster.at(Math.min(until, this.cluster.now() + CHECK_INTERVAL_MS),
-					() -> check( expectation, expected, until));
+					() -> check(expectation, expected, until));
 		}
 	}
 

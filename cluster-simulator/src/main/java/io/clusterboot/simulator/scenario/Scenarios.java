@@ -62,7 +62,8 @@ public final class Scenarios {
 				RandomSchedules::seedless));
 		all.add(Scenario.random("random-succession", "Several faults at once hit the leader, a member and the witness",
 				SuccessionSchedules::draw));
-		all.add(Scenario.random("random-overload", "Random overloads and starts; the cluster recovers from each", RandomSchedules::overload));
+		all.add(Scenario.random("random-overload", "Random overloads and starts; the cluster recovers from each",
+				RandomSchedules::overload));
 		return all;
 	}
 
