@@ -28,6 +28,7 @@ final class Calls {
 
 	private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
+	/** The calls whose connection was accepted. */
 	private final Map<Long, Channels.Use> uses = new HashMap<>();
 
 	private long number = 1;
@@ -43,12 +44,13 @@ final class Calls {
 		SimulatedNode target = this.cluster.at(call.address());
 		long id = this.number++;
 		this.pending.put(id, new Pending(caller, caller.process(), call.call()));
-		this.cluster.after(call.timeoutMillis(), () -> fail(id, Disconnect.UNREACHABLE));
+		this.cluster.after(call.timeoutMillis(),
+				() -> fail(id, this.uses.containsKey(id) ? Disconnect.SLOW : Disconnect.UNREACHABLE));
 		if (target == null) {
 			fail(id, Disconnect.UNREACHABLE);
 			return;
 		}
-		transmit(caller, target, () -> connect(id, caller, target, call.request(), twice));
+		transmit(caller, target, () -> connect(id, caller, target, call, twice));
 	}
 
 	/**
@@ -68,7 +70,7 @@ final class Calls {
 	 * Opens a connection to the target. The caller then sends its request, unless it has
 	 * given up or terminated.
 	 */
-	private void connect(long id, SimulatedNode caller, SimulatedNode target, Request request, boolean twice) {
+	private void connect(long id, SimulatedNode caller, SimulatedNode target, Output.Call call, boolean twice) {
 		Acceptance acceptance = this.conditions.acceptance(caller, target);
 		long process = target.process();
 		transmit(target, caller, () -> {
@@ -78,12 +80,15 @@ final class Calls {
 			else if (acceptance == Acceptance.CLOSED) {
 				fail(id, Disconnect.RESET);
 			}
+			else if (acceptance == Acceptance.HELD && this.pending.containsKey(id)) {
+				this.uses.put(id, Channels.Use.NONE);
+			}
 			else if (acceptance == Acceptance.ACCEPTED && this.pending.containsKey(id)) {
 				this.uses.put(id, this.channels.acquire(caller, target, () -> {
 					if (this.pending.containsKey(id)) {
-						send(id, caller, target, process, request);
+						send(id, caller, target, process, call);
 						if (twice) {
-							send(this.number++, caller, target, process, request);
+							send(this.number++, caller, target, process, call);
 						}
 					}
 				}, () -> fail(id, Disconnect.RESET)));
@@ -100,11 +105,11 @@ final class Calls {
 		return this.pending.remove(id);
 	}
 
-	private void send(long id, SimulatedNode caller, SimulatedNode target, long process, Request request) {
-		Request received = transcode(request);
+	private void send(long id, SimulatedNode caller, SimulatedNode target, long process, Output.Call call) {
+		Request received = transcode(call.request());
 		transmit(caller, target, () -> {
 			if (target.isRunning() && target.process() == process && !this.conditions.isRefused(caller, target)) {
-				target.receive(new Input.CallReceived(id, received));
+				target.receive(new Input.CallReceived(id, received, call.mark()));
 			}
 			else {
 				transmit(target, caller, () -> fail(id, Disconnect.RESET));
@@ -136,7 +141,7 @@ final class Calls {
 				fail(reply.call(), Disconnect.RESET);
 			}
 			else if (end(reply.call()) != null && call.isWaiting()) {
-				call.caller.receive(new Input.CallAnswered(call.number, response));
+				call.caller.receive(new Input.CallAnswered(call.number, response, reply.mark()));
 			}
 		});
 	}

@@ -84,6 +84,19 @@ final class ProcessThreads {
 		new Worker().execute(FRAMES_PER_STATEMENT * this.frameMicros, task);
 	}
 
+	/** Runs an action now, or after the pause of the process, unless that has ended. */
+	void whenAwake(Runnable action) {
+		if (this.ended) {
+			return;
+		}
+		if (this.node.isPaused()) {
+			this.paused.add(() -> whenAwake(action));
+		}
+		else {
+			action.run();
+		}
+	}
+
 	void resume() {
 		List<Runnable> waiting = List.copyOf(this.paused);
 		this.paused.clear();
@@ -189,14 +202,10 @@ final class ProcessThreads {
 			this.sliceLeft -= micros;
 			this.used += micros;
 			this.ranUntil = processor.reserve(this.ranUntil, micros);
-			cluster().at(this.ranUntil / 1000, () -> complete(processor));
+			cluster().at(this.ranUntil / 1000, () -> whenAwake(() -> complete(processor)));
 		}
 
 		private void complete(Processor processor) {
-			if (ProcessThreads.this.node.isPaused() && !ProcessThreads.this.ended) {
-				ProcessThreads.this.paused.add(() -> complete(processor));
-				return;
-			}
 			while (!ProcessThreads.this.ended && !this.tasks.isEmpty()
 					&& this.tasks.element().doneAfter() <= this.used) {
 				this.tasks.remove().action().run();

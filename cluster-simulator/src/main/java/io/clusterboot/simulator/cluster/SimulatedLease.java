@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.LeaseResult;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,23 @@ final class SimulatedLease {
 
 	private boolean keysFree;
 
+	SimulatedLease copy() {
+		SimulatedLease copy = new SimulatedLease();
+		copy.write(this.holder, this.deputies, Duration.ofMillis(this.shortLease), Duration.ofMillis(this.longLease),
+				this.writtenAt);
+		copy.revision = this.revision;
+		copy.token = this.token;
+		copy.version = this.version;
+		copy.tokenBound = this.tokenBound;
+		copy.keysFree = this.keysFree;
+		return copy;
+	}
+
+	/** Returns when a holder last wrote the lease; never after a release. */
+	long renewedAt() {
+		return (this.holder != null) ? this.writtenAt : Validity.NEVER;
+	}
+
 	long revision() {
 		return this.revision;
 	}
@@ -53,7 +71,7 @@ final class SimulatedLease {
 	 * Reads the lease.
 	 * @param age how long ago the reader assumes that it was written
 	 */
-	LeaseResult read(long age) {
+	LeaseResult.Read read(long age) {
 		return new LeaseResult.Read((this.revision == 0) ? null
 				: new DeputyLeaseStore.Reading(String.valueOf(this.revision), Objects.toString(this.holder, ""),
 						this.token, this.version, this.deputies, Duration.ofMillis(this.shortLease - age),

@@ -1,6 +1,7 @@
 package io.clusterboot.simulator.cluster;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,6 +11,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.LeaseResult;
 import io.clusterboot.internal.protocol.Output;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries requests between the nodes and the store that serves as the witness. All nodes
@@ -24,7 +26,9 @@ final class SimulatedLeases {
 
 	private final SimulatedCluster cluster;
 
-	private final Map<String, SimulatedLease> leases = new HashMap<>();
+	private final Store original = new Store(new SimulatedLease(), new LinkedHashMap<>());
+
+	private @Nullable Store copy;
 
 	/** The token of the lease that an owner has released last. */
 	private final Map<NodeId, Long> released = new HashMap<>();
@@ -91,7 +95,7 @@ final class SimulatedLeases {
 	}
 
 	private LeaseResult perform(SimulatedNode node, long process, Output.LeaseRequest request) {
-		SimulatedLease lease = lease(request.name());
+		SimulatedLease lease = lease(node);
 		long now = this.cluster.now();
 		if (request instanceof Output.AcquireLease acquire) {
 			// the node repeats its last release, as a real one does
@@ -104,8 +108,13 @@ final class SimulatedLeases {
 		if (request instanceof Output.RenewLease renew) {
 			return lease.renew(renew.token(), renew.entry(), now);
 		}
+		return read(node, process);
+	}
+
+	LeaseResult.Read read(SimulatedNode node, long process) {
+		SimulatedLease lease = lease(node);
 		if (SimulatedStore.of(node) != SimulatedStore.KUBERNETES) {
-			return lease.read(now - lease.writtenAt());
+			return lease.read(this.cluster.now() - lease.writtenAt());
 		}
 		Sighting first = this.sightings.merge(node, new Sighting(process, lease.revision(), node.monotonicTime()),
 				(before, next) -> (before.process() == process && before.revision() == next.revision()) ? before
@@ -114,10 +123,10 @@ final class SimulatedLeases {
 	}
 
 	void release(SimulatedNode node, Output.ReleaseLease release, SplittableRandom random) {
-		long token = lease(release.name()).tokenOf(release.owner(), this.cluster.now());
+		long token = lease(node).tokenOf(release.owner(), this.cluster.now());
 		if (token != 0) {
 			this.released.put(release.owner(), token);
-			send(node, random, () -> lease(release.name()).release(release.owner(), token, false, this.cluster.now()));
+			send(node, random, () -> lease(node).release(release.owner(), token, false, this.cluster.now()));
 		}
 	}
 
@@ -125,10 +134,10 @@ final class SimulatedLeases {
 		// after the answer to a request that is taking the lease
 		this.cluster.after(MAX_DELAY_MS, () -> send(node, random, () -> {
 			if (keysFree || release.guard() == null) {
-				lease(release.name()).release(release.owner(), release.token(), keysFree, this.cluster.now());
+				lease(node).release(release.owner(), release.token(), keysFree, this.cluster.now());
 			}
 			else {
-				lease(release.name()).renew(release.token(), release.guard(), this.cluster.now());
+				lease(node).renew(release.token(), release.guard(), this.cluster.now());
 			}
 		}));
 	}
@@ -152,17 +161,30 @@ final class SimulatedLeases {
 		return 1 + random.nextInt(MAX_DELAY_MS);
 	}
 
-	private boolean isAway(SimulatedNode node) {
+	boolean isAway(SimulatedNode node) {
 		return this.cluster.now() < this.awayUntil.getOrDefault(node, 0L);
 	}
 
-	private SimulatedLease lease(String name) {
-		return this.leases.computeIfAbsent(name, (key) -> new SimulatedLease());
+	SimulatedLease lease(SimulatedNode node) {
+		return store(node).lease();
 	}
 
-	/** Returns whether an owner holds a lease now. */
-	boolean isHeld(String name, NodeId owner) {
-		return lease(name).tokenOf(owner, this.cluster.now()) != 0;
+	/** Returns the rows of the processes in the database of a node, by their ids. */
+	Map<String, SimulatedRegistry.Row> rows(SimulatedNode node) {
+		return store(node).rows();
+	}
+
+	private Store store(SimulatedNode node) {
+		if (SimulatedStore.of(node) != SimulatedStore.COPY) {
+			return this.original;
+		}
+		if (this.copy == null) {
+			this.copy = new Store(this.original.lease().copy(), new LinkedHashMap<>(this.original.rows()));
+		}
+		return this.copy;
+	}
+
+	private record Store(SimulatedLease lease, Map<String, SimulatedRegistry.Row> rows) {
 	}
 
 	/** When a process first read a revision, by its own clock. */

@@ -16,10 +16,12 @@ import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.joining.IncarnationNumber;
 import io.clusterboot.internal.joining.PreviousIncarnation;
+import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.node.ProtocolState;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.OnRemoved;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +37,11 @@ public final class SimulatedNode {
 	/** The minimum time that a removed node waits before it rejoins. */
 	private static final long REJOIN_DELAY_MS = 1000;
 
-	private static final long JOINING_LOOKUP_MS = 1000;
-
-	private static final long MEMBER_LOOKUP_MS = 5000;
+	/**
+	 * In a larger cluster, only nodes with contact points detect splits, which needs
+	 * snapshots.
+	 */
+	private static final int MAX_NODES_WITH_DISCOVERY = 50;
 
 	/** How often the transport measures how late its threads are. */
 	private static final long LAG_INTERVAL_MS = 500;
@@ -60,6 +64,12 @@ public final class SimulatedNode {
 	private final @Nullable Processor processor;
 
 	private ProcessThreads threads;
+
+	private @Nullable Discovery discovery;
+
+	private Lateness lateness = new Lateness(() -> 0);
+
+	private long pausedAt;
 
 	private @Nullable MembershipProtocol node;
 
@@ -231,7 +241,31 @@ public final class SimulatedNode {
 	 * @return true while this incarnation holds the lease
 	 */
 	public boolean hasWitness() {
-		return this.cluster.leases().isHeld(this.settings.name(), id());
+		return this.cluster.leases().lease(this).tokenOf(id(), this.cluster.now()) != 0;
+	}
+
+	/**
+	 * Returns when a holder last wrote the lease at the witness of this node.
+	 * @return the virtual time; long ago if the lease is free
+	 */
+	public long leaseRenewedAt() {
+		return this.cluster.leases().lease(this).renewedAt();
+	}
+
+	/**
+	 * Returns whether requests of this node to the witness and its database fail.
+	 * @return true after {@link #loseWitness}
+	 */
+	public boolean isWitnessAway() {
+		return this.cluster.leases().isAway(this);
+	}
+
+	/**
+	 * Returns what the health of this node reports about splits and other databases.
+	 * @return the problems; none if the process does not run or is paused
+	 */
+	public List<Problem> problems() {
+		return (this.running && !this.paused && this.discovery != null) ? this.discovery.problems() : List.of();
 	}
 
 	/**
@@ -327,6 +361,12 @@ public final class SimulatedNode {
 		this.threads = new ProcessThreads(this, this.processor);
 		this.eventLoop.reset();
 		this.state = null;
+		this.lateness = new Lateness(this::monotonicTime);
+		boolean discovers = this.cluster.setup().nodes().size() <= MAX_NODES_WITH_DISCOVERY || Discovery.looksUp(this);
+		this.discovery = discovers ? new Discovery(this, this.lateness, this::send) : null;
+		if (this.discovery != null) {
+			this.discovery.start();
+		}
 		this.cluster.listeners().forEach((listener) -> listener.onStarted(this));
 		long incarnation = IncarnationNumber.at(this.wallClock.at(this.cluster.now()));
 		boolean isTaken = this.node != null && id().incarnation() == incarnation;
@@ -359,21 +399,6 @@ public final class SimulatedNode {
 				this.cluster.sharedValues());
 		this.eventLoop.forgetDeadline();
 		arrive(new Input.Start(this.wallClock.at(this.cluster.now()), 0));
-		if (!this.settings.contactPoints().isEmpty()) {
-			lookUpContactPoints(protocol());
-		}
-	}
-
-	/** Finds all running nodes, as the name of a headless service does. */
-	private void lookUpContactPoints(MembershipProtocol incarnation) {
-		if (!this.running || this.node != incarnation) {
-			return;
-		}
-		arrive(new Input.ContactPointsFound(
-				this.cluster.nodes().stream().filter(SimulatedNode::isRunning).map(SimulatedNode::address).toList(),
-				List.of()));
-		this.cluster.after((protocolState() != null) ? MEMBER_LOOKUP_MS : JOINING_LOOKUP_MS,
-				() -> lookUpContactPoints(incarnation));
 	}
 
 	/**
@@ -406,6 +431,7 @@ public final class SimulatedNode {
 
 	/** Pauses the process, like SIGSTOP. */
 	public void pause() {
+		this.pausedAt = this.paused ? this.pausedAt : this.cluster.now();
 		this.paused = this.running;
 	}
 
@@ -413,6 +439,7 @@ public final class SimulatedNode {
 	public void resume() {
 		if (this.paused) {
 			this.paused = false;
+			this.lateness.record(this.cluster.now() - this.pausedAt);
 			this.cluster.listeners().forEach((listener) -> listener.onResumed(this));
 			this.eventLoop.plan();
 			this.threads.resume();
@@ -433,6 +460,7 @@ public final class SimulatedNode {
 	 * @param millis the delay in ms
 	 */
 	public void late(long millis) {
+		this.lateness.record(millis);
 		arrive(new Input.NetworkDelayed(millis));
 	}
 
@@ -481,7 +509,20 @@ public final class SimulatedNode {
 	/** Delivers an input that passes the thread of the network. */
 	void receive(Input input) {
 		boolean call = input instanceof Input.CallReceived || input instanceof Input.CallAnswered;
-		this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1, () -> arrive(input));
+		this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1, () -> {
+			if (this.discovery != null && this.running) {
+				this.discovery.receive(input);
+			}
+			else {
+				arrive(input);
+			}
+		});
+	}
+
+	private void send(Output.Network output) {
+		boolean call = output instanceof Output.Call || output instanceof Output.Reply;
+		this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1,
+				() -> this.cluster.network().perform(this, output));
 	}
 
 	/** Delivers an input to the engine. */
@@ -557,6 +598,9 @@ public final class SimulatedNode {
 		if (protocol.hasChanged()) {
 			publish(protocol);
 		}
+		if (this.discovery != null) {
+			this.discovery.onState(state());
+		}
 		Output.Terminated ended = this.end;
 		if (ended != null) {
 			this.end = null;
@@ -579,9 +623,12 @@ public final class SimulatedNode {
 
 	private void perform(Output output) {
 		if (output instanceof Output.Network network) {
-			boolean call = network instanceof Output.Call || network instanceof Output.Reply;
-			this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1,
-					() -> this.cluster.network().perform(this, network));
+			if (this.discovery != null) {
+				this.discovery.perform(network);
+			}
+			else {
+				send(network);
+			}
 		}
 		else if (output instanceof Output.Notice notice) {
 			this.cluster.listeners().forEach((listener) -> listener.onNotice(this, notice));
@@ -615,6 +662,9 @@ public final class SimulatedNode {
 		}
 		else {
 			this.threads.flush();
+			if (this.discovery != null) {
+				this.discovery.deregister();
+			}
 			stop();
 			this.cluster.listeners().forEach((listener) -> listener.onEnded(this, ended));
 		}

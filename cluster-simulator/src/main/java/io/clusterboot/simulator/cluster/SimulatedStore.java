@@ -12,6 +12,12 @@ public enum SimulatedStore {
 	DATABASE,
 
 	/**
+	 * Another database, which is a dump of the first one from the moment at which a node
+	 * first uses it.
+	 */
+	COPY,
+
+	/**
 	 * A Kubernetes Lease, which has expired when a process has seen it unchanged for long
 	 * enough.
 	 */

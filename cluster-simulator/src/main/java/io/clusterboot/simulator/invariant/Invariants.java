@@ -32,6 +32,7 @@ public final class Invariants {
 					new EventHistoryInvariant())
 				.forEach(cluster::listen);
 			GroupMembershipInvariant.watch(cluster);
+			EvidenceOfLifeInvariants.watch(cluster);
 		}
 	}
 

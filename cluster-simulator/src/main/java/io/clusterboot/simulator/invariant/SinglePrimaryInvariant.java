@@ -12,6 +12,7 @@ import io.clusterboot.internal.state.GroupState;
 import io.clusterboot.internal.state.Tables;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import io.clusterboot.simulator.cluster.SimulatedStore;
 import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;
 
@@ -126,12 +127,16 @@ final class SinglePrimaryInvariant implements SimulationListener {
 		}
 		long since = this.leadsSince.computeIfAbsent(node, (key) -> now);
 		this.ledAt.forEach((other, at) -> {
-			if (other != node && at > since) {
+			if (other != node && at > since && usesCopy(other) == usesCopy(node)) {
 				throw new InvariantViolation(11, "two groups act: " + node.id() + " has led since " + since + ", and "
 						+ other.id() + " led at " + at);
 			}
 		});
 		this.ledAt.put(node, now);
+	}
+
+	private static boolean usesCopy(SimulatedNode node) {
+		return SimulatedStore.of(node) == SimulatedStore.COPY;
 	}
 
 	private boolean isExcused(SimulatedNode node, ProtocolState protocolState) {

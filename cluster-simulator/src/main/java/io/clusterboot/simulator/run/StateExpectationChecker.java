@@ -13,6 +13,7 @@ import io.clusterboot.Evidence;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.ProtocolState;
+import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
@@ -70,6 +71,12 @@ final class StateExpectationChecker {
 			Set<ClusterId> ids = new HashSet<>();
 			memberStates().forEach((protocolState) -> ids.add(protocolState.clusterId()));
 			return (ids.size() == clusters.count()) ? null : "the number of clusters is " + ids.size();
+		}
+		if (expectation instanceof StateExpectation.ReportsSplit split) {
+			return reports(nodes(split.of()), Problem.Type.SPLIT);
+		}
+		if (expectation instanceof StateExpectation.ReportsOtherDatabase other) {
+			return reports(nodes(other.of()), Problem.Type.OTHER_DATABASE);
 		}
 		if (expectation instanceof StateExpectation.Idle idle) {
 			return named(nodes(idle.of()), (node) -> node.processor() != null && !node.processor().isIdle(),
@@ -188,6 +195,15 @@ final class StateExpectationChecker {
 		List<SimulatedNode> leaders = this.selection.live().stream().filter(NodeSelection::isActingLeader).toList();
 		boolean holds = nodes.isEmpty() ? leaders.isEmpty() : leaders.size() == 1 && nodes.containsAll(leaders);
 		return holds ? null : "the nodes that act are " + leaders.stream().map(SimulatedNode::index).toList();
+	}
+
+	private @Nullable String reports(List<SimulatedNode> nodes, Problem.Type type) {
+		List<SimulatedNode> reporting = this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.problems().stream().anyMatch((problem) -> problem.type() == type))
+			.toList();
+		return Set.copyOf(reporting).equals(Set.copyOf(nodes)) ? null
+				: "the nodes that report it are " + reporting.stream().map(SimulatedNode::index).toList();
 	}
 
 	private @Nullable String owned(List<SimulatedNode> nodes) {

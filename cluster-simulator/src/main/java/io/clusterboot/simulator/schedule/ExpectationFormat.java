@@ -31,6 +31,9 @@ final class ExpectationFormat {
 		kinds.put("clusters", (entry) -> new StateExpectation.Clusters(count(entry, "clusters")));
 		kinds.put("primary", (entry) -> new StateExpectation.Primary(entry.selector("primary")));
 		kinds.put("owned", (entry) -> new StateExpectation.Owned(entry.selector("owned")));
+		kinds.put("reports-split", (entry) -> new StateExpectation.ReportsSplit(entry.selector("reports-split")));
+		kinds.put("reports-other-database",
+				(entry) -> new StateExpectation.ReportsOtherDatabase(entry.selector("reports-other-database")));
 		kinds.put("idle", (entry) -> new StateExpectation.Idle(entry.selector("idle")));
 		kinds.put("statuses",
 				(entry) -> new StateExpectation.Statuses(

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -139,7 +140,7 @@ public final class SettingsBinder {
 	/** The stores of the simulated cluster, which reads them from the metadata. */
 	private enum Store {
 
-		DATABASE, KUBERNETES, PLAIN
+		DATABASE, COPY, KUBERNETES, PLAIN
 
 	}
 

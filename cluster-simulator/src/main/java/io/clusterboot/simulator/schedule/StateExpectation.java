@@ -121,6 +121,24 @@ public sealed interface StateExpectation extends Expectation {
 	}
 
 	/**
+	 * Exactly these nodes report a split.
+	 *
+	 * @param of the nodes
+	 */
+	record ReportsSplit(Selector of) implements NodeState {
+
+	}
+
+	/**
+	 * Exactly these nodes report a node with another database.
+	 *
+	 * @param of the nodes
+	 */
+	record ReportsOtherDatabase(Selector of) implements NodeState {
+
+	}
+
+	/**
 	 * The processors of the nodes have recently been idle for at least half of the time.
 	 *
 	 * @param of the nodes
