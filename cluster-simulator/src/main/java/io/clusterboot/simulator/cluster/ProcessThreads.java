@@ -44,6 +44,8 @@ final class ProcessThreads {
 	/** The threads that continue when the process is resumed. */
 	private final List<Runnable> paused = new ArrayList<>();
 
+	private final Deque<Runnable> unsent = new ArrayDeque<>();
+
 	private boolean ended;
 
 	ProcessThreads(SimulatedNode node, @Nullable Processor processor) {
@@ -54,6 +56,16 @@ final class ProcessThreads {
 
 	boolean takeTime() {
 		return this.processor != null;
+	}
+
+	/** Sends frames of the engine, whose thread writes them itself. */
+	void write(int frames, Runnable task) {
+		if (this.processor == null) {
+			task.run();
+			return;
+		}
+		this.unsent.add(task);
+		this.engine.execute(frames * this.frameMicros, () -> this.unsent.remove().run());
 	}
 
 	/** Sends or receives frames on the thread of the network. */
@@ -105,8 +117,8 @@ final class ProcessThreads {
 
 	/** Sends what waits, as a process does before an orderly end. */
 	void flush() {
-		while (!this.network.tasks.isEmpty()) {
-			this.network.tasks.remove().action().run();
+		while (!this.unsent.isEmpty()) {
+			this.unsent.remove().run();
 		}
 	}
 

@@ -71,6 +71,8 @@ public final class SimulatedNode {
 
 	private long pausedAt;
 
+	private long measureLagAt;
+
 	private @Nullable MembershipProtocol node;
 
 	private @Nullable ClusterState state;
@@ -362,6 +364,7 @@ public final class SimulatedNode {
 		this.eventLoop.reset();
 		this.state = null;
 		this.lateness = new Lateness(this::monotonicTime);
+		this.measureLagAt = 0;
 		boolean discovers = this.cluster.setup().nodes().size() <= MAX_NODES_WITH_DISCOVERY || Discovery.looksUp(this);
 		this.discovery = discovers ? new Discovery(this, this.lateness, this::send) : null;
 		if (this.discovery != null) {
@@ -371,19 +374,6 @@ public final class SimulatedNode {
 		long incarnation = IncarnationNumber.at(this.wallClock.at(this.cluster.now()));
 		boolean isTaken = this.node != null && id().incarnation() == incarnation;
 		startIncarnation(isTaken ? incarnation + 1 : incarnation, this.previousIncarnation);
-		if (this.processor != null) {
-			measureLag(this.threads);
-		}
-	}
-
-	private void measureLag(ProcessThreads threads) {
-		long due = this.cluster.now() + LAG_INTERVAL_MS;
-		this.cluster.at(due, () -> threads.transfer(0, () -> {
-			if (this.cluster.now() - due > TOLERATED_LAG_MS) {
-				late(this.cluster.now() - due);
-			}
-			measureLag(threads);
-		}));
 	}
 
 	/** Starts a higher incarnation of the node in the same process. */
@@ -521,8 +511,21 @@ public final class SimulatedNode {
 
 	private void send(Output.Network output) {
 		boolean call = output instanceof Output.Call || output instanceof Output.Reply;
-		this.threads.transfer(call ? ProcessThreads.FRAMES_PER_CALL : 1,
+		this.threads.write(call ? ProcessThreads.FRAMES_PER_CALL : 1,
 				() -> this.cluster.network().perform(this, output));
+		if (output instanceof Output.Send && this.processor != null && this.cluster.now() >= this.measureLagAt) {
+			measureLag(this.cluster.now());
+		}
+	}
+
+	private void measureLag(long since) {
+		this.measureLagAt = Long.MAX_VALUE;
+		this.threads.transfer(0, () -> {
+			this.measureLagAt = since + LAG_INTERVAL_MS;
+			if (this.cluster.now() - since > TOLERATED_LAG_MS) {
+				late(this.cluster.now() - since);
+			}
+		});
 	}
 
 	/** Delivers an input to the engine. */
