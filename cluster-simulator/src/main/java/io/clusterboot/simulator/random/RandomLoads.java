@@ -3,12 +3,15 @@ package io.clusterboot.simulator.random;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 import io.clusterboot.simulator.schedule.NodeFault;
+import io.clusterboot.simulator.schedule.NodeSettings;
 import io.clusterboot.simulator.schedule.ProcessorSettings;
 import io.clusterboot.simulator.schedule.Schedule;
 import io.clusterboot.simulator.schedule.Selector;
@@ -16,10 +19,15 @@ import io.clusterboot.simulator.schedule.Spread;
 import io.clusterboot.simulator.schedule.TimedFault;
 
 /**
- * Draws the processors of a schedule and their overloads. It has random numbers of its
- * own, so that it leaves the other faults of a seed as they are.
+ * Draws the processors of a schedule, their overloads, and the factor by which nodes
+ * stretch their timeouts. It has random numbers of its own, so that it leaves the other
+ * faults of a seed as they are.
  */
 final class RandomLoads {
+
+	private static final String TIMEOUT_FACTOR = "clusterboot.timeout-factor";
+
+	private static final List<String> MIXED_FACTORS = List.of("1", "1", "2", "3", "3");
 
 	private static final long SECOND = 1000;
 
@@ -33,9 +41,9 @@ final class RandomLoads {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 	}
 
-	/** Adds overloads to one schedule in eight. */
+	/** Adds overloads to one schedule in eight, and other timeouts to one in four. */
 	Schedule vary(Schedule schedule) {
-		return sometimesOverloaded(schedule, schedule.millis(), nodes(schedule));
+		return sometimesStretched(sometimesOverloaded(schedule, schedule.millis(), nodes(schedule)));
 	}
 
 	/** Adds overloads of some nodes, which end by a time, to one schedule in eight. */
@@ -68,7 +76,7 @@ final class RandomLoads {
 			}
 			at += length + 35 * SECOND;
 		}
-		return schedule.withProcessor(processor).withFaults(faults);
+		return sometimesStretched(schedule.withProcessor(processor).withFaults(faults));
 	}
 
 	private ProcessorSettings processor(int nodes, boolean mayShare) {
@@ -88,7 +96,39 @@ final class RandomLoads {
 	}
 
 	private long length() {
-		return SECOND + this.random.nextLong((this.random.nextBoolean() ? 15 : 90) * SECOND);
+		return SECOND + this.random.nextLong((this.random.nextBoolean() ? 15 : 89) * SECOND);
+	}
+
+	/** Either all nodes have one factor, or it differs by node and by restart. */
+	private Schedule sometimesStretched(Schedule schedule) {
+		int kind = this.random.nextInt(8);
+		if (kind == 0) {
+			return schedule.withSettings(Map.of(TIMEOUT_FACTOR, this.random.nextBoolean() ? "2" : "3"));
+		}
+		if (kind != 1) {
+			return schedule;
+		}
+		List<NodeSettings> settings = new ArrayList<>(schedule.nodeSettings());
+		for (int node : nodes(schedule)) {
+			settings.add(new NodeSettings(Selector.of(List.of(node)), null, Map.of(TIMEOUT_FACTOR, mixedFactor())));
+		}
+		return schedule.withNodeSettings(settings)
+			.withFaults(schedule.faults().stream().map(this::withNewFactor).toList());
+	}
+
+	private TimedFault withNewFactor(TimedFault timed) {
+		if (!(timed.fault() instanceof NodeFault.Restart restart)) {
+			return timed;
+		}
+		Map<String, String> settings = new HashMap<>(restart.settings());
+		settings.put(TIMEOUT_FACTOR, mixedFactor());
+		return new TimedFault(new NodeFault.Restart(restart.nodes(), restart.downMillis(), restart.leaves(),
+				restart.spread(), restart.seedNodes(), settings), timed.at(), timed.duration(), timed.every(),
+				timed.times());
+	}
+
+	private String mixedFactor() {
+		return MIXED_FACTORS.get(this.random.nextInt(MIXED_FACTORS.size()));
 	}
 
 	private static List<Integer> nodes(Schedule schedule) {

@@ -48,7 +48,7 @@ class RandomSchedulesTests {
 		}
 		assertThat(seen).containsExactlyInAnyOrder("crash", "start", "restart", "leave", "down", "pause", "slow",
 				"stall", "clock-jump", "witness-away", "replay", "cut", "loss", "delay", "resets", "slow-receiver",
-				"proxy");
+				"proxy", "overload");
 		assertThat(LongStream.rangeClosed(1, 100).mapToObj((seed) -> kindsOfFaults(safety(seed)).size()).distinct())
 			.hasSizeGreaterThan(5);
 	}
@@ -77,6 +77,19 @@ class RandomSchedulesTests {
 			.toList();
 		assertThat(restarts).anyMatch((restart) -> restart.seedNodes() != null)
 			.anyMatch((restart) -> restart.settings().containsKey("clusterboot.failure-detector.observers"));
+	}
+
+	@Test
+	void drawsTimeoutFactorsForAllNodesForSingleOnesAndForRestarts() {
+		String factor = "clusterboot.timeout-factor";
+		List<Schedule> schedules = LongStream.rangeClosed(1, 100).mapToObj(RandomSchedulesTests::safety).toList();
+		assertThat(schedules).extracting((schedule) -> schedule.settings().get(factor)).contains(null, "2", "3");
+		assertThat(schedules).flatMap(Schedule::nodeSettings)
+			.extracting((node) -> node.settings().get(factor))
+			.contains("1", "2", "3");
+		assertThat(schedules).flatMap(Schedule::faults)
+			.anyMatch((timed) -> timed.fault() instanceof NodeFault.Restart restart
+					&& restart.settings().containsKey(factor));
 	}
 
 	@Test
