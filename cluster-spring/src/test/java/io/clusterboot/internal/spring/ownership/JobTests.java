@@ -78,6 +78,7 @@ class JobTests {
 
 	@BeforeEach
 	void keepCopiesOfCheckpoints() {
+		given(this.reports.watch(any())).willReturn(mock(Runnable.class));
 		given(this.reports.collectCheckpoints("job")).willReturn(CompletableFuture.completedFuture(null));
 		given(this.reports.copyOfCheckpoint("job")).willAnswer((call) -> Optional.ofNullable(this.copy));
 		willAnswer((call) -> this.copy = call.getArgument(2)).given(this.reports).onCheckpoint(any(), anyLong(), any());
