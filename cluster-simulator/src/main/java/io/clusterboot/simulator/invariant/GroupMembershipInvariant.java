@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.clusterboot.MemberStatus;
+import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.node.ProtocolState;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.state.MemberRecord;
@@ -144,7 +145,21 @@ final class GroupMembershipInvariant implements SimulationListener {
 		boolean known = this.known.getOrDefault(node.index(), MemberTable.EMPTY).at(other.address()) != null;
 		// a leaving member admits no other node
 		boolean able = (other.protocolState() != null) ? isMember(other) && (seed || known) : seed;
-		return other.isHealthy() && able && (other == node || !this.cluster.network().isDisturbed(node, other));
+		return other.isHealthy() && able
+				&& ((other == node) ? !mayAwaitAnother(node) : !this.cluster.network().isDisturbed(node, other));
+	}
+
+	/**
+	 * Returns whether a seed node may have evidence of a node that does not answer, for
+	 * which it waits before it forms a group: an accepted connection, or a row in the
+	 * database.
+	 */
+	private boolean mayAwaitAnother(SimulatedNode node) {
+		boolean readsRows = node.settings().quorum().mode() == QuorumMode.WITNESS;
+		return this.cluster.nodes()
+			.stream()
+			.anyMatch((other) -> other != node && other.process() > 0 && ((other.isRunning() && !other.isHealthy())
+					|| (readsRows && this.cluster.network().isDisturbed(node, other))));
 	}
 
 	/** Records changes of the links, because they interrupt a join in progress. */
