@@ -1,11 +1,11 @@
 name: two-at-a-time
-description: Replicas with a database start two at a time, until fifty share two cores
+description: Replicas with a database start two at a time, until fifty share four cores
 nodes: 50
 minutes: 5
 started: "[0-1]"
 wire: false
 processor:
-  cores: 2
+  cores: 4
   shared-by: 50
 seed-nodes: none
 ownership: true
