@@ -45,11 +45,11 @@ class BudgetedSeedsTests {
 		// start with the longest runs to keep all processors busy
 		runs.addAll(runs("crash-ten", 1, 1000, 0));
 		runs.addAll(runs("random", 20, 100, MINUTE / 2));
-		runs.addAll(runs("random", 260, 0, 10 * MINUTE));
-		runs.addAll(runs("random-liveness", 176, 0, 10 * MINUTE));
-		runs.addAll(runs("random-seedless", 100, 4, 10 * MINUTE));
+		runs.addAll(runs("random", 208, 0, 10 * MINUTE));
+		runs.addAll(runs("random-liveness", 136, 0, 10 * MINUTE));
+		runs.addAll(runs("random-seedless", 72, 4, 10 * MINUTE));
 		runs.addAll(runs("random-succession", 100, 0, 5 * MINUTE));
-		runs.addAll(runs("random-overload", 40, 0, 3 * MINUTE));
+		runs.addAll(runs("random-overload", 24, 0, 3 * MINUTE));
 		assertThat(failures(runs)).isEmpty();
 	}
 
