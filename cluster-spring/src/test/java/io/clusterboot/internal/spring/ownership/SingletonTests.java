@@ -58,6 +58,7 @@ class SingletonTests {
 	void prepare() throws InterruptedException {
 		given(this.claim.isOwner()).willReturn(true);
 		given(this.claim.checkpoint()).willReturn("");
+		given(this.reports.watch(any())).willReturn(mock(Runnable.class));
 		given(this.reports.collectCheckpoints(any())).willReturn(CompletableFuture.completedFuture(null));
 		given(this.claim.saveCheckpoint(any())).willReturn(true);
 		this.singleton.jobs().activate(this.scheduler, this.reports, true);
