@@ -297,6 +297,11 @@ final class Deployment implements AutoCloseable {
 		return Shop.call(node, "GET", "/deadlock/runs").asInt() > 0;
 	}
 
+	Fault overload(ClusterProcess node) {
+		send(node, "PUT", "/overload", "");
+		return () -> send(node, "DELETE", "/overload", "");
+	}
+
 	Fault stopDatabase() {
 		ThrowingConsumer.of(PostgresServer::stop).accept(database());
 		return () -> ThrowingConsumer.of(PostgresServer::resume).accept(database());

@@ -28,6 +28,9 @@ final class FixedFaults {
 	/** Longer than the lease of an owner and the short lease at the witness. */
 	private static final Duration DATABASE_OUTAGE = Duration.ofSeconds(15);
 
+	/** Long enough for a member that counts as unreachable to be removed. */
+	private static final Duration OVERLOAD = Duration.ofSeconds(20);
+
 	/** Too short for a member to be unreachable. */
 	private static final Duration BRIEF = Duration.ofSeconds(2);
 
@@ -122,6 +125,22 @@ final class FixedFaults {
 		this.promises.recover();
 		endAfter(BRIEF, this.deployment.freeze(victim));
 		this.promises.recover();
+		this.announcements.assertNoGap();
+	}
+
+	/** Overloads all replicas. They are slow, but none loses its work or its place. */
+	void overload() {
+		announce("all replicas are overloaded");
+		ClusterProcess leader = this.deployment.leader();
+		this.announcements.forgetGaps();
+		Instant start = Instant.now();
+		withoutFencing(() -> endAfter(OVERLOAD,
+				Fault.all(this.deployment.nodes().stream().map(this.deployment::overload).toList())));
+		History history = this.deployment.history();
+		assertThat(this.deployment.leader()).as("the leader after the overload").isEqualTo(leader);
+		assertThat(history.interruptedSince(start)).as("interrupted by the overload").isEmpty();
+		assertInTime("longest pause of a job in the overload",
+				history.longestGap(Workload.REPORT, start, start.plus(OVERLOAD)), OWNER);
 		this.announcements.assertNoGap();
 	}
 

@@ -30,6 +30,7 @@ class HistoryIT {
 			faults.deadlockAndKill(deployment.leader());
 			faults.closePort(deployment.follower());
 			faults.stopDatabase();
+			faults.overload();
 			faults.disturb(deployment.follower());
 			promises.quotas().assertEmptyAfter(faults::restartAll, deployment.nodes());
 		});

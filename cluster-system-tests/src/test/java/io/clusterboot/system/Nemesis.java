@@ -33,7 +33,8 @@ final class Nemesis {
 	/** Each kind is as likely as it is frequent here. */
 	private static final List<Kind> KINDS = List.of(Kind.KILL, Kind.KILL, Kind.PROXY, Kind.LOST_MACHINE, Kind.CUT,
 			Kind.CUT, Kind.CUT, Kind.CUT, Kind.DATABASE_RESTART, Kind.DATABASE_RESTART, Kind.DATABASE_CUT, Kind.FREEZE,
-			Kind.FREEZE, Kind.FREEZE, Kind.FREEZE, Kind.CLOSED_PORT, Kind.CLOSED_PORT, Kind.DEADLOCK, Kind.DEADLOCK);
+			Kind.FREEZE, Kind.FREEZE, Kind.FREEZE, Kind.CLOSED_PORT, Kind.CLOSED_PORT, Kind.DEADLOCK, Kind.DEADLOCK,
+			Kind.OVERLOAD, Kind.OVERLOAD);
 
 	private final Deployment deployment;
 
@@ -93,6 +94,7 @@ final class Nemesis {
 				yield new Plan(text + (closes ? ", closing" : ", silent"), victim,
 						() -> this.deployment.killBehindProxy(victim, closes));
 			}
+			case OVERLOAD -> new Plan(text, victim, () -> this.deployment.overload(victim));
 			case DEADLOCK -> new Plan(text, victim, () -> deadlock(victim));
 			case CLOSED_PORT -> new Plan(text, text, () -> this.deployment.closePort(victim));
 			case CUT -> cut(victim);
@@ -137,7 +139,7 @@ final class Nemesis {
 
 	private enum Kind {
 
-		KILL, PROXY, LOST_MACHINE, FREEZE, DEADLOCK, CUT, CLOSED_PORT, DATABASE_RESTART, DATABASE_CUT
+		KILL, PROXY, LOST_MACHINE, FREEZE, OVERLOAD, DEADLOCK, CUT, CLOSED_PORT, DATABASE_RESTART, DATABASE_CUT
 
 	}
 
