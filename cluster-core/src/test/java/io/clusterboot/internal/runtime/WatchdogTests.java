@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +45,7 @@ class WatchdogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void restsWithoutWork() throws InterruptedException {
 		try (Watchdog watchdog = new Watchdog()) {
 			watchdog.configure(WatchdogSettings.DEFAULT, (problems) -> this.steps.add("end"));
