@@ -64,7 +64,7 @@ sealed interface LeaseState {
 	 * @param taken what it has taken
 	 * @param lease says until when it leads
 	 * @param renewAt when the next write is due
-	 * @param offer to whom the last write has offered the lease
+	 * @param offer the nodes to which the last write has offered the lease
 	 * @param failed whether the last write has failed
 	 */
 	record Holding(long neededSince, Taken taken, HeldLease lease, long renewAt, Offer offer,
