@@ -32,12 +32,16 @@ class DetourTests {
 	void noInputOvertakesOneThatHasFoundTheLockTaken() {
 		CompletableFuture<Void> gate = new CompletableFuture<>();
 		this.lock.lock();
-		assertThat(this.detour.tryLock()).isFalse();
-		this.detour.add(() -> {
-			gate.join();
-			this.inputs.add("first");
-		});
-		this.lock.unlock();
+		try {
+			assertThat(this.detour.tryLock()).isFalse();
+			this.detour.add(() -> {
+				gate.join();
+				this.inputs.add("first");
+			});
+		}
+		finally {
+			this.lock.unlock();
+		}
 		assertThat(this.detour.tryLock()).isFalse();
 		this.detour.add(() -> this.inputs.add("second"));
 		gate.complete(null);

@@ -23,8 +23,11 @@ public record Setup(long seed, List<ClusterSettings> nodes, boolean wire, Proces
 	 * Creates the setup.
 	 * @throws IllegalArgumentException if the address of a node does not match its index
 	 */
-	public Setup {
-		nodes = List.copyOf(nodes);
+	public Setup(long seed, List<ClusterSettings> nodes, boolean wire, Processor.@Nullable Model processor) {
+		this.seed = seed;
+		this.nodes = List.copyOf(nodes);
+		this.wire = wire;
+		this.processor = processor;
 		for (int i = 0; i < nodes.size(); i++) {
 			NodeAddress address = nodes.get(i).address();
 			if (!address.equals(SimulatedCluster.address(i)) && !address.equals(SimulatedCluster.loopbackAddress(i))) {
