@@ -28,6 +28,9 @@ final class SoleWitness implements Witness {
 
 	private @Nullable Tenure tenure;
 
+	/** A lease that has expired cannot be renewed, so its term cannot continue. */
+	private boolean expired;
+
 	private Voter.@Nullable State state;
 
 	SoleWitness(LocalMembership membership, PlainLease lease) {
@@ -38,6 +41,7 @@ final class SoleWitness implements Witness {
 	/** A group that becomes a minority lets the other one ask first. */
 	@Override
 	public void request(long now) {
+		this.expired = !this.lease.isHeld(now);
 		boolean before = this.minority;
 		this.minority = this.membership.isMinority();
 		if (this.minority && !before && this.lease.isHeld(now)) {
@@ -69,6 +73,7 @@ final class SoleWitness implements Witness {
 		}
 		if (result instanceof LeaseResult.Held held) {
 			this.state = Voter.State.VOTES_HERE;
+			this.expired = false;
 			if (this.tenure == null || this.tenure.token() != held.token()) {
 				this.tenure = new Tenure(held.token(), now, Long.MAX_VALUE);
 			}
@@ -115,7 +120,7 @@ final class SoleWitness implements Witness {
 
 	@Override
 	public @Nullable Tenure tenure() {
-		return this.tenure;
+		return this.expired ? null : this.tenure;
 	}
 
 }
