@@ -44,6 +44,12 @@ final class FailureDetector {
 	 */
 	private static final long STALE_LINK_MS = 2000;
 
+	/**
+	 * How long a new subject may take for its first handshake. A dial to a host that is
+	 * cut off fails much earlier.
+	 */
+	private static final long FIRST_DIAL_MS = 10_000;
+
 	/** Pause between two inquiries about the same subject. */
 	private static final long INQUIRY_PAUSE_MS = 5000;
 
@@ -368,7 +374,7 @@ final class FailureDetector {
 		this.health.tick(now);
 		this.hasUnlinked = false;
 		this.subjects.forEach((id, subject) -> {
-			if (!subject.linked || now >= subject.dueAt) {
+			if (subject.firstLink == null || now >= subject.dueAt) {
 				tick(id, subject, now);
 			}
 		});
@@ -376,10 +382,10 @@ final class FailureDetector {
 	}
 
 	private void tick(NodeId id, SubjectState subject, long now) {
-		if (!subject.linked) {
-			subject.linked = this.links.to(id) != null;
+		if (subject.firstLink == null) {
+			subject.firstLink = this.links.to(id);
 			subject.phi.touch(now);
-			this.hasUnlinked |= !subject.linked;
+			this.hasUnlinked |= subject.firstLink == null;
 		}
 		if (now >= subject.nextProbeAt) {
 			probe(id, subject, now);
@@ -446,27 +452,32 @@ final class FailureDetector {
 			.orElse(null);
 	}
 
-	/** A dial that is under way ends by the timeouts of the transport. */
 	private void sendProbe(NodeId id, SubjectState subject, long now) {
 		subject.onAsked(now);
 		if (now - subject.phi.last() > this.interval + this.health.acceptablePause()) {
 			subject.onNoAnswer();
 		}
-		Link link = this.links.openTo(id);
+		Link link = this.links.to(id);
 		if (link == null) {
 			return;
 		}
 		if (subject.evidence != null
-				&& now - Math.max(subject.phi.last(), link.createdAt) > this.health.stretchByDelays(STALE_LINK_MS)) {
+				&& now - Math.max(subject.phi.last(), link.createdAt) > staleAfter(link, subject)) {
+			subject.repeatedDials += link.open ? 0 : 1;
 			this.links.close(link, "no answer");
 			this.links.dial(id, now, now);
 		}
-		else {
+		else if (link.open) {
 			subject.unansweredSince = (subject.awaitedProbe != 0) ? subject.unansweredSince : now;
 			subject.awaitedProbe = ++this.sequence;
 			subject.probedAt = now;
 			this.links.send(link, new Frame.Probe(subject.awaitedProbe, this.membership.tables().digest()));
 		}
+	}
+
+	/** Each repeated dial waits longer, so that a slow subject can answer one. */
+	private long staleAfter(Link link, SubjectState subject) {
+		return this.health.stretchByDelays(STALE_LINK_MS + (link.open ? 0 : subject.repeatedDials * this.interval));
 	}
 
 	private void inquire(NodeId id, SubjectState subject, long now) {
@@ -533,12 +544,21 @@ final class FailureDetector {
 		if (subject.proof != null || subject.orphaned) {
 			earliest = subject.inquireAfter;
 		}
+		else if (isConnecting(id, subject)) {
+			earliest = Math.max(silent, subject.phi.last() + FIRST_DIAL_MS);
+		}
 		else if (subject.awaitedProbe != 0 && subject.phi.last() <= subject.unansweredSince && isDisputed(id)) {
 			Link link = this.links.to(id);
 			earliest = Math.max(subject.unansweredSince, (link != null) ? link.createdAt : 0)
 					+ this.health.stretchByDelays(DISPUTED_TIMEOUT_MS);
 		}
 		return Math.max(Math.max(earliest, subject.inquireAfter), this.health.quietUntil());
+	}
+
+	/** Whether the first dial to a new subject has neither succeeded nor failed. */
+	private boolean isConnecting(NodeId id, SubjectState subject) {
+		Link link = this.links.to(id);
+		return !subject.hasAnswered && link != null && !link.open && link.equals(subject.firstLink);
 	}
 
 	/** The earliest time of a finding. Before that, the silence may still end. */

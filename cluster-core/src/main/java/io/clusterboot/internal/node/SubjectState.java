@@ -55,8 +55,8 @@ final class SubjectState {
 	/** Whether it is known to support {@code Capability.QUIET}. */
 	boolean quiet;
 
-	/** Whether there has been a link. Without one, silence has no meaning. */
-	boolean linked;
+	/** Null until there has been a link. Without one, silence has no meaning. */
+	@Nullable Link firstLink;
 
 	/** Whether a frame has arrived from it since this node started to observe it. */
 	boolean hasAnswered;
@@ -77,6 +77,9 @@ final class SubjectState {
 
 	/** The earliest time of the next inquiry. */
 	long inquireAfter;
+
+	/** How many dials this node has given up since the last frame of the subject. */
+	int repeatedDials;
 
 	private int answeredProbes;
 
@@ -122,6 +125,7 @@ final class SubjectState {
 		this.proof = null;
 		this.orphaned = false;
 		this.hasAnswered = true;
+		this.repeatedDials = 0;
 	}
 
 	/** It has sent a probe or answered one. */

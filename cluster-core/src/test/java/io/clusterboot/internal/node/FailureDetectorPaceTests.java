@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Frame;
@@ -150,10 +151,43 @@ class FailureDetectorPaceTests {
 	}
 
 	@Test
-	void aDialToAnAccusedSubjectIsNotRepeatedWhileItIsUnderWay() {
+	void eachRepeatedDialToAnAccusedSubjectWaitsLonger() {
 		silence(ACTIVE);
+		runFor(10_000);
+		assertThat(this.dials).isGreaterThan(1);
 		runFor(20_000);
-		assertThat(this.dials).isOne();
+		this.dials = 0;
+		runFor(20_000);
+		assertThat(this.dials).isBetween(1, 3);
+	}
+
+	@Test
+	void aNewSubjectHasTenSecondsForItsFirstHandshake() {
+		observeAnew(ACTIVE);
+		runFor(9000);
+		assertThat(row().subjects()).isEmpty();
+		runFor(2500);
+		assertThat(row().accuses(ACTIVE)).isTrue();
+	}
+
+	@Test
+	void aNewSubjectWhoseFirstDialFailsHasNoFurtherTime() {
+		observeAnew(ACTIVE);
+		runFor(2000);
+		this.links.remove(this.links.to(ACTIVE));
+		this.links.dial(ACTIVE, 0, this.now);
+		runFor(4500);
+		assertThat(row().accuses(ACTIVE)).isTrue();
+	}
+
+	private void observeAnew(NodeId peer) {
+		Set<NodeId> all = Set.copyOf(this.detector.subjects());
+		this.detector.observe(all.stream().filter((id) -> !id.equals(peer)).collect(Collectors.toSet()), (id) -> false,
+				this.now);
+		silence(peer);
+		this.links.remove(this.links.to(peer));
+		this.links.dial(peer, 0, this.now);
+		this.detector.observe(all, (id) -> false, this.now);
 	}
 
 	private void silence(NodeId peer) {
