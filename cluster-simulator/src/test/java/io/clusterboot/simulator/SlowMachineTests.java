@@ -68,6 +68,25 @@ class SlowMachineTests {
 		assertThat(others).allSatisfy((node) -> assertThat(node.state().members()).hasSize(2));
 	}
 
+	@Test
+	void nodesThatAreLateThemselvesDoNotReplaceALeaderThatPausesForFourSeconds() {
+		SimulatedCluster cluster = formed(2, 3, 3);
+		cluster.runFor(5000);
+		SimulatedNode leader = cluster.nodes()
+			.stream()
+			.filter((node) -> node.id().equals(node.state().leader()))
+			.findFirst()
+			.orElseThrow();
+		List<SimulatedNode> others = cluster.without(leader);
+		runLate(cluster, others, 20_000);
+		leader.pause();
+		runLate(cluster, others, 4000);
+		assertThat(others).allSatisfy((node) -> assertThat(node.state().leader()).isEqualTo(leader.id()));
+		runLate(cluster, others, 8000);
+		assertThat(others)
+			.allSatisfy((node) -> assertThat(node.state().leader()).isNotNull().isNotEqualTo(leader.id()));
+	}
+
 	private static void runLate(SimulatedCluster cluster, List<SimulatedNode> nodes, long millis) {
 		for (long time = 0; time < millis; time += 250) {
 			cluster.runFor(250);

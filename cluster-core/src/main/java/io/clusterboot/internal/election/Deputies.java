@@ -88,10 +88,11 @@ final class Deputies {
 	/**
 	 * Whether most of the holder and its deputies have fallen silent for as long as a
 	 * promise lasts. After a cut, their promises end up to one renewal apart. Promises
-	 * that arrive late are no silence.
+	 * that arrive late are no silence, and extend that time.
 	 */
 	boolean areMostSilent(List<NodeId> present, long now) {
-		long silence = this.membership.commonTimeoutFactor() * Validity.VOTE_MS - Votes.RENEWAL_MS;
+		long silence = this.votes.slowest
+			.extend(this.membership.commonTimeoutFactor() * Validity.VOTE_MS - Votes.RENEWAL_MS);
 		return areMost(present, (deputy) -> this.votes.awaitedFor(deputy, now) >= silence - Votes.RENEWAL_MS)
 				&& present.stream().anyMatch((deputy) -> this.votes.awaitedFor(deputy, now) >= silence);
 	}

@@ -3,6 +3,7 @@ package io.clusterboot.internal.election;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeAddress;
@@ -41,6 +42,8 @@ public final class Election {
 
 	private final LocalMembership membership;
 
+	private final LongUnaryOperator patience;
+
 	private boolean stands;
 
 	private boolean challenges;
@@ -58,7 +61,12 @@ public final class Election {
 
 	private long tickedAt;
 
-	public Election(LocalMembership membership, Peers peers, PreviousIncarnation previous) {
+	/**
+	 * Creates the election of a member.
+	 * @param patience how much longer than a time this node waits, as it is late itself
+	 */
+	public Election(LocalMembership membership, Peers peers, PreviousIncarnation previous, LongUnaryOperator patience) {
+		this.patience = patience;
 		this.membership = membership;
 		this.candidacy = new Candidacy(membership);
 		this.own = new OwnVote(membership, previous);
@@ -168,7 +176,7 @@ public final class Election {
 		this.tickedAt = now;
 		this.awaited = (now < this.awaitedUntil) ? this.awaited : null;
 		this.challenges = now >= challengesFrom();
-		boolean contends = now >= this.witnesses.contendsFrom();
+		boolean contends = now >= this.witnesses.contendsFrom(patience());
 		if (!isCandidate() && !this.challenges && !contends) {
 			release(now);
 			return;
@@ -199,7 +207,12 @@ public final class Election {
 
 	private long leaderSilentFrom() {
 		boolean asked = this.askingLeader != null && this.askingLeader.equals(this.membership.group().leader());
-		return asked ? this.askedUntil : Long.MAX_VALUE;
+		return asked ? this.askedUntil + patience() : Long.MAX_VALUE;
+	}
+
+	/** How much longer this node waits before it replaces a silent leader. */
+	private long patience() {
+		return this.patience.applyAsLong(Validity.VOTE_MS + Votes.RENEWAL_MS);
 	}
 
 	/** Future voters are included, so that their votes are there in time. */
@@ -332,7 +345,7 @@ public final class Election {
 
 	/** When the next vote is to be requested or expires. */
 	public long deadline() {
-		long next = Math.min(challengesFrom(), this.witnesses.contendsFrom());
+		long next = Math.min(challengesFrom(), this.witnesses.contendsFrom(patience()));
 		long deadline = (next > this.tickedAt) ? next : Long.MAX_VALUE;
 		if (this.stands) {
 			deadline = Math.min(deadline, this.votes.deadline(hasWitness(), this.tickedAt));

@@ -114,12 +114,16 @@ final class TwoLeases implements Witness {
 	/**
 	 * From when on this node contends for the lease as a deputy. It starts to read before
 	 * its promise ends, because a store without a clock needs that time to see an expiry.
+	 * @param patience how much longer it waits, unless the holder has released it
 	 */
-	OptionalLong contendsFrom() {
+	OptionalLong contendsFrom(long patience) {
 		OptionalLong overdueAt = this.own.overdueAt();
-		return overdueAt.isPresent()
-				? OptionalLong.of(Math.min(overdueAt.getAsLong(), this.own.freeFrom() + CANDIDATE_FIRST_MS))
-				: OptionalLong.empty();
+		if (overdueAt.isEmpty()) {
+			return overdueAt;
+		}
+		long afterRelease = this.own.freeFrom() + CANDIDATE_FIRST_MS;
+		return OptionalLong
+			.of((afterRelease < overdueAt.getAsLong()) ? afterRelease : overdueAt.getAsLong() + patience);
 	}
 
 	private @Nullable Holding holding() {

@@ -31,6 +31,8 @@ final class Votes {
 	/** Age at which the renewal of a vote is overdue. */
 	static final long OVERDUE_MS = RENEWAL_MS + RETRY_MS;
 
+	final SlowestAnswer slowest = new SlowestAnswer();
+
 	private final LocalMembership membership;
 
 	private final Peers peers;
@@ -112,6 +114,7 @@ final class Votes {
 		this.changes++;
 		this.own.learn(answer.keyVoters());
 		long sentAt = Math.min(now, answer.sentAt());
+		this.slowest.onAnswer(sentAt, now);
 		vote.answeredAt = Math.max(vote.answeredAt, sentAt);
 		if (!answer.granted()) {
 			vote.grantedAt = Validity.NEVER;

@@ -68,8 +68,8 @@ final class Witnesses {
 	 * From when on this node stands for election as a deputy. It does not if the lease
 	 * would not make it the leader.
 	 */
-	long contendsFrom() {
-		OptionalLong from = this.twoLeases.contendsFrom();
+	long contendsFrom(long patience) {
+		OptionalLong from = this.twoLeases.contendsFrom(patience);
 		if (from.isEmpty() || !this.twoLeases.isSupported()) {
 			return Long.MAX_VALUE;
 		}

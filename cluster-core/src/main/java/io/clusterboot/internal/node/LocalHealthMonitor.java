@@ -104,6 +104,11 @@ final class LocalHealthMonitor {
 		return this.settings.localHealth() ? this.pauseGuard.stretch(configured) : configured;
 	}
 
+	/** The part of {@link #stretchByDelays} that is due to the delays. */
+	long patience(long millis) {
+		return stretchByDelays(millis) - this.timeoutFactor * millis;
+	}
+
 	private long interval() {
 		return this.settings.heartbeatInterval().toMillis();
 	}

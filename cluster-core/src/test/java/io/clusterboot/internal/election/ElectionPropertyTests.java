@@ -140,7 +140,8 @@ class ElectionPropertyTests {
 			this.member = new SomeMember(number, SETTINGS, this::perform);
 			this.member.update(Some.up(members).live());
 			this.member.update(group);
-			this.election = new Election(this.member.membership(), this.member.peers(), PreviousIncarnation.NONE);
+			this.election = new Election(this.member.membership(), this.member.peers(), PreviousIncarnation.NONE,
+					(millis) -> 0);
 			for (int peer = 1; peer <= members; peer++) {
 				if (peer != number) {
 					this.member.accept(peer);
@@ -152,7 +153,7 @@ class ElectionPropertyTests {
 			boolean remembers = this.random.nextBoolean();
 			PreviousIncarnation previous = remembers ? this.election.remember(List.of())
 					: PreviousIncarnation.votedUntil(now + BOUND);
-			this.election = new Election(this.member.membership(), this.member.peers(), previous);
+			this.election = new Election(this.member.membership(), this.member.peers(), previous, (millis) -> 0);
 		}
 
 		/** Changes the set of unreachable members, which is often empty. */

@@ -465,7 +465,7 @@ class ElectionTests {
 		this.member = new SomeMember(self, SETTINGS, this.outputs::add);
 		this.member.update(Some.up(3).live());
 		this.member.update(group);
-		this.election = new Election(this.member.membership(), this.member.peers(), previous);
+		this.election = new Election(this.member.membership(), this.member.peers(), previous, (millis) -> 0);
 	}
 
 	/** Whether the node grants its vote to a candidate. */

@@ -296,7 +296,7 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 		this.missingVoters = new MissingVoters(this.membership);
 		this.missingVoters.update(0);
 		this.merger = new ClusterMerger(this.membership, this.links, this.calls, this.missingVoters,
-				new Election(this.membership, this.links, PreviousIncarnation.NONE), this, 0);
+				new Election(this.membership, this.links, PreviousIncarnation.NONE, (millis) -> 0), this, 0);
 	}
 
 	private void run(long until) {

@@ -50,7 +50,7 @@ final class SomeMembership {
 		Links links = new Links(membership, 1);
 		return new JoinRequestHandler(membership,
 				new ClusterMerger(membership, links, new Calls(membership.output, 1), new MissingVoters(membership),
-						new Election(membership, links, PreviousIncarnation.NONE), new NoMerging(), 0));
+						new Election(membership, links, PreviousIncarnation.NONE, (millis) -> 0), new NoMerging(), 0));
 	}
 
 	/** Makes the member consider exactly these subjects unreachable. */

@@ -27,7 +27,7 @@ class TerminationTests {
 			new ArrayList<Output>()::add);
 
 	private final Termination end = new Termination(this.membership,
-			new Election(this.membership, new Links(this.membership, 1), PreviousIncarnation.NONE));
+			new Election(this.membership, new Links(this.membership, 1), PreviousIncarnation.NONE, (millis) -> 0));
 
 	@Test
 	void anUpMemberDoesNotTerminate() {

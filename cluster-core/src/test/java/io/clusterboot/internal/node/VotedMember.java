@@ -62,7 +62,7 @@ final class VotedMember {
 		this.membership.update(List.of(members));
 		this.membership.update(group);
 		this.links = new Links(this.membership, 1);
-		this.election = new Election(this.membership, this.links, PreviousIncarnation.NONE);
+		this.election = new Election(this.membership, this.links, PreviousIncarnation.NONE, (millis) -> 0);
 		this.missingVoters = new MissingVoters(this.membership);
 		this.keys = new KeyAuthority(this.membership, this.election, this.missingVoters);
 		this.leadership = new Leadership(this.membership, this.election, this.missingVoters, this.keys, listeningSince,

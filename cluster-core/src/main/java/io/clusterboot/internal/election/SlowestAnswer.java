@@ -1,0 +1,29 @@
+package io.clusterboot.internal.election;
+
+import io.clusterboot.internal.Validity;
+
+/**
+ * The longest time that a recent request for a vote took to be answered. Members that
+ * have just been late are probably late again, and not cut off. Times are monotonic ms.
+ */
+final class SlowestAnswer {
+
+	private static final long MEMORY_MS = 15_000;
+
+	private long roundTrip;
+
+	private long forgetAt = Validity.NEVER;
+
+	void onAnswer(long sentAt, long now) {
+		if (now - sentAt >= this.roundTrip || now >= this.forgetAt) {
+			this.roundTrip = now - sentAt;
+			this.forgetAt = now + MEMORY_MS;
+		}
+	}
+
+	/** Extends a wait for answers by twice that time, to at most three times as long. */
+	long extend(long millis) {
+		return millis + 2 * Math.min(millis, this.roundTrip);
+	}
+
+}
