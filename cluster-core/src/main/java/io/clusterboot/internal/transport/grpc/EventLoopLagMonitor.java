@@ -9,8 +9,8 @@ import io.clusterboot.internal.transport.NodeMonitor;
 
 /**
  * Detects that the event loops are overloaded. When the node sends a frame, up to twice a
- * second, it passes a task to one of them and measures its delay. A node that receives
- * late must not consider others silent.
+ * second, it passes a task to the loop of that link and measures its delay. A node that
+ * receives late must not consider others silent.
  */
 final class EventLoopLagMonitor {
 
@@ -18,8 +18,6 @@ final class EventLoopLagMonitor {
 
 	/** A shorter delay is usual on a busy machine. */
 	private static final long TOLERANCE_MS = 200;
-
-	private final Executor loops;
 
 	private final LongConsumer onLag;
 
@@ -31,23 +29,21 @@ final class EventLoopLagMonitor {
 
 	/**
 	 * Creates a monitor.
-	 * @param loops the event loops
-	 * @param onLag called on such a loop with its delay in ms
+	 * @param onLag called on the loop with its delay in ms
 	 * @param monitor receives each measurement
 	 */
-	EventLoopLagMonitor(Executor loops, LongConsumer onLag, NodeMonitor monitor) {
+	EventLoopLagMonitor(LongConsumer onLag, NodeMonitor monitor) {
 		this.monitor = monitor;
-		this.loops = loops;
 		this.onLag = onLag;
 	}
 
 	/** Called by the thread of the node. */
-	void onFrameSent() {
+	void onFrameSent(Executor loop) {
 		long now = System.nanoTime();
 		if (!this.measuring && now - this.startedAt >= INTERVAL_NANOS) {
 			this.measuring = true;
 			this.startedAt = now;
-			this.loops.execute(() -> report(System.nanoTime() - now));
+			loop.execute(() -> report(System.nanoTime() - now));
 		}
 	}
 

@@ -25,6 +25,12 @@ final class EventLoops {
 	static final Executor LOOKUPS = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
 			new SynchronousQueue<>(), new ThreadFactory("cluster-dns"));
 
+	/**
+	 * The operating system shares a processor equally among threads. Beside many busy
+	 * ones, a loop with several connections would need more than its share.
+	 */
+	private static final int MIN_THREADS = 8;
+
 	private static @Nullable EventLoopGroup group;
 
 	private static int users;
@@ -36,7 +42,7 @@ final class EventLoops {
 	static synchronized EventLoopGroup acquire() {
 		users++;
 		if (group == null) {
-			int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
+			int threads = Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors());
 			group = new MultiThreadIoEventLoopGroup(threads, new ThreadFactory("cluster-net"),
 					NioIoHandler.newFactory());
 		}

@@ -141,8 +141,7 @@ public final class GrpcTransport implements Transport {
 		this.serverCustomizer = serverCustomizer;
 		this.unverified = new UnverifiedConnections(this.tls, this.log, this.monitors);
 		this.loops = EventLoops.acquire();
-		this.lagMonitor = new EventLoopLagMonitor(this.loops, (millis) -> emit(new Input.NetworkDelayed(millis)),
-				this.monitors);
+		this.lagMonitor = new EventLoopLagMonitor((millis) -> emit(new Input.NetworkDelayed(millis)), this.monitors);
 		this.factory = new ChannelFactory(this.tls, this.sockets, channelCustomizer);
 		this.channels = new ChannelPool(this.factory, this.loops, ChannelPool.ATTEMPT_TIMEOUT_MS);
 		this.routes = new Routes(this.channels, names);
@@ -304,7 +303,7 @@ public final class GrpcTransport implements Transport {
 			GrpcLink link = this.links.get(send.link());
 			if (link != null) {
 				link.send(send.frame());
-				this.lagMonitor.onFrameSent();
+				this.lagMonitor.onFrameSent(link.loop());
 			}
 		}
 		else if (output instanceof Output.Dial dial) {

@@ -18,16 +18,15 @@ class EventLoopLagMonitorTests {
 
 	private final List<Long> lags = new ArrayList<>();
 
-	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.tasks::add, this.lags::add,
-			new NodeMonitor() {
-			});
+	private final EventLoopLagMonitor monitor = new EventLoopLagMonitor(this.lags::add, new NodeMonitor() {
+	});
 
 	@Test
 	void reportsTheLagOfABusyThreadAndAddsNoTasksToIt() {
-		this.monitor.onFrameSent();
+		this.monitor.onFrameSent(this.tasks::add);
 		long start = System.nanoTime();
 		NamedNode.await("the thread is late", () -> System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(250));
-		this.monitor.onFrameSent();
+		this.monitor.onFrameSent(this.tasks::add);
 		assertThat(this.tasks).hasSize(1);
 		this.tasks.remove(0).run();
 		assertThat(this.lags).singleElement().matches((millis) -> millis > 200);

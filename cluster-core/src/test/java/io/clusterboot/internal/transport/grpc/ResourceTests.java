@@ -30,7 +30,7 @@ class ResourceTests {
 				peers.get(0).accept();
 				peers.get(i).next(Input.FrameReceived.class);
 			}
-			assertThat(networkThreads()).isLessThanOrEqualTo(Math.max(2, Runtime.getRuntime().availableProcessors()));
+			assertThat(networkThreads()).isLessThanOrEqualTo(Math.max(8, Runtime.getRuntime().availableProcessors()));
 		}
 		finally {
 			peers.forEach(Peer::close);
