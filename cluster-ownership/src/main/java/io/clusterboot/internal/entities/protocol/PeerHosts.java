@@ -25,6 +25,12 @@ final class PeerHosts {
 
 	private static final long LONGEST_REPEAT_MS = 1600;
 
+	/**
+	 * Between two states for a peer that has no part in a move, for each such peer. The
+	 * announcements of a rebalance thereby do not grow with the number of hosts.
+	 */
+	private static final long BYSTANDER_PAUSE_MS = 100;
+
 	/** Far fewer hosts are removed before one of them returns with a merge. */
 	private static final int FORMER_PEERS = 256;
 
@@ -125,11 +131,9 @@ final class PeerHosts {
 		this.peers.forEach((id, peer) -> {
 			ShardAnnouncement.Content content = contents.apply(id);
 			// a first announcement also asks for the state of the peer, which may be late
-			if ((all && peer.sentVersion == 0) || ((all || peer.hasAnnounced) && !content.equals(peer.sent))) {
-				peer.sent = content;
-				peer.sentVersion = ++this.versions;
-				peer.repeatAt = Long.MIN_VALUE;
-			}
+			boolean isNews = (all && peer.sentVersion == 0)
+					|| ((all || peer.hasAnnounced) && !content.equals(peer.sent));
+			peer.next = isNews ? content : null;
 		});
 	}
 
@@ -141,6 +145,7 @@ final class PeerHosts {
 		long due = Long.MAX_VALUE;
 		for (Map.Entry<NodeId, Peer> entry : this.peers.entrySet()) {
 			Peer peer = entry.getValue();
+			due = Math.min(due, advance(peer, now));
 			boolean unconfirmed = peer.confirmed < peer.sentVersion;
 			boolean repeats = unconfirmed && this.hosts.isReachable(entry.getKey());
 			if (!repeats || peer.repeatAt == Long.MIN_VALUE) {
@@ -157,6 +162,25 @@ final class PeerHosts {
 		return due;
 	}
 
+	/** Gives the next state a version, or returns when that is due. */
+	private long advance(Peer peer, long now) {
+		ShardAnnouncement.Content next = peer.next;
+		if (next == null) {
+			return Long.MAX_VALUE;
+		}
+		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty()
+				|| !peer.sent.offered().isEmpty() || !peer.received.offered().isEmpty();
+		if (!urgent && now < peer.nextAt) {
+			return peer.nextAt;
+		}
+		peer.next = null;
+		peer.nextAt = now + Math.min(LONGEST_REPEAT_MS, BYSTANDER_PAUSE_MS * Math.max(0, this.peers.size() - 2));
+		peer.sent = next;
+		peer.sentVersion = ++this.versions;
+		peer.repeatAt = Long.MIN_VALUE;
+		return Long.MAX_VALUE;
+	}
+
 	private static final class Peer {
 
 		private ShardAnnouncement.Content received = ShardAnnouncement.Content.EMPTY;
@@ -166,6 +190,11 @@ final class PeerHosts {
 		private ShardAnnouncement.Content sent = ShardAnnouncement.Content.EMPTY;
 
 		private long sentVersion;
+
+		/** A later state, which waits until {@link #nextAt} unless it is urgent. */
+		private ShardAnnouncement.@Nullable Content next;
+
+		private long nextAt = Long.MIN_VALUE;
 
 		private long confirmed;
 
