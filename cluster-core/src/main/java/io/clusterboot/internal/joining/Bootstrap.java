@@ -112,6 +112,9 @@ public final class Bootstrap {
 
 	private long callTimeout = CALL_TIMEOUT_MS;
 
+	/** Slow queries do not raise it, as a join goes to a node that has answered. */
+	private long joinCallTimeout = CALL_TIMEOUT_MS;
+
 	/** The contacts that have been queried at least once. */
 	private final Set<NodeAddress> queried = new HashSet<>();
 
@@ -200,6 +203,14 @@ public final class Bootstrap {
 	 */
 	public long callTimeout() {
 		return this.callTimeout;
+	}
+
+	/**
+	 * Returns the timeout for the next request to join.
+	 * @return the time in ms
+	 */
+	public long joinTimeout() {
+		return 2 * this.joinCallTimeout;
 	}
 
 	private boolean isLooking() {
@@ -353,13 +364,17 @@ public final class Bootstrap {
 		if (!this.slow.add(from)) {
 			this.nextAwaited++;
 		}
-		allowMoreTime();
+		this.callTimeout = doubled(this.callTimeout);
 		return onUnanswered(from, detail, now);
 	}
 
-	/** Doubles the timeout of calls, as a node accepts connections but is slow. */
-	public void allowMoreTime() {
-		this.callTimeout = Math.min(LONGEST_CALL_TIMEOUT_MS, 2 * this.callTimeout);
+	/** A node has accepted the connection for a join, but not answered in time. */
+	public void onSlowJoin() {
+		this.joinCallTimeout = doubled(this.joinCallTimeout);
+	}
+
+	private static long doubled(long timeout) {
+		return Math.min(LONGEST_CALL_TIMEOUT_MS, 2 * timeout);
 	}
 
 	private List<BootstrapAction> onUnanswered(NodeAddress from, String detail, long now) {
@@ -581,7 +596,7 @@ public final class Bootstrap {
 	private List<BootstrapAction> joinAt(NodeAddress contact, long now) {
 		this.phase = Phase.JOINING;
 		this.offer = null;
-		this.deadline = now + CALL_TIMEOUTS_PER_JOIN * this.callTimeout;
+		this.deadline = now + CALL_TIMEOUTS_PER_JOIN * this.joinCallTimeout;
 		return List.of(new BootstrapAction.JoinAt(contact));
 	}
 

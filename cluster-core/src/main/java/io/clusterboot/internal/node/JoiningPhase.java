@@ -211,7 +211,7 @@ final class JoiningPhase {
 		JoinAttempt.Host host = this.attempt.ask(contact, now);
 		Request join = new Request.Join(greeting(), host.clusterId(), host.id(), this.settings.roles(),
 				this.settings.appVersion(), metadata(), this.settings.groupSettings());
-		this.calls.call(contact, join, 2 * this.bootstrap.callTimeout(), new Calls.Callback() {
+		this.calls.call(contact, join, this.bootstrap.joinTimeout(), new Calls.Callback() {
 
 			@Override
 			public void onResponse(Response response, long now) {
@@ -221,7 +221,7 @@ final class JoiningPhase {
 			@Override
 			public void onFailure(Disconnect reason, String detail, long now) {
 				if (reason == Disconnect.SLOW) {
-					JoiningPhase.this.bootstrap.allowMoreTime();
+					JoiningPhase.this.bootstrap.onSlowJoin();
 				}
 				perform(JoiningPhase.this.bootstrap.onJoinUnanswered(contact, detail, now), now);
 			}
