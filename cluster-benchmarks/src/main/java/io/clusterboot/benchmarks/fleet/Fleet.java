@@ -7,9 +7,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import io.clusterboot.benchmarks.fleet.Journal.Kind;
 import tools.jackson.databind.JsonNode;
@@ -82,12 +86,17 @@ final class Fleet implements AutoCloseable {
 		return added;
 	}
 
+	/** Asks them at the same time, as the first request to each one is slow. */
 	void awaitReady(List<Replica> some) throws IOException, InterruptedException, TimeoutException {
 		List<Replica> waiting = new ArrayList<>(some);
 		await(some.size() + " replicas are ready", () -> {
-			while (!waiting.isEmpty() && waiting.get(0).isReady()) {
-				waiting.remove(0);
-			}
+			Map<Replica, CompletableFuture<Boolean>> answers = waiting.stream()
+				.collect(Collectors.toMap(Function.identity(), Replica::isReady));
+			answers.forEach((replica, ready) -> {
+				if (ready.join()) {
+					waiting.remove(replica);
+				}
+			});
 			return waiting.isEmpty();
 		});
 	}

@@ -40,21 +40,19 @@ record Replica(int number, Process process, Path log) {
 				.build(), HttpResponse.BodyHandlers.ofString());
 	}
 
-	boolean isReady() {
-		return get("/actuator/health/readiness").isPresent();
+	CompletableFuture<Boolean> isReady() {
+		return get("/actuator/health/readiness").thenApply(Optional::isPresent);
 	}
 
 	/** Returns the cluster as the replica sees it, or nothing if it does not answer. */
 	JsonNode cluster() {
-		return get("/actuator/cluster").map(JsonMapper.shared()::readTree).orElse(MissingNode.getInstance());
+		return get("/actuator/cluster").join().map(JsonMapper.shared()::readTree).orElse(MissingNode.getInstance());
 	}
 
-	private Optional<String> get(String path) {
-		return send("GET", path)
-			.handle((response, failure) -> Optional.ofNullable(response)
-				.filter((answer) -> answer.statusCode() == 200)
-				.map(HttpResponse::body))
-			.join();
+	private CompletableFuture<Optional<String>> get(String path) {
+		return send("GET", path).handle((response, failure) -> Optional.ofNullable(response)
+			.filter((answer) -> answer.statusCode() == 200)
+			.map(HttpResponse::body));
 	}
 
 	long logLines(String text) throws IOException {
