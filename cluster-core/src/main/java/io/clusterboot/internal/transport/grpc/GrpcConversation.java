@@ -328,7 +328,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	@Override
 	public void execute(Runnable task) {
-		loop().execute(task);
+		post(task);
 	}
 
 	@Override

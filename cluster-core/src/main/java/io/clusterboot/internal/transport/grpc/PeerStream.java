@@ -1,6 +1,7 @@
 package io.clusterboot.internal.transport.grpc;
 
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -276,7 +277,22 @@ abstract class PeerStream {
 			task.run();
 		}
 		else {
+			post(task);
+		}
+	}
+
+	/**
+	 * Runs a task soon. After the end of the event loop, the stream has ended too, and
+	 * the task has nothing to do. May be called by any thread.
+	 */
+	final void post(Runnable task) {
+		try {
 			this.loop.execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			if (!this.loop.isShuttingDown()) {
+				throw ex;
+			}
 		}
 	}
 

@@ -1,17 +1,23 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.transport.NodeMonitors;
 import io.clusterboot.testsupport.Patience;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests that transports share threads and release threads and connections.
@@ -36,6 +42,19 @@ class ResourceTests {
 			peers.forEach(Peer::close);
 		}
 		awaitThreads(0);
+	}
+
+	@Test
+	void aStreamMayBeUsedAfterItsEventLoopHasEnded() {
+		EventLoop loop = new DefaultEventLoop();
+		loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+		PeerStream.Side side = (PeerStream.Side) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { PeerStream.Side.class }, (proxy, method, arguments) -> loop);
+		List<Input> inputs = new ArrayList<>();
+		GrpcLink link = new GrpcLink(side, 1, inputs::add, new NodeMonitors(), (ended) -> {
+		});
+		assertThatNoException().isThrownBy(() -> link.close("late"));
+		assertThat(inputs).isEmpty();
 	}
 
 	@Test
