@@ -122,6 +122,9 @@ class RestingConversationTests {
 
 	private void open(boolean mayRest) {
 		this.time.freezeTime();
+		// Timers fall on multiples of their interval, so each run needs the same phase.
+		long period = TimeUnit.MILLISECONDS.toNanos(GrpcConversation.REST_MS);
+		this.time.advanceTimeBy(period - Math.floorMod(loop().ticker().nanoTime(), period), TimeUnit.NANOSECONDS);
 		this.dialling.other = this.accepting;
 		this.accepting.other = this.dialling;
 		this.dialling.stream = new GrpcConversation(this.dialling, 0, null, this.dialling, (ended) -> {
