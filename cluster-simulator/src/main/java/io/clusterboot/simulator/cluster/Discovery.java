@@ -120,6 +120,7 @@ final class Discovery {
 		this.gate.receive(input);
 	}
 
+	@SuppressWarnings("ReferenceEquality") // states are immutable, and comparing is slow
 	void onState(ClusterState after) {
 		ClusterState before = this.state;
 		if (after == before) {
