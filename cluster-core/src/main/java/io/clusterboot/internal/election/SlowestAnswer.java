@@ -21,7 +21,7 @@ final class SlowestAnswer {
 		}
 	}
 
-	/** Extends a wait for answers by twice that time, to at most three times as long. */
+	/** Adds twice the slowest round trip to a wait, which at most triples. */
 	long extend(long millis) {
 		return millis + 2 * Math.min(millis, this.roundTrip);
 	}

@@ -26,8 +26,8 @@ final class PeerHosts {
 	private static final long LONGEST_REPEAT_MS = 1600;
 
 	/**
-	 * Between two states for a peer that has no part in a move, for each such peer. The
-	 * announcements of a rebalance thereby do not grow with the number of hosts.
+	 * A peer that has no part in a move gets the next state only after a pause. Each host
+	 * beyond the third adds this time, so that more hosts cause few more announcements.
 	 */
 	private static final long BYSTANDER_PAUSE_MS = 100;
 
