@@ -498,12 +498,12 @@ public final class Bootstrap {
 			if (followed.stream().noneMatch(this.underWay::contains)) {
 				this.waitingFor.add(followed.get(Math.floorMod(this.nextAwaited, followed.size())));
 			}
-			// Their ports may be closed, or they may be frozen, unless they renew the
-			// lease.
-			boolean mayBeFrozen = this.callTimeout == LONGEST_CALL_TIMEOUT_MS
-					&& this.awaited.leaseHolders(this.contacts, waited(now)).isEmpty();
-			if (this.silent.containsAll(followed)
-					&& (mayBeFrozen || followed.stream().noneMatch(this.slow::contains))) {
+			boolean renewed = !this.awaited.leaseHolders(this.contacts, waited(now)).isEmpty();
+			// their ports may be closed, or they may be frozen
+			boolean lost = this.silent.containsAll(followed) && (followed.stream().noneMatch(this.slow::contains)
+					|| (!renewed && this.callTimeout == LONGEST_CALL_TIMEOUT_MS));
+			// the former group may still exist, although those nodes are not in it
+			if (lost || (!renewed && !this.formerMembers.isEmpty())) {
 				addContacts(CONTACTS_AT_A_TIME - 1, List.of());
 			}
 		}

@@ -98,6 +98,15 @@ class AwaitedTests {
 	}
 
 	@Test
+	void aFormerMemberFindsItsGroupWhileALowerNodeKeepsStarting() {
+		this.usual = Peer.STARTS;
+		this.peers.put(Some.address(40), Peer.MEMBER);
+		start(SEEDLESS, 30, Bootstraps.addresses(1, 2, 3, 4, 40), ROWS);
+		runUntil(10_000);
+		assertThat(this.results).isEqualTo(Bootstraps.steps(BootstrapAction.JoinAt::new, 40));
+	}
+
+	@Test
 	void aLeaseHolderThatIsNotListedIsNotQueried() {
 		start(SEEDLESS, 1, List.of(), new SignsOfLife(Bootstraps.addresses(99), Set.of()));
 		assertFormsAfter(Bootstraps.FORMATION);
