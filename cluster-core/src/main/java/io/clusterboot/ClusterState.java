@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,9 @@ public final class ClusterState {
 	private final boolean keysWait;
 
 	private final @Nullable DowningDecision lastDecision;
+
+	/** An index, which is built at its first use. */
+	private volatile @Nullable Map<NodeId, Member> membersById;
 
 	private ClusterState(Builder from) {
 		this.name = from.name;
@@ -216,7 +220,13 @@ public final class ClusterState {
 	 * @return the member; empty if this incarnation is not a member
 	 */
 	public Optional<Member> member(NodeId id) {
-		return this.members.stream().filter((member) -> member.id().equals(id)).findFirst();
+		Map<NodeId, Member> byId = this.membersById;
+		if (byId == null) {
+			byId = this.members.stream()
+				.collect(Collectors.toMap(Member::id, (member) -> member, (first, second) -> first));
+			this.membersById = byId;
+		}
+		return Optional.ofNullable(byId.get(id));
 	}
 
 	/**

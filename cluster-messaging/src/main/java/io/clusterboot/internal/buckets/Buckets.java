@@ -27,6 +27,7 @@ import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.runtime.VitalTimer;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -91,7 +92,7 @@ public final class Buckets implements AutoCloseable {
 		messenger.handle(
 				HandlerRegistration.of(InternalHandlers.BUCKETS, this::onRequest, byte[].class).runningOnEventLoop());
 		onState(cluster.state());
-		cluster.subscribe((event) -> onState(event.state()));
+		cluster.subscribe(new OncePerState(this::onState));
 	}
 
 	private void onState(ClusterState state) {

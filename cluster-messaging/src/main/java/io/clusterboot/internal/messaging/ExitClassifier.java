@@ -20,7 +20,7 @@ final class ExitClassifier {
 		this.latest = present;
 	}
 
-	/** Records the state of an event. Several events may carry the same state. */
+	/** Records the state of an event. The first one may be the present one. */
 	void onState(ClusterState state) {
 		if (state != this.latest) {
 			this.previous = this.latest;

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.runtime.VitalTimer;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.transport.ConversationHello;
@@ -84,7 +84,7 @@ final class PeerRegistry {
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.timer.reportTo(Watchdog.of(cluster));
 		conversations.serve(this.acceptor);
-		this.subscription = cluster.subscribe(this::onEvent);
+		this.subscription = cluster.subscribe(new OncePerState(this::onState));
 	}
 
 	/**
@@ -136,8 +136,7 @@ final class PeerRegistry {
 	 * are gone, but only events show whether they left or failed. Therefore, after the
 	 * end of this node's membership, no peer ends before the last event has arrived.
 	 */
-	private void onEvent(ClusterEvent event) {
-		ClusterState seen = event.state();
+	private void onState(ClusterState seen) {
 		this.exits.onState(seen);
 		if (hasEndedSince(seen)) {
 			return;

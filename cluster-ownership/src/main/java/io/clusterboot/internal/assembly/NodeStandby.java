@@ -12,6 +12,7 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.HistoryEntryType;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -44,7 +45,7 @@ final class NodeStandby implements AutoCloseable {
 		follow("true".equals(cluster.initialMetadata().get(Member.STANDBY_KEY)));
 		this.handler = messenger
 			.handle(HandlerRegistration.of(DefaultOwnership.STANDBY_HANDLER, this::onRequest, String.class));
-		this.subscription = cluster.subscribe((event) -> onState(cluster.state()));
+		this.subscription = cluster.subscribe(new OncePerState((seen) -> onState(cluster.state())));
 		Problems.of(cluster).add(() -> this.problems);
 	}
 

@@ -33,6 +33,7 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.LeaseClock;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -98,6 +99,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 	private final Map<String, MessageHandler> routes = new HashMap<>();
 
 	private final Map<String, Type> types = new HashMap<>();
+
+	private final OncePerState states = new OncePerState((seen) -> onLatestState());
 
 	private final Runnable handler;
 
@@ -170,12 +173,16 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	private void onEvent(ClusterEvent event) {
-		ClusterState state = this.cluster.state();
-		run((now) -> this.session.onState(state, now));
-		this.coordinator.update();
+		this.states.accept(event);
 		if (event instanceof MemberLeavingEvent leave && leave.member().id().equals(event.state().self())) {
 			this.leaving.complete(null);
 		}
+	}
+
+	private void onLatestState() {
+		ClusterState state = this.cluster.state();
+		run((now) -> this.session.onState(state, now));
+		this.coordinator.update();
 	}
 
 	/** Records in the history that this node has become the owner of a singleton. */

@@ -13,6 +13,7 @@ import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.internal.runtime.UncallableMember;
@@ -59,6 +60,7 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 	public void bindTo(MeterRegistry registry) {
 		Meters meters = new Meters(registry, this.cluster.state());
 		this.cluster.subscribe(meters::onEvent);
+		this.cluster.subscribe(new OncePerState(meters::describe));
 		this.cluster.addMonitor(meters);
 		Gauge.builder("clusterboot.uncallable", this.cluster, (cluster) -> UncallableMember.of(cluster).size())
 			.description("Reachable members to which this node cannot connect for messages")
@@ -139,7 +141,6 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 
 		private void onEvent(ClusterEvent event) {
 			this.events.withTag("type", event.getClass().getSimpleName()).increment();
-			describe(event.state());
 		}
 
 		private void describe(ClusterState state) {

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.runtime.OncePerState;
 import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.settings.ClusterSettings;
@@ -60,7 +61,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		this.running = true;
 		this.singletons.start(this.node);
 		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {
-			this.subscription = this.cluster.subscribe((event) -> onMembersChanged());
+			this.subscription = this.cluster.subscribe(new OncePerState((state) -> onMembersChanged()));
 		}
 		onMembersChanged();
 	}
