@@ -482,12 +482,12 @@ final class FailureDetector {
 
 	private void inquire(NodeId id, SubjectState subject, long now) {
 		boolean othersAccuse = this.membership.tables().rows().stream().anyMatch((row) -> row.accuses(id));
-		if (!this.health.mayStartAccusation() && !othersAccuse) {
+		if (!this.health.mayStartAccusation() && !othersAccuse && !subject.refuses()) {
 			subject.inquireAfter = now + DISPUTED_TIMEOUT_MS;
 			return;
 		}
 		subject.inquireAfter = now + INQUIRY_PAUSE_MS;
-		subject.inquiry = this.indirectProbes.open(id, subject.proof == Evidence.CRASHED, now);
+		subject.inquiry = this.indirectProbes.open(id, subject.refuses(), now);
 		if (subject.proof == null) {
 			sendProbe(id, subject, now);
 		}
@@ -533,6 +533,9 @@ final class FailureDetector {
 
 	/** When the next inquiry about the subject starts. */
 	private long inquiryAt(NodeId id, SubjectState subject) {
+		if (subject.refuses() && subject.canBeAccusedOfMore()) {
+			return subject.inquireAfter;
+		}
 		if (subject.isAccused()) {
 			// Another inquiry is useful only if it can find stronger evidence.
 			return subject.canBeAccusedOfMore() ? Math.max(subject.inquireAfter, this.health.quietUntil())

@@ -140,7 +140,7 @@ final class IndirectProbes {
 
 		private final int asked;
 
-		private final long deadline;
+		private long deadline;
 
 		private boolean refused;
 
@@ -165,6 +165,10 @@ final class IndirectProbes {
 		 */
 		long concludesAt() {
 			return (this.reached || this.waitingFor.isEmpty()) ? Long.MIN_VALUE : this.deadline;
+		}
+
+		void postpone(long millis) {
+			this.deadline += millis;
 		}
 
 		void onReached(NodeId helper) {

@@ -154,8 +154,18 @@ final class SubjectState {
 		if (owesAnswer()) {
 			this.askedAt = Math.min(now, this.askedAt + pause);
 		}
-		this.inquiry = null;
+		if (this.inquiry != null && refuses()) {
+			this.inquiry.postpone(pause);
+		}
+		else {
+			this.inquiry = null;
+		}
 		this.awaitedProbe = 0;
+	}
+
+	/** Unlike silence, a refusal is never due to the lateness of this node. */
+	boolean refuses() {
+		return this.proof == Evidence.CRASHED;
 	}
 
 	/** When its silence exceeds an acceptable pause; MAX_VALUE if it may be silent. */

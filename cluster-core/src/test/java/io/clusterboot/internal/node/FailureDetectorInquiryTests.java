@@ -95,6 +95,19 @@ class FailureDetectorInquiryTests {
 	}
 
 	@Test
+	void aNodeThatIsLateAllTheTimeStillReportsACrash() {
+		this.now += 5000;
+		this.failureDetector.onNetworkDelay(5000, this.now);
+		assertThat(askedAfterRefusal()).hasSize(3);
+		this.now += 1500;
+		this.failureDetector.onNetworkDelay(1400, this.now);
+		this.failureDetector.tick(this.now);
+		assertThat(evidence()).as("the answers may be waiting").isNull();
+		requests().forEach((request) -> reply(request, Frame.IndirectProbeOutcome.REFUSED));
+		assertThat(evidence()).isEqualTo(Evidence.CRASHED);
+	}
+
+	@Test
 	void anotherIncarnationAtTheAddressIsReportedAtOnceButNotAsACrash() {
 		runUntil(this.now + 500);
 		this.failureDetector.onProof(SUBJECT, Evidence.UNREACHABLE, this.now);
