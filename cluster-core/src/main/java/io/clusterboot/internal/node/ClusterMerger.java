@@ -65,6 +65,9 @@ final class ClusterMerger {
 
 	private static final int CONTACT_POINTS_PER_LOOKUP = 10;
 
+	/** The members of a larger group share this number of queries. */
+	private static final int CONTACT_POINTS_PER_GROUP = 50;
+
 	private static final int CONTACT_POINTS_AT_A_TIME = 2;
 
 	private final Membership membership;
@@ -246,7 +249,9 @@ final class ClusterMerger {
 			.filter((other) -> holder != null && holder.startsWith(other + "#"))
 			.forEach(this.contactPoints::add);
 		others.removeAll(this.contactPoints);
-		while (this.contactPoints.size() < CONTACT_POINTS_PER_LOOKUP && !others.isEmpty()) {
+		int share = Math.min(CONTACT_POINTS_PER_LOOKUP,
+				1 + CONTACT_POINTS_PER_GROUP / Math.max(1, this.membership.reachableCount()));
+		while (this.contactPoints.size() < share && !others.isEmpty()) {
 			this.contactPoints.add(others.remove(this.membership.random.nextInt(others.size())));
 		}
 	}

@@ -34,6 +34,12 @@ final class Links implements Peers {
 	/** Pause after a failed dial to a neighbour. */
 	private static final long REDIAL_PAUSE_MS = 1000;
 
+	/**
+	 * More neighbours that refuse extend that pause, so that a large crash does not keep
+	 * the survivors busy.
+	 */
+	private static final int REDIALS_PER_PAUSE = 2;
+
 	/** Pause after the peer closed a link gracefully. */
 	private static final long REOPEN_PAUSE_MS = 300;
 
@@ -214,14 +220,19 @@ final class Links implements Peers {
 		}
 	}
 
-	private static long pause(Link ended, Disconnect reason, long now) {
+	private long pause(Link ended, Disconnect reason, long now) {
 		return switch (reason) {
 			case CLOSED -> REOPEN_PAUSE_MS;
 			case RESET -> QUICK_REDIAL_MS;
 			// the time spent connecting is part of the pause
 			case UNREACHABLE, SLOW -> Math.max(QUICK_REDIAL_MS, ended.createdAt + REDIAL_PAUSE_MS - now);
-			case REFUSED, PROTOCOL, SECURITY, OTHER_SECRET -> REDIAL_PAUSE_MS;
+			case REFUSED -> REDIAL_PAUSE_MS * Math.max(1, countUnlinked() / REDIALS_PER_PAUSE);
+			case PROTOCOL, SECURITY, OTHER_SECRET -> REDIAL_PAUSE_MS;
 		};
+	}
+
+	private long countUnlinked() {
+		return this.wanted.stream().filter((peer) -> openTo(peer) == null).count();
 	}
 
 	/** Dials a peer again soon: it is about to become a member. */

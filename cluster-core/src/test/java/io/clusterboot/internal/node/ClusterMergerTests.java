@@ -95,6 +95,15 @@ class ClusterMergerTests implements ClusterMerger.MergeDecisions {
 		assertThat(queries()).hasSize(2);
 	}
 
+	@Test
+	void theMembersOfALargeGroupShareTheQueriesToContactPoints() {
+		start(Some.group(1, 1, 2, 3).withoutLeader(), OnForeignCluster.MERGE);
+		this.membership.update(Some.up(30).live());
+		this.merger.onContactPoints(IntStream.rangeClosed(1, 50).mapToObj(Some::address).toList());
+		runWithRefusals(20_000);
+		assertThat(queries()).hasSize(2);
+	}
+
 	private void lookUp() {
 		this.merger.onContactPoints(IntStream.rangeClosed(1, 20).mapToObj(Some::address).toList());
 		this.merger.tick(0);

@@ -40,6 +40,18 @@ class LinksTests {
 	}
 
 	@Test
+	void manyPeersThatRefuseAreDialledInTurns() {
+		Set<NodeId> crashed = Set.copyOf(Some.nodes(2, 3, 4, 5, 6, 7, 8, 9));
+		this.links.setWanted(crashed, Set.of(), 0);
+		this.links.tick(0);
+		for (Link link : this.links.all()) {
+			this.links.remove(link);
+			this.links.retry(link, Disconnect.REFUSED, false, 0);
+		}
+		assertThat(this.links.deadline()).isEqualTo(4000);
+	}
+
+	@Test
 	void aPeerThatResetOrClosedTheLinkIsDialledSooner() {
 		assertThat(dialledAgain(Disconnect.RESET, 10)).isEqualTo(60);
 		assertThat(dialledAgain(Disconnect.CLOSED, 10)).isEqualTo(310);
