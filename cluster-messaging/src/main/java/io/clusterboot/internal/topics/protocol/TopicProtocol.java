@@ -60,6 +60,14 @@ public final class TopicProtocol {
 	/** The first pause before a request is repeated. It doubles up to that of polls. */
 	private static final long RETRY_MS = 100;
 
+	/**
+	 * Each peer beyond {@link #FEW_PEERS} adds this to the pause, as a request to all of
+	 * them takes longer, and is rarely lost.
+	 */
+	private static final long RETRY_PER_PEER_MS = 60;
+
+	private static final int FEW_PEERS = 9;
+
 	/** How far a publisher may lag in the summaries before an eager member polls it. */
 	private static final long EAGER_PATIENCE_MS = 4000;
 
@@ -155,7 +163,11 @@ public final class TopicProtocol {
 
 	private void planRetries(long now) {
 		this.retryPauses.reset();
-		this.retryAt = Math.min(this.retryAt, now + this.retryPauses.next(POLL_INTERVAL_MS));
+		this.retryAt = Math.min(this.retryAt, now + nextRetryPause());
+	}
+
+	private long nextRetryPause() {
+		return this.retryPauses.next(POLL_INTERVAL_MS) + RETRY_PER_PEER_MS * Math.max(0, this.peers.size() - FEW_PEERS);
 	}
 
 	/**
@@ -575,7 +587,7 @@ public final class TopicProtocol {
 			this.nextPollAt = again ? now + POLL_INTERVAL_MS : OFF;
 		}
 		if (now >= this.retryAt) {
-			this.retryAt = retry(now) ? now + this.retryPauses.next(POLL_INTERVAL_MS) : OFF;
+			this.retryAt = retry(now) ? now + nextRetryPause() : OFF;
 		}
 		this.hub.advance(now);
 		loop(now);

@@ -26,8 +26,9 @@ final class PeerHosts {
 	private static final long LONGEST_REPEAT_MS = 1600;
 
 	/**
-	 * A peer that has no part in a move gets the next state only after a pause. Each host
-	 * beyond the third adds this time, so that more hosts cause few more announcements.
+	 * A peer that has no part in a move gets the next state only after a pause, and a
+	 * repetition after twice that. Each host beyond the third adds this time, so that
+	 * more hosts cause few more announcements.
 	 */
 	private static final long BYSTANDER_PAUSE_MS = 100;
 
@@ -153,7 +154,8 @@ final class PeerHosts {
 			}
 			if (peer.awaitsAnswer || (repeats && now >= peer.repeatAt)) {
 				peer.awaitsAnswer = false;
-				peer.repeatAt = now + peer.pauses.next(LONGEST_REPEAT_MS);
+				peer.repeatAt = now + peer.pauses.next(LONGEST_REPEAT_MS)
+						+ (peer.isInMove() ? 0 : 2 * bystanderPause());
 				this.output.accept(entry.getKey(),
 						new ShardAnnouncement(peer.sentVersion, peer.receivedVersion, unconfirmed, peer.sent));
 			}
@@ -168,17 +170,24 @@ final class PeerHosts {
 		if (next == null) {
 			return Long.MAX_VALUE;
 		}
-		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty()
-				|| !peer.sent.offered().isEmpty() || !peer.received.offered().isEmpty();
+		boolean urgent = next.refusing() != peer.sent.refusing() || !next.offered().isEmpty() || peer.isInMove();
+		if (!urgent && next.refusing() && peer.received.refusing()) {
+			// as when many hosts stop at once: no shard passes between these two
+			return Long.MAX_VALUE;
+		}
 		if (!urgent && now < peer.nextAt) {
 			return peer.nextAt;
 		}
 		peer.next = null;
-		peer.nextAt = now + Math.min(LONGEST_REPEAT_MS, BYSTANDER_PAUSE_MS * Math.max(0, this.peers.size() - 2));
+		peer.nextAt = now + bystanderPause();
 		peer.sent = next;
 		peer.sentVersion = ++this.versions;
 		peer.repeatAt = Long.MIN_VALUE;
 		return Long.MAX_VALUE;
+	}
+
+	private long bystanderPause() {
+		return Math.min(LONGEST_REPEAT_MS, BYSTANDER_PAUSE_MS * Math.max(0, this.peers.size() - 2));
 	}
 
 	private static final class Peer {
@@ -208,6 +217,10 @@ final class PeerHosts {
 
 		private Peer(long sentVersion) {
 			this.sentVersion = sentVersion;
+		}
+
+		private boolean isInMove() {
+			return !this.sent.offered().isEmpty() || !this.received.offered().isEmpty();
 		}
 
 	}

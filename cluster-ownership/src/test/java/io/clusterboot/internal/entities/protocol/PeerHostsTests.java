@@ -49,6 +49,34 @@ class PeerHostsTests {
 		assertThat(this.latest).hasSize(12).allSatisfy((peer, sent) -> assertThat(sent.content().refusing()).isTrue());
 	}
 
+	@Test
+	void amongManyOnlyAnOfferIsRepeatedSoon() {
+		PeerHosts peers = among(13);
+		announce(peers, 1, false, 0);
+		this.latest.clear();
+		peers.flush(2000);
+		assertThat(this.latest).containsOnlyKeys(host(1));
+		peers.flush(2200);
+		assertThat(this.latest).hasSize(12);
+	}
+
+	@Test
+	void twoHostsThatDrainExchangeNoChangesUntilOneTakesShardsAgain() {
+		PeerHosts peers = among(3);
+		peers.onAnnouncement(host(2), announcement(1, true));
+		announce(peers, 2, true, 0);
+		announce(peers, 1, true, 1);
+		assertThat(heldAsKnownTo(2)).isEqualTo(2);
+		peers.onAnnouncement(host(2), announcement(2, false));
+		peers.flush(2);
+		assertThat(heldAsKnownTo(2)).isEqualTo(1);
+	}
+
+	private static ShardAnnouncement announcement(long version, boolean refusing) {
+		return new ShardAnnouncement(version, 0, false,
+				new ShardAnnouncement.Content(refusing, new BitSet(), new BitSet(), new BitSet()));
+	}
+
 	private PeerHosts among(int count) {
 		List<NodeId> all = IntStream.range(0, count).mapToObj(PeerHostsTests::host).toList();
 		return new PeerHosts(
