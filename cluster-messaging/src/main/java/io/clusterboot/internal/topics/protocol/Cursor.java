@@ -137,8 +137,9 @@ final class Cursor {
 		this.last = 0;
 	}
 
+	/** After the batch that is due, the next summary asks for the poll. */
 	void onBatch(Batch batch) {
-		this.unsettled = true;
+		this.unsettled |= batch.position() != this.received;
 		skipTo(batch.oldest());
 		long end = batch.position() + batch.messages().remaining();
 		if (batch.position() <= this.received && this.received < end) {
