@@ -1,5 +1,6 @@
 package io.clusterboot.internal.transport.grpc;
 
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * A request of this node and its one response.
  */
 final class OutgoingCall extends ClientCall.Listener<byte[]> {
+
+	/**
+	 * The event loop judges a timeout, and only after it has read its sockets. Otherwise
+	 * a late loop would hide that the other host has accepted the connection.
+	 */
+	private static final long CATCH_UP_MS = 20;
 
 	private final long number;
 
@@ -58,13 +65,7 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	public void onClose(Status status, Metadata trailers) {
 		this.connection.release(status);
 		if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-			// The text of gRPC for a timeout lists its internals, and differs each time.
-			if (this.connection.showsLife()) {
-				fail(Disconnect.SLOW, "accepts connections, but has not answered in time");
-			}
-			else {
-				fail(Disconnect.UNREACHABLE, "timed out");
-			}
+			Future<?> unused = this.connection.loop().schedule(this::onTimeout, CATCH_UP_MS, TimeUnit.MILLISECONDS);
 		}
 		else if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
@@ -76,6 +77,16 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 		}
 		else {
 			decode(this.response);
+		}
+	}
+
+	/** The text of gRPC for a timeout lists its internals, and differs each time. */
+	private void onTimeout() {
+		if (this.connection.showsLife()) {
+			fail(Disconnect.SLOW, "accepts connections, but has not answered in time");
+		}
+		else {
+			fail(Disconnect.UNREACHABLE, "timed out");
 		}
 	}
 
