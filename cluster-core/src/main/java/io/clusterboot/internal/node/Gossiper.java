@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 import io.clusterboot.Capability;
 import io.clusterboot.internal.gossip.Outbox;
@@ -57,9 +58,19 @@ final class Gossiper {
 	 */
 	private static final long LOAD_DELAY_PER_MEMBER_MS = 40;
 
+	/** See {@link #batch}. Twice this for a node that is very late. */
+	private static final long LATE_BATCH_PER_MEMBER_MS = 15;
+
+	private static final long MAX_LATE_BATCH_MS = 1000;
+
+	/** How long a changed row may take to pass this node. */
+	private static final long ROWS_MS = 1000;
+
 	private final Membership membership;
 
 	private final Links links;
+
+	private final LongUnaryOperator patience;
 
 	private long session;
 
@@ -80,7 +91,15 @@ final class Gossiper {
 	/** When the next reconciliation is due; MIN_VALUE if this has to be computed. */
 	private long reconcileAt = Long.MIN_VALUE;
 
-	Gossiper(Membership membership, Links links) {
+	/** When the row of an observer last changed. */
+	private long rowsChangedAt = Long.MIN_VALUE / 2;
+
+	/**
+	 * Creates the gossip of a member.
+	 * @param patience how much longer than a time this node waits, as it is late itself
+	 */
+	Gossiper(Membership membership, Links links, LongUnaryOperator patience) {
+		this.patience = patience;
 		this.membership = membership;
 		this.links = links;
 	}
@@ -89,6 +108,7 @@ final class Gossiper {
 	void onTablesChanged(Tables.Changes changes, @Nullable Link source, long now) {
 		this.flushAt = Long.MIN_VALUE;
 		this.changedAt = now;
+		this.rowsChangedAt = changes.rows().isEmpty() ? this.rowsChangedAt : now;
 		boolean onlyLoads = isOnlyLoads(changes);
 		this.lastTables = this.membership.tables();
 		long loadDelay = Math.min(Outbox.MAX_LOAD_DELAY_MS, LOAD_DELAY_PER_MEMBER_MS * this.membership.live().size());
@@ -169,7 +189,7 @@ final class Gossiper {
 		if (now < flushAt()) {
 			return;
 		}
-		long batch = this.membership.gossipBatchMs();
+		long batch = batch();
 		for (Link link : this.links.open()) {
 			Outbox.Content content = link.outbox.nextFrame(this.membership.tables(), this.membership.seen(), now,
 					batch);
@@ -181,6 +201,16 @@ final class Gossiper {
 			}
 		}
 		this.flushAt = Long.MIN_VALUE;
+	}
+
+	/**
+	 * A late node collects for longer, or gossip would take all processor time that is
+	 * left. That must not delay the acknowledgements for which observers wait.
+	 */
+	private long batch() {
+		long late = (this.changedAt - this.rowsChangedAt < ROWS_MS) ? 0
+				: this.patience.applyAsLong(LATE_BATCH_PER_MEMBER_MS * this.membership.live().size());
+		return this.membership.gossipBatchMs() + Math.min(late, MAX_LATE_BATCH_MS);
 	}
 
 	/** Sends all pending changes at once, as this node is about to stop. */
@@ -207,7 +237,7 @@ final class Gossiper {
 	private long flushAt() {
 		refresh();
 		if (this.flushAt == Long.MIN_VALUE) {
-			long batch = this.membership.gossipBatchMs();
+			long batch = batch();
 			long earliest = Long.MAX_VALUE;
 			for (Link link : this.lastOpenLinks) {
 				earliest = Math.min(earliest,

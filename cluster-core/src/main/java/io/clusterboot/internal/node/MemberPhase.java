@@ -109,7 +109,7 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.failureDetector = new FailureDetector(this.membership, this.links, now);
 		this.election = new Election(this.membership, this.links, previous, this.failureDetector.health::patience);
 		this.termination = new Termination(this.membership, this.election);
-		this.gossiper = new Gossiper(this.membership, this.links);
+		this.gossiper = new Gossiper(this.membership, this.links, this.failureDetector.health::patience);
 		this.probeResponder = new IndirectProbeResponder(this.membership, this.links, this.failureDetector);
 		this.handshakes = new Handshakes(this.membership, this.links);
 		this.frames = new FrameDispatcher(this.membership, this.links, this.handshakes, this.gossiper,

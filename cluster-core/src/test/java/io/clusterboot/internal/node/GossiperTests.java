@@ -36,7 +36,9 @@ class GossiperTests {
 
 	private final Links links = new Links(this.membership, 1);
 
-	private final Gossiper gossiper = new Gossiper(this.membership, this.links);
+	private boolean late;
+
+	private final Gossiper gossiper = new Gossiper(this.membership, this.links, (millis) -> this.late ? 2 * millis : 0);
 
 	@Test
 	void aNewLinkSendsTheSeenSetWithoutAnyChange() {
@@ -88,6 +90,20 @@ class GossiperTests {
 		openInClusterOfFifty(true);
 		changeData(NodeData::withMetadata, Map.of("zone", "a"), 100);
 		assertThat(this.gossiper.deadline()).isEqualTo(100);
+	}
+
+	@Test
+	void aLateNodeCollectsChangesForLongerUnlessARowHasChanged() {
+		Link link = openInClusterOfFifty(true);
+		this.late = true;
+		changeData(NodeData::withMetadata, Map.of("zone", "a"), 100);
+		this.gossiper.flush(100);
+		this.gossiper.onGossipAck(link, 1, 101);
+		changeData(NodeData::withMetadata, Map.of("zone", "b"), 102);
+		assertThat(this.gossiper.deadline()).isEqualTo(1125);
+		this.gossiper.onTablesChanged(new Tables.Changes(Set.of(), Set.of(), Set.of(REPORTER), Set.of(), false), null,
+				103);
+		assertThat(this.gossiper.deadline()).isEqualTo(125);
 	}
 
 	@Test
