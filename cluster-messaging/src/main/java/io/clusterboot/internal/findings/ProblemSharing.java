@@ -32,6 +32,9 @@ public final class ProblemSharing implements AutoCloseable {
 
 	private static final int MAX_SENT = 10;
 
+	/** This many members share a problem of one type, and begin to in one tick. */
+	private static final int MAX_REPORTERS = 5;
+
 	/** A report expires, because the empty one that withdraws it can be lost. */
 	private static final int EXPIRY_TICKS = 10;
 
@@ -56,6 +59,8 @@ public final class ProblemSharing implements AutoCloseable {
 	private boolean hadProblems;
 
 	private int ticksSinceSent;
+
+	private int ticksWithProblems;
 
 	public ProblemSharing(Cluster cluster, Problems problems, Messenger messenger) {
 		this.cluster = cluster;
@@ -91,9 +96,9 @@ public final class ProblemSharing implements AutoCloseable {
 		}
 		this.reports.replaceAll((member, report) -> new Report(report.problems(), report.ticks() + 1));
 		this.reports.values().removeIf((report) -> report.ticks() >= EXPIRY_TICKS);
-		String text = Finding.format(describe(this.problems).stream().limit(MAX_SENT).toList());
-		boolean hasProblems = !text.isEmpty();
 		List<Member> members = this.cluster.state().members();
+		String text = Finding.format(toShare(members));
+		boolean hasProblems = !text.isEmpty();
 		int pause = Math.min(LONGEST_PAUSE_TICKS, 1 + members.size() / MEMBERS_PER_TICK);
 		if (hasProblems != this.hadProblems || (hasProblems && ++this.ticksSinceSent >= pause)) {
 			this.ticksSinceSent = 0;
@@ -105,6 +110,32 @@ public final class ProblemSharing implements AutoCloseable {
 		}
 		this.hadProblems = hasProblems;
 		return true;
+	}
+
+	/**
+	 * All members may have the same problem, as in a split. So they begin to share it in
+	 * turns, and only until a few have done that.
+	 */
+	private List<Finding> toShare(List<Member> members) {
+		List<Finding> own = describe(this.problems);
+		this.ticksWithProblems = own.isEmpty() ? 0 : this.ticksWithProblems + 1;
+		List<NodeId> before = members.stream()
+			.map(Member::id)
+			.takeWhile((id) -> !id.equals(this.cluster.self()))
+			.toList();
+		if (this.ticksWithProblems <= Math.min(EXPIRY_TICKS, before.size() / MAX_REPORTERS)) {
+			return List.of();
+		}
+		return own.stream()
+			.filter((problem) -> countReporters(before, problem) < MAX_REPORTERS)
+			.limit(MAX_SENT)
+			.toList();
+	}
+
+	private long countReporters(List<NodeId> members, Finding problem) {
+		return members.stream()
+			.filter((member) -> reportedBy(member).stream().anyMatch((other) -> other.state().equals(problem.state())))
+			.count();
 	}
 
 	/** It asks, because a tell is a dead letter at a member of an earlier version. */

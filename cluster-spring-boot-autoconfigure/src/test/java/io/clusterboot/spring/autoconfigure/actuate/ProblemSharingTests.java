@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import io.clusterboot.ClusterState;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
@@ -53,6 +54,34 @@ class ProblemSharingTests {
 		then(this.messenger).should(times(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
 		IntStream.range(0, 4).forEach((second) -> assertThat(this.sharing.tick()).isTrue());
 		then(this.messenger).should(times(2 * 499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
+	}
+
+	@Test
+	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
+	void awaitsItsTurnAndSharesNoProblemThatFiveOthersHaveShared() throws Exception {
+		Messenger messenger = mock();
+		given(messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
+		Member[] members = IntStream.rangeClosed(7936, 7946)
+			.mapToObj((port) -> FakeCluster.member(port, MemberStatus.UP))
+			.toArray(Member[]::new);
+		ProblemSharing eleventh = new ProblemSharing(
+				new FakeCluster()
+					.show(ClusterState.builder("test", members[10].id()).members(List.of(members)).build()),
+				this.problems, messenger);
+		this.problems
+			.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut"), new Problem(Problem.Type.SLOW_WORK, "slow")));
+		eleventh.tick();
+		eleventh.tick();
+		then(messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
+		ArgumentCaptor<HandlerRegistration> registration = ArgumentCaptor.captor();
+		then(messenger).should().handle(registration.capture());
+		for (int i = 0; i < 5; i++) {
+			registration.getValue()
+				.handler()
+				.handle(new IncomingMessage("split\tcut", "", members[i].id(), "", Map.of()));
+		}
+		eleventh.tick();
+		then(messenger).should(times(10)).ask(any(), any(), eq("slow-work\tslow"), any(), any(), any());
 	}
 
 	@Test
