@@ -27,6 +27,8 @@ public final class ShutdownSequence {
 
 	private final List<Step> steps = new CopyOnWriteArrayList<>();
 
+	private final Cluster cluster;
+
 	private final Duration timeout;
 
 	private final Supplier<Duration> workTimeout;
@@ -44,6 +46,7 @@ public final class ShutdownSequence {
 
 	/** Creates a sequence with a time for each stage, and one for running work. */
 	public ShutdownSequence(Cluster cluster, Duration timeout, Supplier<Duration> workTimeout) {
+		this.cluster = cluster;
 		this.workTimeout = workTimeout;
 		this.timeout = timeout;
 		add(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
@@ -118,17 +121,23 @@ public final class ShutdownSequence {
 			default -> this.timeout.toMillis();
 		};
 		this.stageLimitMs = limitMs;
-		CompletableFuture<Void> ended = runSteps(stage,
+		CompletableFuture<Void> ended = (stage == ShutdownStage.MEMBERSHIP)
+				? LeaderLast.awaitOthers(this.cluster, this.timeout).thenCompose((inTime) -> runWithin(stage, limitMs))
+				: runWithin(stage, limitMs);
+		if (stage == ShutdownStage.WORK) {
+			this.work = ended.handle((done, failure) -> now);
+		}
+		return ended;
+	}
+
+	private CompletableFuture<Void> runWithin(ShutdownStage stage, long limitMs) {
+		return runSteps(stage,
 				(step) -> step.start().orTimeout(limitMs, TimeUnit.MILLISECONDS).exceptionally((failure) -> {
 					step.onFailure()
 						.accept((failure instanceof CompletionException && failure.getCause() != null)
 								? failure.getCause() : failure);
 					return null;
 				}));
-		if (stage == ShutdownStage.WORK) {
-			this.work = ended.handle((done, failure) -> now);
-		}
-		return ended;
 	}
 
 	/**

@@ -8,6 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +97,10 @@ class ShutdownSequenceTests {
 
 	private ShutdownSequence sequence(Duration timeout, Duration workTimeout) {
 		Cluster cluster = (Cluster) Proxy.newProxyInstance(getClass().getClassLoader(),
-				new Class<?>[] { Cluster.class }, (proxy, method, arguments) -> start(MEMBERSHIP));
+				new Class<?>[] { Cluster.class },
+				(proxy, method, arguments) -> method.getName().equals("state")
+						? ClusterState.outside("test", new NodeId(new NodeAddress("host", 1), 1), 0, List.of())
+						: start(MEMBERSHIP));
 		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout, () -> workTimeout);
 		for (ShutdownStage stage : List.of(MESSAGES, LOCKS, WORK, TRAFFIC)) {
 			sequence.add(stage, () -> start(stage), this.failures::add);

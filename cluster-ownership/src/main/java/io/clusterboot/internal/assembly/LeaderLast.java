@@ -1,0 +1,58 @@
+package io.clusterboot.internal.assembly;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.ownership.ProcessWatch;
+import io.clusterboot.internal.runtime.OncePerState;
+
+/**
+ * Lets a leader that shuts down together with other members leave after them. Otherwise
+ * the lead would pass among members that are about to leave, and those that stay would
+ * have no locks until all of them agree.
+ */
+final class LeaderLast {
+
+	/** A longer {@code shutdown-timeout} is meant for the work of the application. */
+	private static final long LONGEST_WAIT_MS = 10_000;
+
+	private LeaderLast() {
+	}
+
+	/** Returns a future that completes when this node may leave, or after a timeout. */
+	static CompletableFuture<Boolean> awaitOthers(Cluster cluster, Duration timeout) {
+		if (!mustWait(cluster.state())) {
+			return CompletableFuture.completedFuture(true);
+		}
+		CompletableFuture<Boolean> alone = new CompletableFuture<>();
+		Cluster.Subscription states = cluster.subscribe(new OncePerState((seen) -> {
+			if (!mustWait(cluster.state())) {
+				alone.complete(true);
+			}
+		}));
+		return alone.completeOnTimeout(false, Math.min(LONGEST_WAIT_MS, timeout.toMillis()), TimeUnit.MILLISECONDS)
+			.whenComplete((inTime, failure) -> states.close());
+	}
+
+	static boolean mustWait(ClusterState state) {
+		List<Member> others = state.members()
+			.stream()
+			.filter((member) -> !member.id().equals(state.self()) && member.reachable()
+					&& (member.status() == MemberStatus.UP || member.status() == MemberStatus.LEAVING))
+			.toList();
+		return state.self().equals(state.leader()) && others.stream().anyMatch(LeaderLast::leaves)
+				&& !others.stream().allMatch(LeaderLast::leaves);
+	}
+
+	private static boolean leaves(Member member) {
+		return member.status() == MemberStatus.LEAVING
+				|| member.metadata().entrySet().containsAll(ProcessWatch.RELEASED.entrySet());
+	}
+
+}
