@@ -210,9 +210,13 @@ public final class Election {
 		return asked ? this.askedUntil + patience() : Long.MAX_VALUE;
 	}
 
-	/** How much longer this node waits before it replaces a silent leader. */
+	/**
+	 * How much longer this node waits before it replaces a silent leader. It grows twice
+	 * as fast as other waits, because a leader has more to do and is later still.
+	 */
 	private long patience() {
-		return this.patience.applyAsLong(Validity.VOTE_MS + Votes.RENEWAL_MS);
+		long twice = 2 * (Validity.VOTE_MS + Votes.RENEWAL_MS);
+		return Math.min(this.patience.applyAsLong(twice), this.membership.settings().timeoutFactor() * twice);
 	}
 
 	/** Future voters are included, so that their votes are there in time. */
