@@ -4,8 +4,8 @@ import io.clusterboot.internal.Validity;
 
 /**
  * The durations of the lease that each owner has, in ms. An answer of the leader may
- * stretch all but {@link #RENEWAL} by a factor. That is never above the factor of a node
- * that waits for the end of the lease, or the election has delayed that node.
+ * stretch all but the intervals of renewals by a factor. That is never above the factor
+ * of a node that waits for the end of the lease, or the election has delayed that node.
  *
  * @param factor the timeout factor of a node that waits
  */
@@ -15,6 +15,12 @@ record Lease(int factor) {
 	static final long VALIDITY = 2500;
 
 	static final long RENEWAL = 800;
+
+	/**
+	 * The interval of a process that owns nothing but shards and gets prompt answers. It
+	 * is above a second, so that the checkpoints of a job with that period suffice.
+	 */
+	static final long IDLE_RENEWAL = 1100;
 
 	/**
 	 * How long running work may continue without a valid lease. The election of a new

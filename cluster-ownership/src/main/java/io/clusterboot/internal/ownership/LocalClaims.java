@@ -2,6 +2,7 @@ package io.clusterboot.internal.ownership;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ final class LocalClaims {
 	/** The owners whose work must end. */
 	private final Set<LocalClaim> lost = new LinkedHashSet<>();
 
+	/** Those of {@link #working} that are shards. */
+	private final Set<LocalClaim> shards = new HashSet<>();
+
 	private long bytes;
 
 	void add(LocalClaim claim) {
@@ -43,6 +47,7 @@ final class LocalClaims {
 			this.all.remove(claim.number);
 			this.singletons.remove(claim);
 			this.working.remove(claim);
+			this.shards.remove(claim);
 			this.lost.remove(claim);
 			this.bytes -= claim.bytes;
 		}
@@ -65,6 +70,9 @@ final class LocalClaims {
 		claim.token = grant.token();
 		claim.since = now;
 		this.working.add(claim);
+		if (claim.kind == ClaimKind.LOCK && ShardClaim.isShard(claim.key)) {
+			this.shards.add(claim);
+		}
 		if (!grant.checkpoint().equals(claim.checkpoint)) {
 			setCheckpoint(claim, grant.checkpoint());
 		}
@@ -76,6 +84,7 @@ final class LocalClaims {
 	 */
 	boolean lose(LocalClaim claim) {
 		this.working.remove(claim);
+		this.shards.remove(claim);
 		return !claim.isOwner() || this.lost.add(claim);
 	}
 
@@ -93,6 +102,10 @@ final class LocalClaims {
 
 	Collection<LocalClaim> working() {
 		return this.working;
+	}
+
+	boolean ownsOnlyShards() {
+		return this.working.size() == this.shards.size() && this.lost.isEmpty();
 	}
 
 	Collection<LocalClaim> lost() {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session {
 
-	/** After this time without an answer, the session reports to the present leader. */
-	private static final long ANSWER_TIMEOUT_MS = 1000;
+	/** With an answer overdue by this time, the session reports to the present leader. */
+	private static final long ANSWER_TIMEOUT_MS = 200;
 
 	/** The shortest pause between reports while no coordinator answers. */
 	private static final long RETRY_MS = 200;
@@ -337,6 +337,10 @@ public final class Session {
 			answer.recalled().forEach(this::onRecall);
 			answer.keys().forEach(this::onKeyState);
 			onWaiting(answer);
+			if (isIdle()) {
+				// the report of a change has renewed the lease too
+				this.reportAt = Math.max(this.reportAt, answer.sentAt() + Lease.IDLE_RENEWAL);
+			}
 		}
 		this.reporter.onAnswer(answer, now);
 		if (!this.reporter.isSettled()) {
@@ -372,6 +376,7 @@ public final class Session {
 		}
 		else if (!claim.isOwner()) {
 			this.claims.grant(claim, grant, now);
+			this.reportAt = Math.min(this.reportAt, this.reportedAt + renewalInterval());
 			this.output.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(),
 					grant.released(), grant.vacancy()));
 		}
@@ -510,11 +515,19 @@ public final class Session {
 	}
 
 	private long pause(long now) {
-		return (isAnswered(now) && isValid(now)) ? Lease.RENEWAL : this.retryPause;
+		return (isAnswered(now) && isValid(now)) ? renewalInterval() : this.retryPause;
+	}
+
+	private long renewalInterval() {
+		return isIdle() ? Lease.IDLE_RENEWAL : Lease.RENEWAL;
+	}
+
+	private boolean isIdle() {
+		return this.retryPause == RETRY_MS && this.claims.ownsOnlyShards();
 	}
 
 	private boolean isAnswered(long now) {
-		return this.coordinator != null && now < this.answeredAt + ANSWER_TIMEOUT_MS;
+		return this.coordinator != null && now < this.answeredAt + renewalInterval() + ANSWER_TIMEOUT_MS;
 	}
 
 	/**
