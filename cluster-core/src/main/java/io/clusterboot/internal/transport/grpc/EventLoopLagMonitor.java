@@ -8,13 +8,21 @@ import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.transport.NodeMonitor;
 
 /**
- * Detects that the event loops are overloaded. When the node sends a frame, up to twice a
- * second, it passes a task to the loop of that link and measures its delay. A node that
- * receives late must not consider others silent.
+ * Detects that the event loops are overloaded. When the node sends a frame, it passes a
+ * task to the loop of that link and measures its delay: up to twice a second while the
+ * loops are late, and otherwise rarely. A node that receives late must not consider
+ * others silent.
  */
 final class EventLoopLagMonitor {
 
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/**
+	 * The interval doubles up to this one while the delays are below {@link #PROMPT_MS}.
+	 */
+	private static final long CALM_INTERVAL_NANOS = 8 * INTERVAL_NANOS;
+
+	private static final long PROMPT_MS = 5;
 
 	/** A shorter delay is usual on a busy machine. */
 	private static final long TOLERANCE_MS = 200;
@@ -24,6 +32,8 @@ final class EventLoopLagMonitor {
 	private final NodeMonitor monitor;
 
 	private long startedAt = System.nanoTime() - INTERVAL_NANOS;
+
+	private volatile long intervalNanos = INTERVAL_NANOS;
 
 	private volatile boolean measuring;
 
@@ -40,7 +50,7 @@ final class EventLoopLagMonitor {
 	/** Called by the thread of the node. */
 	void onFrameSent(Executor loop) {
 		long now = System.nanoTime();
-		if (!this.measuring && now - this.startedAt >= INTERVAL_NANOS) {
+		if (!this.measuring && now - this.startedAt >= this.intervalNanos) {
 			this.measuring = true;
 			this.startedAt = now;
 			loop.execute(() -> report(System.nanoTime() - now));
@@ -52,6 +62,8 @@ final class EventLoopLagMonitor {
 		this.monitor.onEventLoopLag(nanos);
 		long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
 		Lateness.PROCESS.record(millis);
+		this.intervalNanos = (millis < PROMPT_MS && Lateness.PROCESS.recentMs() == 0)
+				? Math.min(CALM_INTERVAL_NANOS, 2 * this.intervalNanos) : INTERVAL_NANOS;
 		if (millis > TOLERANCE_MS) {
 			this.onLag.accept(millis);
 		}
