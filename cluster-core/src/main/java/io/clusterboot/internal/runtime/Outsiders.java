@@ -119,7 +119,9 @@ final class Outsiders {
 		Optional<NodeAddress> renewing = this.lease.onReading(reading, now);
 		NodeAddress holder = this.lease.holder();
 		if (holder != null && this.lease.changedAt() == now) {
-			track(holder, now).onSign(now);
+			Outsider node = track(holder, now);
+			// a first reading may show the last write of a member that has crashed
+			node.onSign(renewing.isPresent() ? now : node.since);
 		}
 		return renewing;
 	}

@@ -273,6 +273,19 @@ class OutsidersTests {
 	}
 
 	@Test
+	void theLastRowAndLeaseOfALeaderThatHasCrashedMakeNoSplit() {
+		pass(TOGETHER, 9000);
+		row("a", 9000);
+		pass(ALONE, 1000);
+		lease(1, 1000);
+		fail(Disconnect.REFUSED);
+		pass(ALONE, Outsiders.MERGE_MS);
+		row("a", 20_000);
+		pass(ALONE, 0);
+		assertDoubt();
+	}
+
+	@Test
 	void aFreshRowIsASignOfLifeUnlessItsAddressRefuses() {
 		row("a", 9000);
 		assertThat(signs().running()).containsExactly(OTHER);
