@@ -20,12 +20,16 @@ import io.clusterboot.internal.runtime.OncePerState;
 final class LeaderLast {
 
 	/** A longer {@code shutdown-timeout} is meant for the work of the application. */
-	private static final long LONGEST_WAIT_MS = 10_000;
+	private static final long LONGEST_TIMEOUT_MS = 10_000;
 
 	private LeaderLast() {
 	}
 
-	/** Returns a future that completes when this node may leave, or after a timeout. */
+	/**
+	 * Returns a future that completes when this node may leave.
+	 * @param timeout the time for a leave. The wait ends after twice that, as others may
+	 * begin theirs later
+	 */
 	static CompletableFuture<Boolean> awaitOthers(Cluster cluster, Duration timeout) {
 		if (!mustWait(cluster.state())) {
 			return CompletableFuture.completedFuture(true);
@@ -36,7 +40,8 @@ final class LeaderLast {
 				alone.complete(true);
 			}
 		}));
-		return alone.completeOnTimeout(false, Math.min(LONGEST_WAIT_MS, timeout.toMillis()), TimeUnit.MILLISECONDS)
+		return alone
+			.completeOnTimeout(false, 2 * Math.min(LONGEST_TIMEOUT_MS, timeout.toMillis()), TimeUnit.MILLISECONDS)
 			.whenComplete((inTime, failure) -> states.close());
 	}
 
@@ -44,14 +49,14 @@ final class LeaderLast {
 		List<Member> others = state.members()
 			.stream()
 			.filter((member) -> !member.id().equals(state.self()) && member.reachable()
-					&& (member.status() == MemberStatus.UP || member.status() == MemberStatus.LEAVING))
+					&& (member.status() == MemberStatus.UP || leaves(member)))
 			.toList();
 		return state.self().equals(state.leader()) && others.stream().anyMatch(LeaderLast::leaves)
 				&& !others.stream().allMatch(LeaderLast::leaves);
 	}
 
 	private static boolean leaves(Member member) {
-		return member.status() == MemberStatus.LEAVING
+		return member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.EXITING
 				|| member.metadata().entrySet().containsAll(ProcessWatch.RELEASED.entrySet());
 	}
 

@@ -13,10 +13,10 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
-import io.clusterboot.MemberExitingEvent;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.PrimaryGainedEvent;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
@@ -40,6 +40,7 @@ class LeaderLastTests {
 	@CsvSource(textBlock = """
 			0, UP LEAVING UP,      true
 			0, UP released UP,     true
+			0, UP EXITING UP,      true
 			# it is not the leader
 			2, UP LEAVING UP,      false
 			# it stops alone, as in a rolling update
@@ -47,8 +48,7 @@ class LeaderLastTests {
 			# no member stays
 			0, UP LEAVING released, false
 			0, UP LEAVING JOINING, false
-			# the next leader need not agree with these
-			0, UP EXITING UP,      false
+			# the next leader need not agree with this one
 			0, UP unreachable UP,  false
 			""")
 	void aLeaderWaitsIfSomeMembersLeaveAndOthersStay(int leader, String members, boolean waits) {
@@ -56,13 +56,11 @@ class LeaderLastTests {
 	}
 
 	@Test
-	void theLeaderLeavesWhenTheOthersAreExiting() {
+	void theLeaderLeavesWhenTheOthersAreGone() {
 		CompletableFuture<Void> stopped = stop(Duration.ofHours(1));
 		assertThat(this.left).isFalse();
-		this.state = state(0, "UP EXITING UP");
-		List.copyOf(this.subscribers)
-			.forEach((subscriber) -> subscriber
-				.accept(new MemberExitingEvent(this.state.members().get(1), MemberStatus.LEAVING, this.state)));
+		this.state = state(0, "UP UP");
+		List.copyOf(this.subscribers).forEach((subscriber) -> subscriber.accept(new PrimaryGainedEvent(this.state)));
 		assertThat(stopped).isCompleted();
 		assertThat(this.left).isTrue();
 		assertThat(this.subscribers).isEmpty();
