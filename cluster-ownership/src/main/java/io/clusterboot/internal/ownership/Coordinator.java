@@ -30,6 +30,9 @@ public final class Coordinator {
 	/** Pause between two requests to processes that have not registered yet. */
 	private static final long REGISTRATION_RETRY_MS = 300;
 
+	/** Many such processes extend that pause, as this node has to read their reports. */
+	private static final long RETRY_PER_MEMBER_MS = 30;
+
 	/** Pause between two checks of keys that wait for an owner or a backup. */
 	private static final long RETRY_MS = 50;
 
@@ -478,9 +481,10 @@ public final class Coordinator {
 		}
 		this.backups.confirm(term, succession, now);
 		if (now >= this.requestAt) {
-			for (NodeId member : succession.unheard()) {
+			List<NodeId> unheard = succession.unheard();
+			for (NodeId member : unheard) {
 				if (this.watch.isMember(member)) {
-					this.requestAt = now + REGISTRATION_RETRY_MS;
+					this.requestAt = now + Math.max(REGISTRATION_RETRY_MS, RETRY_PER_MEMBER_MS * unheard.size());
 					requestRegistration(member, 0, now);
 				}
 			}

@@ -23,6 +23,12 @@ final class DelayNotices {
 
 	private static final long REPEAT_MS = 500;
 
+	/** The pause grows by {@link #REPEAT_MS} for this number of members. */
+	private static final int MEMBERS_PER_REPEAT = 15;
+
+	/** Below the validity of a {@link KeyDelay}. */
+	private static final long LONGEST_REPEAT_MS = 1500;
+
 	private final AbandonedLease lease;
 
 	private final AtomicReference<@Nullable KeyDelay> unsent = new AtomicReference<>();
@@ -73,7 +79,8 @@ final class DelayNotices {
 			delay = this.coordinator.delay();
 		}
 		if (delay != null) {
-			this.repeatAt = now + REPEAT_MS;
+			this.repeatAt = now + Math.min(LONGEST_REPEAT_MS,
+					REPEAT_MS * (1 + this.cluster.state().members().size() / MEMBERS_PER_REPEAT));
 			send(delay);
 		}
 		if (delay != null || this.cluster.keyDelay() != null) {
