@@ -33,7 +33,6 @@ class LateLeaderTests {
 		Processes processes = new Processes(2);
 		Processes.Process owner = processes.get(2);
 		long job = owner.claim(ClaimKind.SINGLETON, "job");
-		processes.pass(200);
 		List<Runnable> late = new ArrayList<>();
 		processes.carrier = (message, receiver) -> {
 			if (message instanceof Message.Answer) {
