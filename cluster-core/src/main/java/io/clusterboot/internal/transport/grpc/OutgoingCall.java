@@ -65,7 +65,10 @@ final class OutgoingCall extends ClientCall.Listener<byte[]> {
 	public void onClose(Status status, Metadata trailers) {
 		this.connection.release(status);
 		if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-			Future<?> unused = this.connection.loop().schedule(this::onTimeout, CATCH_UP_MS, TimeUnit.MILLISECONDS);
+			// the first task follows that which connects
+			this.connection.loop().execute(() -> {
+				Future<?> unused = this.connection.loop().schedule(this::onTimeout, CATCH_UP_MS, TimeUnit.MILLISECONDS);
+			});
 		}
 		else if (!status.isOk()) {
 			StreamEnd failure = StreamEnd.of(status);
