@@ -22,6 +22,8 @@ public final class PauseGuard {
 
 	private long quietUntil;
 
+	private long caughtUpAt = Long.MIN_VALUE;
+
 	/**
 	 * Creates a guard.
 	 * @param quiet the minimum time without accusations after a pause, in ms
@@ -41,6 +43,9 @@ public final class PauseGuard {
 	 */
 	public long onWakeUp(long now, long due) {
 		long late = now - Math.max(this.lastRunAt, Math.min(due, now));
+		if (late > TOLERANCE_MS && now - this.lastRunAt > this.quiet) {
+			this.caughtUpAt = now + this.quiet;
+		}
 		this.lastRunAt = now;
 		return onDelay(now, late);
 	}
@@ -75,6 +80,15 @@ public final class PauseGuard {
 	 */
 	public long quietUntil() {
 		return this.quietUntil;
+	}
+
+	/**
+	 * Returns until when the observer does not even report a refused connection. It has
+	 * stood still, so its links and its tables may be outdated.
+	 * @return the time
+	 */
+	public long caughtUpAt() {
+		return this.caughtUpAt;
 	}
 
 }

@@ -145,7 +145,8 @@ final class FailureDetector {
 		if (pause > 0 && this.settings.localHealth()) {
 			this.isDueKnown = false;
 			this.health.onPause(pause, now);
-			this.subjects.values().forEach((subject) -> subject.excludePause(pause, now));
+			this.subjects.values()
+				.forEach((subject) -> subject.excludePause(pause, now < this.health.caughtUpAt(), now));
 			this.membership.notice(Output.Severity.DEBUG, "pause", "This node was paused for " + pause + " ms");
 		}
 	}
@@ -534,7 +535,7 @@ final class FailureDetector {
 	/** When the next inquiry about the subject starts. */
 	private long inquiryAt(NodeId id, SubjectState subject) {
 		if (subject.refuses() && subject.canBeAccusedOfMore()) {
-			return subject.inquireAfter;
+			return Math.max(subject.inquireAfter, this.health.caughtUpAt());
 		}
 		if (subject.isAccused()) {
 			// Another inquiry is useful only if it can find stronger evidence.

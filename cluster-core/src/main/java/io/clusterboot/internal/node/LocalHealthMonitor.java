@@ -83,6 +83,11 @@ final class LocalHealthMonitor {
 		return this.settings.localHealth() ? this.pauseGuard.quietUntil() : Long.MIN_VALUE;
 	}
 
+	/** See {@link PauseGuard#caughtUpAt}. */
+	long caughtUpAt() {
+		return this.settings.localHealth() ? this.pauseGuard.caughtUpAt() : Long.MIN_VALUE;
+	}
+
 	/** How long a subject may be silent, in ms. Rises as the health falls. */
 	long acceptablePause() {
 		return stretch(this.settings.acceptablePause().toMillis());

@@ -148,13 +148,16 @@ final class SubjectState {
 		return (this.pace == Pace.UNLESS_VOTING) ? this.votedAt : NEVER;
 	}
 
-	/** A pause of this node is no silence of the subject. */
-	void excludePause(long pause, long now) {
+	/**
+	 * A pause of this node is no silence of the subject.
+	 * @param stoodStill whether the node has not run at all for a heartbeat interval
+	 */
+	void excludePause(long pause, boolean stoodStill, long now) {
 		this.phi.excludePause(pause, now);
 		if (owesAnswer()) {
 			this.askedAt = Math.min(now, this.askedAt + pause);
 		}
-		if (this.inquiry != null && refuses()) {
+		if (this.inquiry != null && refuses() && !stoodStill) {
 			this.inquiry.postpone(pause);
 		}
 		else {

@@ -108,6 +108,16 @@ class FailureDetectorInquiryTests {
 	}
 
 	@Test
+	void aNodeThatHasStoodStillWaitsOneIntervalBeforeItReportsACrash() {
+		long due = this.now + 100;
+		this.now += 5000;
+		long resumed = this.now;
+		this.failureDetector.onWakeUp(this.now, due);
+		assertThat(askedAfterRefusal()).isEmpty();
+		assertThat(waitFor(() -> !requests().isEmpty()) - resumed).isEqualTo(1000);
+	}
+
+	@Test
 	void anotherIncarnationAtTheAddressIsReportedAtOnceButNotAsACrash() {
 		runUntil(this.now + 500);
 		this.failureDetector.onProof(SUBJECT, Evidence.UNREACHABLE, this.now);
