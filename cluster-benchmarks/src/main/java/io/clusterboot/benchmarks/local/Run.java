@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.sun.management.OperatingSystemMXBean;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
@@ -23,11 +24,11 @@ import picocli.CommandLine;
  *
  * @param command the command with its options, except for those that name files
  * @param time when the first result was taken
- * @param load the load average at that time
+ * @param load the load average at that time; null if it was not recorded
  * @param machine the processor, memory, operating system and JVM
  * @param versions the versions of the measured libraries
  */
-public record Run(String command, String time, double load, String machine, Map<String, String> versions) {
+public record Run(String command, String time, @Nullable Double load, String machine, Map<String, String> versions) {
 
 	private static final Pattern LIBRARY = Pattern
 		.compile("(cluster-core|pekko-cluster|scalecube-cluster|hazelcast|lettuce-core|caffeine|spring-boot)"

@@ -103,7 +103,7 @@ public final class ReportCommand implements Callable<Integer> {
 
 	private static String describe(Run run, String file) {
 		return "The [raw results](results/" + file + ") are from `" + run.command() + "`, on " + run.machine()
-				+ ". The load average was " + run.load() + " at the first result.";
+				+ ((run.load() != null) ? ". The load average was " + run.load() + " at the first result." : ".");
 	}
 
 }
