@@ -68,6 +68,9 @@ public final class TopicProtocol {
 
 	private static final int FEW_PEERS = 9;
 
+	/** With more peers, the pause would leave no time to repeat the end marks. */
+	private static final int MANY_PEERS = 49;
+
 	/** How far a publisher may lag in the summaries before an eager member polls it. */
 	private static final long EAGER_PATIENCE_MS = 4000;
 
@@ -167,7 +170,8 @@ public final class TopicProtocol {
 	}
 
 	private long nextRetryPause() {
-		return this.retryPauses.next(POLL_INTERVAL_MS) + RETRY_PER_PEER_MS * Math.max(0, this.peers.size() - FEW_PEERS);
+		int furtherPeers = Math.max(0, Math.min(this.peers.size(), MANY_PEERS) - FEW_PEERS);
+		return this.retryPauses.next(POLL_INTERVAL_MS) + RETRY_PER_PEER_MS * furtherPeers;
 	}
 
 	/**
