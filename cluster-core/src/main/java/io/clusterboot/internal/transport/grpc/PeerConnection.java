@@ -11,6 +11,7 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ConnectivityState;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -256,17 +257,27 @@ final class PeerConnection {
 			return PeerConnection.this.factory.usesSecret();
 		}
 
+		/**
+		 * Creates a call outside the context of the current thread. That thread may serve
+		 * another call of gRPC, whose end or deadline would cancel this one.
+		 */
 		ClientCall<byte[], byte[]> newCall(MethodDescriptor<byte[], byte[]> method, CallOptions options) {
-			return PeerConnection.this.channel.newCall(method,
-					options.withStreamTracerFactory(new ClientStreamTracer.Factory() {
+			Context previous = Context.ROOT.attach();
+			try {
+				return PeerConnection.this.channel.newCall(method,
+						options.withStreamTracerFactory(new ClientStreamTracer.Factory() {
 
-						@Override
-						public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info,
-								Metadata headers) {
-							return new Tracer();
-						}
+							@Override
+							public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info,
+									Metadata headers) {
+								return new Tracer();
+							}
 
-					}));
+						}));
+			}
+			finally {
+				Context.ROOT.detach(previous);
+			}
 		}
 
 		/**

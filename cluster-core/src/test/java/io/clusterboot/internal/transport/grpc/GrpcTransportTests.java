@@ -25,6 +25,7 @@ import io.clusterboot.internal.state.Fingerprint;
 import io.clusterboot.internal.state.NodeData;
 import io.clusterboot.internal.state.SeenSet;
 import io.clusterboot.testsupport.Patience;
+import io.grpc.Context;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -208,6 +209,16 @@ class GrpcTransportTests {
 	void aHostThatCannotBeResolvedIsUnreachable() {
 		this.first.dial(new NodeAddress("no-such-host.invalid", 7946));
 		assertThat(this.first.next(Input.LinkClosed.class).reason()).isEqualTo(Disconnect.UNREACHABLE);
+	}
+
+	@Test
+	void aStreamOutlivesTheCallOfGrpcDuringWhichItWasDialled() {
+		try (Context.CancellableContext call = Context.current().withCancellation()) {
+			call.run(() -> this.first.dial(this.second.address()));
+			this.first.send(1, this.first.hello(this.second.id));
+		}
+		this.second.accept();
+		assertThat(this.first.next(Input.FrameReceived.class).frame()).isInstanceOf(Frame.Accepted.class);
 	}
 
 	@Test
