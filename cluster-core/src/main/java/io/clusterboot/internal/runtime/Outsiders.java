@@ -84,6 +84,8 @@ final class Outsiders {
 
 	private long losses;
 
+	private boolean late;
+
 	Outsiders(Collection<NodeAddress> seeds) {
 		this.seeds = seeds;
 	}
@@ -91,6 +93,11 @@ final class Outsiders {
 	/** Sets within which time a node may join without counting as a loss. */
 	void setQuickJoin(long millis) {
 		this.quickJoinMs = millis;
+	}
+
+	/** Sets whether this process is so late that it may have missed an answer. */
+	void setLate(boolean late) {
+		this.late = late;
 	}
 
 	void onListed(Collection<NodeAddress> addresses) {
@@ -272,7 +279,7 @@ final class Outsiders {
 		boolean overdue = node.verdict != Verdict.ENDED
 				&& now - Math.max(node.outsideSince, node.excusedUntil) >= START_MS;
 		boolean lost = node.origin == Origin.LOST && !byRow;
-		boolean apart = node.answer.keepsApart() ? proven || lost : lost && node.answer == Answer.NONE;
+		boolean apart = node.answer.keepsApart() ? proven || lost : lost && node.answer == Answer.NONE && !this.late;
 		return (overdue || (apart && now - node.since >= MERGE_MS)) ? Verdict.SPLIT : Verdict.POSSIBLE;
 	}
 

@@ -316,6 +316,7 @@ public final class SplitWatch {
 		ClusterState state = this.state.get();
 		if (this.running && state.view() != this.wholeView) {
 			this.wasPrimary |= state.isPrimary();
+			this.outsiders.setLate(this.lateness.recentMs() >= Bootstrap.CALL_TIMEOUT_MS);
 			this.outsiders.update(state, now);
 			report(now);
 			reportSilent(now);
