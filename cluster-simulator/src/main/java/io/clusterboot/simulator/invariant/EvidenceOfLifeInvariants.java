@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.node.ProtocolState;
@@ -45,6 +46,9 @@ final class EvidenceOfLifeInvariants implements SimulationListener {
 	/** When each node last had each other one in its group, or either had not started. */
 	private final long[][] togetherAt;
 
+	/** When each node was last in another cluster than each other one. */
+	private final long[][] foreignAt;
+
 	/** Since when each process could have seen nothing but renewals of the lease. */
 	private final long[] renewedSince;
 
@@ -56,6 +60,8 @@ final class EvidenceOfLifeInvariants implements SimulationListener {
 		this.troubledAt = new long[this.nodes.size()];
 		Arrays.fill(this.troubledAt, -OUTDATED_MS);
 		this.togetherAt = new long[this.nodes.size()][this.nodes.size()];
+		this.foreignAt = new long[this.nodes.size()][this.nodes.size()];
+		Stream.of(this.foreignAt).forEach((row) -> Arrays.fill(row, -OUTDATED_MS));
 		this.renewedSince = new long[this.nodes.size()];
 	}
 
@@ -131,6 +137,9 @@ final class EvidenceOfLifeInvariants implements SimulationListener {
 				if (!node.isRunning() || other.process() == 0 || (state != null && reaches(state, other.id()))) {
 					this.togetherAt[node.index()][other.index()] = this.cluster.now();
 				}
+				if (isForeign(node, other)) {
+					this.foreignAt[node.index()][other.index()] = this.cluster.now();
+				}
 			}
 			node.problems()
 				.stream()
@@ -151,7 +160,7 @@ final class EvidenceOfLifeInvariants implements SimulationListener {
 					- Math.max(this.troubledAt[node.index()], this.troubledAt[other.index()]) < OUTDATED_MS
 					|| now - this.togetherAt[node.index()][other.index()] > SLOWNESS_MS;
 			if (!explained && other.isRunning() && split.message().contains(other.address() + " ")
-					&& !isForeign(node, other)) {
+					&& now - this.foreignAt[node.index()][other.index()] >= OUTDATED_MS) {
 				throw new InvariantViolation(18,
 						node.id() + " reports " + other.id() + ", which is only slow: " + split.message());
 			}

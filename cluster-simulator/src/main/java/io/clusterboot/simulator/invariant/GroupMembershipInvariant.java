@@ -144,9 +144,12 @@ final class GroupMembershipInvariant implements SimulationListener {
 				&& other.settings().seedNodes().contains(other.address());
 		boolean known = this.known.getOrDefault(node.index(), MemberTable.EMPTY).at(other.address()) != null;
 		// a leaving member admits no other node
-		boolean able = (other.protocolState() != null) ? isMember(other) && (seed || known) : seed;
-		return other.isHealthy() && able
-				&& ((other == node) ? !mayAwaitAnother(node) : !this.cluster.network().isDisturbed(node, other));
+		boolean able = (other.protocolState() != null) ? isMember(other) && (seed || known)
+				: seed && !mayAwaitAnother(other);
+		// a node cannot prove its database while only it cannot reach it
+		boolean unproven = node.isWitnessAway() && !other.isWitnessAway();
+		return other.isHealthy() && able && !unproven
+				&& (other == node || !this.cluster.network().isDisturbed(node, other));
 	}
 
 	/**
