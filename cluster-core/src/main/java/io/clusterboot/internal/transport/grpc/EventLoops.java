@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -39,12 +38,13 @@ final class EventLoops {
 	}
 
 	/** Starts to use the event loops. */
+	@SuppressWarnings("deprecation") // its successor is missing in Netty 4.1, which some
+										// SDKs pin
 	static synchronized EventLoopGroup acquire() {
 		users++;
 		if (group == null) {
 			int threads = Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors());
-			group = new MultiThreadIoEventLoopGroup(threads, new ThreadFactory("cluster-net"),
-					NioIoHandler.newFactory());
+			group = new NioEventLoopGroup(threads, new ThreadFactory("cluster-net"));
 		}
 		return group;
 	}
