@@ -1,8 +1,11 @@
 package io.clusterboot.internal.buckets;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -50,7 +53,7 @@ public final class Buckets implements AutoCloseable {
 
 	private static final int MAX_KEY_LENGTH = 255;
 
-	private static final int MAX_COMMAND_BYTES = 32 * 1024;
+	public static final int MAX_COMMAND_BYTES = 32 * 1024;
 
 	/** Ends what the protocol has abandoned, and outlasts the queue of a busy host. */
 	private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
@@ -160,24 +163,32 @@ public final class Buckets implements AutoCloseable {
 			throw new IllegalArgumentException("A command of a rate limit may have up to " + MAX_COMMAND_BYTES
 					+ " bytes, but has " + command.length + ". Use fewer limits for one bucket");
 		}
-		CompletableFuture<byte[]> result = resultFor(key);
-		input((protocol) -> protocol.run(key, command,
+		CompletableFuture<byte[]> result = new CompletableFuture<>();
+		String name = shorten(key);
+		input((protocol) -> protocol.run(name, command,
 				(answer) -> this.completions.add(() -> complete(result, answer))));
 		return result;
 	}
 
 	public CompletableFuture<byte[]> remove(String key) {
-		CompletableFuture<byte[]> result = resultFor(key);
-		input((protocol) -> protocol.remove(key, (answer) -> this.completions.add(() -> complete(result, answer))));
+		CompletableFuture<byte[]> result = new CompletableFuture<>();
+		String name = shorten(key);
+		input((protocol) -> protocol.remove(name, (answer) -> this.completions.add(() -> complete(result, answer))));
 		return result;
 	}
 
-	private static CompletableFuture<byte[]> resultFor(String key) {
-		if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-			throw new IllegalArgumentException("The key of a rate limit must have 1 to " + MAX_KEY_LENGTH
-					+ " characters, but has " + key.length() + ". Use a hash of a longer key");
+	/** A longer key, such as a bearer token, counts as its hash. */
+	private static String shorten(String key) {
+		if (key.length() <= MAX_KEY_LENGTH) {
+			return key;
 		}
-		return new CompletableFuture<>();
+		try {
+			byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
+			return "#" + HexFormat.of().formatHex(hash);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 	private static boolean complete(CompletableFuture<byte[]> result, Answer answer) {
@@ -289,7 +300,7 @@ public final class Buckets implements AutoCloseable {
 		public void onFull() {
 			log(Level.WARN, "full",
 					"The memory for rate limits is full: " + Buckets.this.protocol.buckets()
-							+ " buckets. Requests with new keys fail until buckets have refilled. "
+							+ " buckets. The fullest are dropped, and begin again with all tokens. "
 							+ "Raise clusterboot.bucket4j.max-size, or use fewer keys");
 		}
 

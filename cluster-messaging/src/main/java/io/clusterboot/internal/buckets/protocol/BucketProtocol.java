@@ -277,9 +277,11 @@ public final class BucketProtocol {
 	}
 
 	private boolean store(String key, Copy copy, boolean exists) {
-		if (!this.copies.put(key, copy, exists)) {
+		while (!this.copies.put(key, copy, exists)) {
 			this.output.onFull();
-			return false;
+			if (!this.copies.dropFullest(copy, this.rules)) {
+				return false;
+			}
 		}
 		if (otherOwnerOf(key) != null) {
 			this.copies.markUnsent(key);
@@ -411,7 +413,7 @@ public final class BucketProtocol {
 
 		void onSilent(NodeId host);
 
-		/** A bucket has found no room in this process. */
+		/** A bucket is dropped to make room in this process. */
 		void onFull();
 
 		/** The process may leave. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The buckets in the memory of one node, and which of them their owners may lack. A copy
  * stays after it was handed over, or a node that cannot reach the owner would begin with
- * a full bucket again and again. No copy is evicted to make room, or a flood of keys
- * would reset a limit.
+ * a full bucket again and again. Room is made by dropping a copy that lacks few tokens,
+ * so that a flood of keys neither locks new clients out nor resets a used limit.
  */
 final class Copies {
 
@@ -31,7 +32,11 @@ final class Copies {
 
 	private static final int BATCH_BYTES = 128 * 1024;
 
-	private final Map<String, Copy> copies = new HashMap<>();
+	/** The most copies that are compared to drop one. */
+	private static final int SAMPLE = 64;
+
+	/** In the order in which they are examined for room. */
+	private final Map<String, Copy> copies = new LinkedHashMap<>();
 
 	/** The owner that has confirmed the present state of a copy. */
 	private final Map<String, NodeId> confirmedBy = new HashMap<>();
@@ -66,6 +71,28 @@ final class Copies {
 		this.bytes += growth;
 		this.copies.put(key, copy);
 		return true;
+	}
+
+	/**
+	 * Drops the next copy that is no emptier than a new one, or else the fullest of a
+	 * sample.
+	 * @return false if there is none
+	 */
+	boolean dropFullest(Copy newcomer, BucketRules rules) {
+		Map.Entry<String, Copy> fullest = null;
+		for (int left = Math.min(SAMPLE, count()); left > 0; left--) {
+			String key = this.copies.keySet().iterator().next();
+			Copy copy = Objects.requireNonNull(this.copies.remove(key));
+			this.copies.put(key, copy);
+			if (fullest == null || rules.isEmptier(fullest.getValue(), copy)) {
+				fullest = Map.entry(key, copy);
+				left = rules.isEmptier(copy, newcomer) ? left : 0;
+			}
+		}
+		if (fullest != null) {
+			remove(fullest.getKey());
+		}
+		return fullest != null;
 	}
 
 	private void forgetConfirmation(String key) {

@@ -1,13 +1,15 @@
 package io.clusterboot.spring.autoconfigure.bucket4j;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
-import io.clusterboot.messaging.UndeliveredException;
-import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.testsupport.Patience;
 import io.github.bucket4j.Bucket;
@@ -15,6 +17,14 @@ import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.ConfigurationBuilder;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.github.bucket4j.distributed.remote.CommandResult;
+import io.github.bucket4j.distributed.remote.MultiResult;
+import io.github.bucket4j.distributed.remote.RemoteCommand;
+import io.github.bucket4j.distributed.remote.Request;
+import io.github.bucket4j.distributed.remote.commands.CreateInitialStateAndExecuteCommand;
+import io.github.bucket4j.distributed.remote.commands.MultiCommand;
+import io.github.bucket4j.distributed.remote.commands.TryConsumeCommand;
+import io.github.bucket4j.distributed.versioning.Versions;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -26,12 +36,12 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.bucket;
 import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.limit;
 import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.limits;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 class ClusterBucket4jAutoConfigurationTests {
@@ -90,13 +100,13 @@ class ClusterBucket4jAutoConfigurationTests {
 	}
 
 	@Test
-	void refusesKeysAndCommandsBeyondTheLimits() {
+	void takesAnyKeyAndRefusesACommandBeyondTheLimit() {
 		this.enabled.run((context) -> {
 			assertThat(bucket(context, "k".repeat(255), 1).tryConsume(1)).isTrue();
-			assertThatIllegalArgumentException().isThrownBy(() -> bucket(context, "", 1).tryConsume(1));
-			assertThatIllegalArgumentException().isThrownBy(() -> bucket(context, "secret".repeat(50), 1).tryConsume(1))
-				.withMessageContaining("has 300")
-				.withMessageNotContaining("secret");
+			for (String key : List.of("", "token".repeat(500), "token".repeat(501))) {
+				assertThat(bucket(context, key, 1).tryConsume(1)).isTrue();
+				assertThat(bucket(context, key, 1).tryConsume(1)).isFalse();
+			}
 			ConfigurationBuilder huge = BucketConfiguration.builder();
 			for (int i = 0; i < 1000; i++) {
 				huge.addLimit(limit(i + 1).getBandwidths()[0]);
@@ -108,23 +118,31 @@ class ClusterBucket4jAutoConfigurationTests {
 	}
 
 	@Test
+	void aBatchOfManyCallersRunsInItsOrder() {
+		BucketProxies proxies = new BucketProxies(new Buckets("shop", 1 << 20, new Bucket4jRules(() -> 0)),
+				Runnable::run);
+		List<RemoteCommand<?>> commands = Collections.nCopies(5000,
+				new CreateInitialStateAndExecuteCommand<>(limit(3000), TryConsumeCommand.create(1)));
+		CommandResult<MultiResult> batch = ReflectionTestUtils.invokeMethod(proxies, "execute", "key",
+				new Request<>(new MultiCommand(commands), Versions.getLatest(), null, null));
+		assertThat(batch.getData().getResults()).<Object>map(CommandResult::getData)
+			.isEqualTo(IntStream.range(0, 5000).mapToObj((caller) -> caller < 3000).toList());
+	}
+
+	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void aFloodOfKeysFailsNewKeysAndResetsNoLimit(CapturedOutput output) {
+	void aFloodOfKeysLocksNoClientOutAndResetsNoUsedLimit(CapturedOutput output) {
 		this.enabled.withPropertyValues("clusterboot.bucket4j.max-size=64KB").run((context) -> {
-			Bucket old = bucket(context, "old", 2);
-			assertThat(old.tryConsume(1)).isTrue();
-			assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> {
-				for (int i = 0; i < 2000; i++) {
-					bucket(context, "secret" + i, 2).tryConsume(1);
-				}
-			}).matches((ex) -> ex.reason() == Reason.QUEUE_FULL).withMessageContaining("clusterboot.bucket4j.max-size");
+			Bucket old = bucket(context, "old", 3);
+			assertThat(old.tryConsume(2)).isTrue();
+			assertThat(IntStream.range(0, 2000)).allMatch((i) -> bucket(context, "secret" + i, 3).tryConsume(1));
 			assertThat(old.tryConsumeAsMuchAsPossible()).isEqualTo(1);
 			assertThat(output).containsOnlyOnce("The memory for rate limits is full").doesNotContain("secret1");
 
 			SimpleMeterRegistry meters = new SimpleMeterRegistry();
 			context.getBean("clusterBucketMetrics", MeterBinder.class).bindTo(meters);
 			assertThat(meters.get("clusterboot.bucket4j.commands").tag("served", "refused").functionCounter().count())
-				.isEqualTo(1);
+				.isZero();
 			assertThat(meters.get("clusterboot.bucket4j.size").gauge().value()).isBetween(65_000.0, 65_536.0);
 			assertThat(meters.get("clusterboot.bucket4j.buckets").gauge().value()).isBetween(150.0, 300.0);
 		});

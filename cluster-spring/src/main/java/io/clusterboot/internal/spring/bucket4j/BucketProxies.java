@@ -1,17 +1,22 @@
 package io.clusterboot.internal.spring.bucket4j;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.buckets.Buckets;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.remote.CommandResult;
+import io.github.bucket4j.distributed.remote.MultiResult;
+import io.github.bucket4j.distributed.remote.RemoteCommand;
 import io.github.bucket4j.distributed.remote.Request;
 import io.github.bucket4j.distributed.remote.commands.CreateInitialStateAndExecuteCommand;
+import io.github.bucket4j.distributed.remote.commands.MultiCommand;
 import io.github.bucket4j.distributed.remote.commands.TryConsumeCommand;
 import io.github.bucket4j.distributed.serialization.Scope;
 
@@ -47,12 +52,35 @@ public final class BucketProxies extends AbstractProxyManager<String> {
 
 	@Override
 	protected <T> CommandResult<T> execute(String key, Request<T> request) {
-		return decode(await(this.buckets.run(key, encode(request))));
+		return await(run(key, request));
 	}
 
 	@Override
 	protected <T> CompletableFuture<CommandResult<T>> executeAsync(String key, Request<T> request) {
-		return onCallbackThread(this.buckets.run(key, encode(request))).thenApply(BucketProxies::decode);
+		return onCallbackThread(run(key, request));
+	}
+
+	/**
+	 * Bucket4j batches the commands of all waiting callers, so a batch may need halves.
+	 */
+	@SuppressWarnings("unchecked")
+	private <T> CompletableFuture<CommandResult<T>> run(String key, Request<T> request) {
+		byte[] command = encode(request);
+		if (command.length <= Buckets.MAX_COMMAND_BYTES || !(request.getCommand() instanceof MultiCommand batch)
+				|| batch.getCommands().size() < 2) {
+			return this.buckets.run(key, command).thenApply(BucketProxies::decode);
+		}
+		List<RemoteCommand<?>> all = batch.getCommands();
+		return run(key, all.subList(0, all.size() / 2))
+			.thenCompose((first) -> run(key, all.subList(all.size() / 2, all.size())).thenApply((second) -> {
+				MultiResult both = new MultiResult(Stream.concat(first.stream(), second.stream()).toList());
+				return (CommandResult<T>) CommandResult.success(both, MultiResult.SERIALIZATION_HANDLE);
+			}));
+	}
+
+	private CompletableFuture<List<CommandResult<?>>> run(String key, List<RemoteCommand<?>> commands) {
+		return run(key, new Request<>(new MultiCommand(commands), getBackwardCompatibilityVersion(), null, null))
+			.thenApply((result) -> result.getData().getResults());
 	}
 
 	@Override
@@ -79,11 +107,11 @@ public final class BucketProxies extends AbstractProxyManager<String> {
 		return (CommandResult<T>) Bucket4jFormat.read(CommandResult.SERIALIZATION_HANDLE, result);
 	}
 
-	private CompletableFuture<byte[]> onCallbackThread(CompletableFuture<byte[]> result) {
-		return result.isDone() ? result : result.handleAsync((bytes, failure) -> await(result), this.callbacks);
+	private <T> CompletableFuture<T> onCallbackThread(CompletableFuture<T> result) {
+		return result.isDone() ? result : result.handleAsync((value, failure) -> await(result), this.callbacks);
 	}
 
-	private static byte[] await(CompletableFuture<byte[]> result) {
+	private static <T> T await(CompletableFuture<T> result) {
 		try {
 			return result.join();
 		}
