@@ -3,15 +3,15 @@ package io.clusterboot.internal.topics;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
@@ -20,6 +20,8 @@ import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
 import io.clusterboot.topics.TopicSubscription;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * The listeners that share one subscription of the protocol. It decodes each message
@@ -27,6 +29,9 @@ import io.clusterboot.topics.TopicSubscription;
  * what waits here.
  */
 final class Inbox<T> {
+
+	/** A listener reloads its state after a gap, which may take longer than a message. */
+	static final long GAP_PAUSE_MS = 3000;
 
 	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
 
@@ -37,6 +42,9 @@ final class Inbox<T> {
 
 	/** The deliveries that the worker has not finished. */
 	private final AtomicInteger unfinished = new AtomicInteger();
+
+	/** The publishers in the pause after a gap, with a time before any further loss. */
+	private final Map<NodeId, OptionalLong> paused = new ConcurrentHashMap<>();
 
 	private final String topic;
 
@@ -114,8 +122,13 @@ final class Inbox<T> {
 		}
 	}
 
+	/** A loss that waits for its gap has not been handled. */
 	private void advance(Delivery.Current current) {
-		this.counters.advanceTo(TimeUnit.MILLISECONDS.toNanos(current.asOf()));
+		long asOf = TimeUnit.MILLISECONDS.toNanos(current.asOf());
+		for (OptionalLong lostAt : this.paused.values()) {
+			asOf = (lostAt.orElse(asOf) - asOf < 0) ? lostAt.getAsLong() : asOf;
+		}
+		this.counters.advanceTo(asOf);
 	}
 
 	private void handle(long subscription, Delivery delivery) {
@@ -181,7 +194,7 @@ final class Inbox<T> {
 			this.counters.skipped.increment();
 			Loggers.MESSAGING.debug("Skipped a message of the unknown type '{}' in topic '{}'", entry.type, this.topic);
 			if (this.format.isLoss(entry.type, publisher, entry.headers)) {
-				onGap(publisher);
+				onUnusable(publisher);
 			}
 			return;
 		}
@@ -232,7 +245,7 @@ final class Inbox<T> {
 	private void onMalformed(NodeId publisher, String reason) {
 		this.log.log(Level.WARN, "malformed", "A message of " + publisher.address() + " in topic '" + this.topic
 				+ "' cannot be read, so the listeners are notified of a gap: " + reason);
-		onGap(publisher);
+		onUnusable(publisher);
 	}
 
 	private void logGap(Delivery.Gap gap) {
@@ -247,6 +260,20 @@ final class Inbox<T> {
 	private void logGap(NodeId publisher, Level level, String reason) {
 		this.log.log(level, reason, "Messages of " + publisher.address() + " may be missing in topic '" + this.topic
 				+ "'. " + reason + ". The listeners are notified of a gap");
+	}
+
+	/** Reports a gap at once, and one for all further losses at the end of the pause. */
+	private void onUnusable(NodeId publisher) {
+		if (this.paused.putIfAbsent(publisher, OptionalLong.empty()) != null) {
+			this.paused.replace(publisher, OptionalLong.empty(), OptionalLong.of(this.counters.currentAsOfNanos()));
+			return;
+		}
+		onGap(publisher);
+		CompletableFuture.delayedExecutor(GAP_PAUSE_MS, TimeUnit.MILLISECONDS, this.worker).execute(() -> {
+			if (this.paused.remove(publisher).isPresent()) {
+				onUnusable(publisher);
+			}
+		});
 	}
 
 	private void onGap(NodeId publisher) {

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.events;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -44,10 +45,14 @@ class ChangedEventTypesTests {
 	}
 
 	@Test
-	void anotherVersionOfTheApplicationCausesGaps(CapturedOutput output) {
+	void anotherVersionOfTheApplicationCausesGapsThatAreMerged(CapturedOutput output) {
 		try (var old = EventNodes.join(receiver, create("spring.application.name=shop", OldListeners.class))) {
-			List.of(new OldName(), new OldName(), new OldPrice("A"), new End()).forEach(old::publishEvent);
-			assertThat(received()).containsExactly("gap", "gap", new Price("A", null), "gap");
+			Collections.nCopies(200, new OldName()).forEach(old::publishEvent);
+			old.publishEvent(new OldPrice("A"));
+			List<Object> seen = receiver.getBean(Gaps.class).seen;
+			EventNodes.await(() -> seen.contains(new Price("A", null)) && seen.get(seen.size() - 1).equals("gap"));
+			old.publishEvent(new End());
+			assertThat(received()).startsWith("gap").endsWith(new Price("A", null), "gap").hasSizeLessThan(6);
 			List.of(new Unheard(), new End()).forEach(old::publishEvent);
 			assertThat(received()).isEmpty();
 		}

@@ -56,7 +56,7 @@ final class UnknownTypes {
 		if (this.warned.size() < MAX_WARNINGS && this.warned.add(loss + type)) {
 			Loggers.MESSAGING.warn("Skipped a @ClusterWide event of an unknown type: '{}' from {}. {}",
 					type.replaceAll("\\p{Cntrl}", "?"), publisher.address(),
-					loss ? "The publisher seems to run another version of this application, so each such event is a gap"
+					loss ? "The publisher seems to run another version of this application, so such events cause gaps"
 							: "It does not seem to be meant for this member, so it is no gap. "
 									+ "If the class has another name here, add @MessageName");
 		}
