@@ -62,7 +62,13 @@ final class Differences {
 
 	/** Returns a certain difference if there is one, or else any. */
 	@Nullable Difference between(Object sent, Object copy) {
-		return compare(sent, copy, new IdentityHashMap<>(4));
+		try {
+			return compare(sent, copy, new IdentityHashMap<>(4));
+		}
+		catch (RuntimeException ex) {
+			// Another thread changes a collection, or an equals fails
+			return new Difference("", "cannot be compared: " + ex.getClass().getName(), false);
+		}
 	}
 
 	@SuppressWarnings("ReferenceEquality")

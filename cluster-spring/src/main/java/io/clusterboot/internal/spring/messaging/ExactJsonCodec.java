@@ -3,6 +3,8 @@ package io.clusterboot.internal.spring.messaging;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -36,6 +39,8 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.jdk.NumberDeserializers;
+import tools.jackson.databind.deser.jdk.StringDeserializer;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedMethod;
@@ -44,20 +49,32 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.jdk.NumberSerializer;
+import tools.jackson.databind.ser.jdk.StringSerializer;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The JSON of events and topics, which arrives as it was published.
+ * The JSON of events and topics, which arrives as it was published, or with a warning.
  * <p>
  * The publisher writes the <em>usual</em> JSON of the application, reads it back and
  * compares. If something differs, it tries the <em>complete</em> JSON, which has the same
- * names and formats but omits and shifts nothing. A receiver writes what it has read
- * again, and so notices the properties in which its class differs.
+ * names and formats but omits and shifts nothing, and then the <em>standard</em> JSON,
+ * which ignores the application's serializers for texts and amounts. A receiver writes
+ * what it has read again, and so notices the properties in which its class differs.
+ * {@link PlainRecords} need neither.
  */
 final class ExactJsonCodec implements MessageCodec {
 
 	private static final JsonInclude.Value ALL = JsonInclude.Value.construct(Include.ALWAYS, Include.ALWAYS);
+
+	/** Ends the standard JSON. Earlier versions skip it, as white space. */
+	private static final byte STANDARD = '\t';
+
+	private static final String REMEDY = ". Declare the exact type of the field and a format that keeps its value, "
+			+ "or mark it as transient or with @JsonIgnore";
 
 	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -69,16 +86,26 @@ final class ExactJsonCodec implements MessageCodec {
 
 	private final JsonCodec stored;
 
+	private final Supplier<JsonCodec> standard;
+
 	private final Differences differences;
 
-	ExactJsonCodec(JsonMapper application) {
+	private final PlainRecords plain;
+
+	private final boolean strict;
+
+	/** Creates a codec that refuses a changed value if it is strict. */
+	ExactJsonCodec(JsonMapper application, boolean strict) {
+		this.strict = strict;
 		this.mapper = application.rebuild()
 			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
 					EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
-			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 			.build();
 		this.usual = new JsonCodec(this.mapper);
 		this.complete = new JsonCodec(complete(this.mapper.rebuild()));
+		this.plain = new PlainRecords(this.mapper);
+		this.standard = SingletonSupplier.of(() -> new JsonCodec(standard(this.mapper.rebuild())))::obtain;
 		this.stored = new JsonCodec(complete(this.mapper.rebuild()
 			.addModule(new SimpleModule("clusterboot-stored").setSerializerModifier(new WithoutDerived()))));
 		this.differences = new Differences(this.mapper);
@@ -107,6 +134,16 @@ final class ExactJsonCodec implements MessageCodec {
 			.build();
 	}
 
+	/** An id in a field of type {@code Object} is usually a {@code Long}. */
+	private static JsonMapper standard(JsonMapper.Builder copy) {
+		return complete(copy.enable(DeserializationFeature.USE_LONG_FOR_INTS)
+			.addModule(new SimpleModule("clusterboot-standard").addSerializer(String.class, StringSerializer.instance)
+				.addDeserializer(String.class, StringDeserializer.instance)
+				.addSerializer(BigDecimal.class, new NumberSerializer(BigDecimal.class))
+				.addDeserializer(BigDecimal.class, NumberDeserializers.BigDecimalDeserializer.instance)
+				.addSerializer(Path.class, ToStringSerializer.instance)));
+	}
+
 	@Override
 	public boolean supports(Type type) {
 		return true;
@@ -120,14 +157,26 @@ final class ExactJsonCodec implements MessageCodec {
 
 	@Override
 	public byte[] encode(Object payload, Type type) {
-		Attempt first = attempt(this.usual, payload, type);
-		Attempt second = (first.loss() == Loss.NONE) ? first : attempt(this.complete, payload, type);
-		Attempt best = (second.loss().compareTo(first.loss()) <= 0) ? second : first;
-		if (best.loss().compareTo(Loss.CERTAIN) >= 0) {
-			throw new IllegalArgumentException(best.problem() + ". Declare the exact type of the field and a format "
-					+ "that keeps its value, or mark it as transient or with @JsonIgnore", best.cause());
+		if (this.plain.isProven(type)) {
+			return this.usual.encode(payload, type);
 		}
-		if (best.loss() == Loss.POSSIBLE) {
+		Attempt best = attempt(this.usual, payload, type);
+		this.plain.onChecked(type, best.loss() == Loss.NONE);
+		if (best.loss() != Loss.NONE) {
+			Attempt complete = attempt(this.complete, payload, type);
+			best = (complete.loss().compareTo(best.loss()) <= 0) ? complete : best;
+		}
+		if (best.loss() == Loss.CERTAIN) {
+			Attempt standard = attempt(this.standard.get(), payload, type);
+			best = (standard.loss() == Loss.NONE) ? standard : best;
+		}
+		if (best.loss() == Loss.TOTAL || (best.loss() == Loss.CERTAIN && this.strict)) {
+			throw new IllegalArgumentException(best.problem() + REMEDY, best.cause());
+		}
+		if (best.loss() == Loss.CERTAIN) {
+			warnOnce("An event or message is sent, but arrives changed", type, best.problem() + REMEDY);
+		}
+		else if (best.loss() == Loss.POSSIBLE) {
 			warnOnce("A field of an event or message is not sent", type,
 					best.problem() + ". Add an accessor, or mark it as transient");
 		}
@@ -138,7 +187,14 @@ final class ExactJsonCodec implements MessageCodec {
 		String name = GenericTypes.erase(type).getName();
 		try {
 			byte[] json = writer.encode(payload, type);
-			Difference difference = this.differences.between(payload, read(json, type));
+			// Earlier versions read the standard JSON in this way, so that must not fail
+			Object copy = read(json, type);
+			if (writer != this.usual && writer != this.complete) {
+				copy = writer.decode(json, type);
+				json = Arrays.copyOf(json, json.length + 1);
+				json[json.length - 1] = STANDARD;
+			}
+			Difference difference = this.differences.between(payload, copy);
 			return (difference == null) ? new Attempt(json, Loss.NONE, "", null)
 					: new Attempt(json, difference.certain() ? Loss.CERTAIN : Loss.POSSIBLE,
 							name + difference.path() + " " + difference.how(), null);
@@ -161,7 +217,12 @@ final class ExactJsonCodec implements MessageCodec {
 
 	@Override
 	public Object decode(byte[] json, Type type) {
-		Object message = read(json, type);
+		Object plain = this.plain.read(json, type);
+		if (plain != null) {
+			return plain;
+		}
+		boolean standard = json.length > 0 && json[json.length - 1] == STANDARD;
+		Object message = standard ? this.standard.get().decode(json, type) : read(json, type);
 		Map<String, Map<String, JsonNode>> received;
 		Map<String, Map<String, JsonNode>> expected;
 		Set<String> unknown;

@@ -49,9 +49,14 @@ public final class JsonCodec implements Codecs.Lossy {
 	private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	public JsonCodec(@Nullable JsonMapper applicationMapper) {
+		this(applicationMapper, false);
+	}
+
+	/** Creates a codec that refuses an event that would change, if it is strict. */
+	public JsonCodec(@Nullable JsonMapper applicationMapper, boolean strict) {
 		this.original = new SingletonSupplier<>(applicationMapper, JsonCodec::createDefaultMapper)::obtain;
 		this.mapper = SingletonSupplier.of(this::addSealedTypes)::obtain;
-		this.exact = SingletonSupplier.<MessageCodec>of(() -> new ExactJsonCodec(this.original.get()))::obtain;
+		this.exact = SingletonSupplier.<MessageCodec>of(() -> new ExactJsonCodec(this.original.get(), strict))::obtain;
 	}
 
 	@Override

@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.text.SimpleDateFormat;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,11 +49,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
@@ -143,14 +151,15 @@ class ExactJsonCodecTests {
 	}
 
 	@Test
-	void aValueThatWouldChangeFailsWithItsPath() {
+	void aValueThatWouldChangeWarnsOnceWithItsPathOrFailsIfTheCodecIsStrict(CapturedOutput output) {
 		record Loose(List<Map<String, Object>> rows) {
 		}
 		record Rounded(@JsonFormat(pattern = "yyyy-MM-dd HH:mm") LocalDateTime at) {
 		}
 		record Widened(Set<Stamped> causes) {
 		}
-		assertFails(new Loose(List.of(Map.of("id", 7L))), "Loose.rows[][] would change from Long to Integer");
+		assertFails(new Loose(List.of(Map.of("id", 7L, "count", 1))),
+				"Loose.rows[][] would change from Long to Integer");
 		assertFails(new Loose(List.of(Map.of("id", VALUES))), "would change from Values to LinkedHashMap");
 		assertFails(new Rounded(LocalDateTime.parse("2030-01-02T03:04:05")), "Rounded.at would arrive with another");
 		assertFails(new Widened(Set.of(new Locked("bob", "fraud"))),
@@ -160,10 +169,82 @@ class ExactJsonCodecTests {
 		assertFails(new Tree(JsonNodeFactory.instance.numberNode(new BigDecimal("0.12345678901234567890123"))),
 				"Tree.amount would change");
 		assertFails(new Hidden(), "Hidden.secret would arrive with another value");
+		MessageCodec lenient = new JsonCodec(new JsonMapper()).exact();
+		for (String time : List.of("2030-01-02T03:04:05", "2030-01-02T03:04:06")) {
+			assertThat(copy(new Rounded(LocalDateTime.parse(time)), lenient, lenient).at()).hasSecond(0);
+		}
+		assertThat(output).containsOnlyOnce("is sent, but arrives changed").contains("Rounded.at would arrive");
+	}
+
+	@Test
+	void serializersForTheWebChangeNoTextOrAmount(CapturedOutput output) {
+		record Placed(String customer, BigDecimal total) {
+		}
+		JsonCodec older = new JsonCodec(JsonMapper.builder()
+			.addModule(new SimpleModule().addSerializer(BigDecimal.class, new ValueSerializer<BigDecimal>() {
+				@Override
+				public void serialize(BigDecimal amount, JsonGenerator json, SerializationContext context) {
+					json.writeNumber(amount.setScale(2, RoundingMode.HALF_UP));
+				}
+			}).addDeserializer(String.class, new ValueDeserializer<String>() {
+				@Override
+				public String deserialize(JsonParser json, DeserializationContext context) {
+					return json.getValueAsString().trim();
+				}
+			}))
+			.build());
+		for (Placed event : List.of(new Placed("Ann", new BigDecimal("9.90")), new Placed("Ann", new BigDecimal("9.9")),
+				new Placed("Ann ", new BigDecimal("9.90")))) {
+			assertThat(copy(event, older.exact(), older.exact())).isEqualTo(event);
+			assertThat(copy(event, older.exact(), older).customer()).isEqualTo("Ann");
+		}
+		assertThat(output).doesNotContain("arrives changed");
+	}
+
+	@Test
+	void anIdOfAnyTypeAndARelativePathArrive() {
+		record Changed(Object id, Path file) {
+		}
+		Changed event = new Changed(7L, Path.of("uploads/a.pdf"));
+		assertThat(copy(event)).isEqualTo(event);
+		assertThat(copy(event, PLAIN.exact(), PLAIN).id()).isEqualTo(7);
+	}
+
+	@Test
+	void aFurtherComponentIsSkippedAlthoughTheMapperFailsOnUnknownOnes() {
+		record Before(String name, int count) {
+		}
+		record After(String name) {
+		}
+		MessageCodec exact = new JsonCodec(
+				JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build())
+			.exact();
+		assertThat(exact.decode(exact.encode(new Before("Ann", 1)), After.class)).isEqualTo(new After("Ann"));
+	}
+
+	@Test
+	void onlyTheFirstPlainRecordIsReadBack() {
+		MessageCodec exact = new JsonCodec(new JsonMapper()).exact();
+		List<Counted> events = List.of(new Counted("a", 1), new Counted(null, 2), new Counted("", 3));
+		Counted.created.set(0);
+		events.forEach(exact::encode);
+		assertThat(Counted.created).hasValue(1);
+		assertThat(events).allMatch((event) -> copy(event, exact, exact).equals(event));
+	}
+
+	record Counted(String text, long number) {
+
+		static final AtomicInteger created = new AtomicInteger();
+
+		Counted {
+			created.incrementAndGet();
+		}
+
 	}
 
 	private static void assertFails(Object event, String message) {
-		assertThatIllegalArgumentException().isThrownBy(() -> PLAIN.exact().encode(event))
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> new JsonCodec(new JsonMapper(), true).exact().encode(event))
 			.withMessageContaining(message);
 	}
 
