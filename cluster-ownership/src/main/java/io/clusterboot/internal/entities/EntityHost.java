@@ -27,7 +27,6 @@ import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Alarm;
-import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.VitalTimer;
 import io.clusterboot.internal.runtime.Watchdog;
@@ -247,14 +246,10 @@ final class EntityHost {
 		public void wake(EntityKey entity, Consumer<@Nullable EntityInstance> then) {
 			EntityWorkers workers = EntityHost.this.workers;
 			NodeId self = EntityHost.this.network.hosts(entity.type()).self();
-			EntityCall call = new EntityCall(entity, "a wake-up for a deadline", new Arguments(List.of()),
-					CallChain.NONE);
 			Consumer<Reply> onReply = (reply) -> then.accept((reply instanceof Reply.Value)
 					? (EntityInstance) workers.call((now) -> this.state.instanceOf(entity.id())) : null);
-			workers.run((now) -> workers.mailboxes.onCall(
-					this.state, entity.id(), new ReceivedCall(self, call, Ticket.NONE, Map.of(), this.type, null,
-							call.bytes(Map.of()), now + EntityHost.this.timeout.toMillis(), onReply, workers.later),
-					now));
+			workers.run((now) -> workers.mailboxes.onCall(this.state, entity.id(), ReceivedCall.wakeUp(self, this.type,
+					entity, "a deadline", now + EntityHost.this.timeout.toMillis(), onReply, workers.later), now));
 		}
 
 		@Override

@@ -73,10 +73,9 @@ final class EntityInstance implements EntityContext {
 	void destroy() {
 		this.workers.run((now) -> {
 			this.destroyed = true;
-			if (this.timers != null && !this.timers.isEmpty()) {
-				onDropped(this.timers.size());
-				this.timers.values().forEach((alarm) -> alarm.cancel(false));
-				this.timers = null;
+			int dropped = cancelTimers();
+			if (dropped > 0) {
+				onDropped(dropped);
 			}
 		});
 		Object entity = this.entity;
@@ -86,7 +85,15 @@ final class EntityInstance implements EntityContext {
 		}
 	}
 
-	private void onDropped(int timers) {
+	/** Returns their number. The caller holds the lock of the workers. */
+	int cancelTimers() {
+		Map<Timer, ScheduledFuture<?>> cancelled = Objects.requireNonNullElse(this.timers, Map.of());
+		this.timers = null;
+		cancelled.values().forEach((alarm) -> alarm.cancel(false));
+		return cancelled.size();
+	}
+
+	void onDropped(int timers) {
 		this.mailbox.onTimersDropped(timers);
 		boolean woken = this.type.deadlines() != null;
 		this.workers.later.execute(() -> this.workers.runner.log

@@ -7,11 +7,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.protocol.Mailboxes;
+import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.Detour;
@@ -27,6 +29,9 @@ final class EntityWorkers {
 
 	/** The pause after a step that has failed. */
 	static final long RETRY_MS = 25;
+
+	/** How long a discarded instance with timers may wait for its successor. */
+	private static final long WAKE_UP_MS = 60_000;
 
 	final Mailboxes mailboxes;
 
@@ -198,12 +203,30 @@ final class EntityWorkers {
 					await(turn, pending);
 				}
 				else {
-					this.mailboxes.onEnded(turn, ((TurnRunner.Ended) outcome).failure(), now);
+					onEnded(turn, ((TurnRunner.Ended) outcome).failure(), now);
 				}
 				// an interrupt was meant for that turn, and no further one can follow
 				Thread.interrupted();
 				return next(interrupt, now);
 			});
+		}
+	}
+
+	/** The activation sets the timers again, and no further call may come to cause it. */
+	private void onEnded(Turn turn, @Nullable Reply failure, long now) {
+		this.mailboxes.onEnded(turn, failure, now);
+		if (failure != null && turn.kind() == Turn.Kind.CALL && !turn.isAborted()
+				&& turn.call() instanceof ReceivedCall call && turn.instance() instanceof EntityInstance instance
+				&& instance.hasTimerWithin(Long.MAX_VALUE)) {
+			int timers = instance.cancelTimers();
+			Consumer<Reply> onReply = (reply) -> run((later) -> {
+				if (!(turn.mailbox().hostedType().instanceOf(instance.id()) instanceof EntityInstance successor
+						&& successor.hasTimerWithin(Long.MAX_VALUE))) {
+					instance.onDropped(timers);
+				}
+			});
+			this.mailboxes.onCall(turn.mailbox().hostedType(), instance.id(), ReceivedCall.wakeUp(call.sender(),
+					call.type(), call.content().entity(), "its timers", now + WAKE_UP_MS, onReply, this.later), now);
 		}
 	}
 
@@ -226,8 +249,7 @@ final class EntityWorkers {
 	private void await(Turn turn, TurnRunner.Pending pending) {
 		turn.interruptWith(() -> defer(() -> this.executor.execute(pending.cancel())));
 		this.mailboxes.onPending(turn);
-		defer(() -> pending.end()
-			.thenAccept((ended) -> run((now) -> this.mailboxes.onEnded(turn, ended.failure(), now))));
+		defer(() -> pending.end().thenAccept((ended) -> run((now) -> onEnded(turn, ended.failure(), now))));
 	}
 
 }

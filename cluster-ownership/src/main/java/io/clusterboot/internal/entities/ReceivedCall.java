@@ -1,5 +1,6 @@
 package io.clusterboot.internal.entities;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -9,6 +10,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Ticket;
+import io.clusterboot.internal.messaging.Arguments;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,14 @@ import org.jspecify.annotations.Nullable;
 record ReceivedCall(NodeId sender, EntityCall content, Ticket ticket, Map<String, String> headers, EntityType type,
 		@Nullable EntityMethod target, int bytes, long deadline, Consumer<Reply> onReply,
 		Executor later) implements Call {
+
+	/** Returns a call that only activates an entity. */
+	static ReceivedCall wakeUp(NodeId sender, EntityType type, EntityKey entity, String cause, long deadline,
+			Consumer<Reply> onReply, Executor later) {
+		EntityCall call = new EntityCall(entity, "a wake-up for " + cause, new Arguments(List.of()), CallChain.NONE);
+		return new ReceivedCall(sender, call, Ticket.NONE, Map.of(), type, null, call.bytes(Map.of()), deadline,
+				onReply, later);
+	}
 
 	EntityMethod method() {
 		return Objects.requireNonNull(this.target);

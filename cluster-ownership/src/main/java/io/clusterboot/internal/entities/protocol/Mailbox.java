@@ -49,6 +49,10 @@ public final class Mailbox {
 		return this.shard.type.name;
 	}
 
+	public HostedType hostedType() {
+		return this.shard.type;
+	}
+
 	public String id() {
 		return this.id;
 	}
