@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ClusterReadinessProperties;
 import io.clusterboot.spring.autoconfigure.ClusterWatchdogProperties;
@@ -51,8 +52,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * {@link BeanFactoryPostProcessor} that finds mistakes in properties below
- * {@code clusterboot} that binding would ignore: names that do not exist, and durations
- * without a unit. {@link NearMisses} warns about what is only likely to be a mistake.
+ * {@code clusterboot} that binding would ignore: misspelt names, and durations without a
+ * unit. {@link NearMisses} warns about what is only likely to be a mistake.
  */
 @ImportRuntimeHints(ClusterPropertiesCheck.PropertiesRuntimeHints.class)
 final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
@@ -126,7 +127,21 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			.mapToObj((index) -> name.getElement(index, Form.DASHED))
 			.toList();
 		Object value = (property != null) ? property.getValue() : null;
-		new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, PROPERTIES);
+		if (new Entry(name.toString(), text(value), false).check(PREFIX.toString(), words, PROPERTIES)) {
+			return;
+		}
+		// A node must not run with less protection than its configuration asks for
+		if (String.join("", words).matches("(ssl|tls|security).*|.*secret.*") || hasMisplacedDots(name, words)) {
+			throw new InvalidSettingException(name.toString(), UNKNOWN);
+		}
+		Loggers.MEMBERSHIP.warn("{} has no effect on the cluster. This version of Cluster Boot has no such property",
+				Printable.of(name.toString()));
+	}
+
+	/** Returns whether the words name a property if dashes and dots are alike. */
+	private static boolean hasMisplacedDots(ConfigurationPropertyName name, List<String> words) {
+		return new Entry(name.toString(), "", true).check(PREFIX.toString(),
+				List.of(String.join("-", words).split("-")), PROPERTIES);
 	}
 
 	private void checkVariable(String name, @Nullable Object value) {
@@ -158,7 +173,13 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			KubernetesProperties kubernetes, ClusterJdbcProperties jdbc, List<String> preferredNetworks,
 			ClusterCacheProperties cache, ClusterBucket4jProperties bucket4j, ClusterWebSocketProperties websocket,
 			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness,
-			Locks locks, ReplicaReportProperties replicaReport) {
+			Locks locks, ReplicaReportProperties replicaReport, Transactions transactions, Events events) {
+
+		private record Transactions(boolean reactorHook) {
+		}
+
+		private record Events(boolean strictContent) {
+		}
 
 		private record Locks(boolean transactionAware, Duration deadlockTimeout) {
 		}
@@ -171,9 +192,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 
 	/**
 	 * A property or an environment variable. Several words of a variable can form the
-	 * name of one property. An unknown variable counts only if it resembles a property,
-	 * because Kubernetes sets variables such as {@code CLUSTERBOOT_SERVICE_HOST} for a
-	 * service.
+	 * name of one property. An unknown name counts only if it resembles a property. It
+	 * may belong to a later version, and Kubernetes sets variables such as
+	 * {@code CLUSTERBOOT_SERVICE_HOST} for a service.
 	 */
 	private record Entry(String name, String value, boolean variable) {
 
@@ -198,9 +219,9 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 		}
 
 		private boolean reject(List<String> similar) {
-			if (!this.variable || !similar.isEmpty()) {
+			if (!similar.isEmpty()) {
 				throw new InvalidSettingException(this.name,
-						UNKNOWN + (similar.isEmpty() ? "" : ". Did you mean " + String.join(" or ", similar) + "?"));
+						UNKNOWN + ". Did you mean " + String.join(" or ", similar) + "?");
 			}
 			return false;
 		}
@@ -242,10 +263,16 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 				.orElse(null);
 		}
 
-		private static List<String> similar(String parent, String name, List<Class<?>> types) {
+		private List<String> similar(String parent, String name, List<Class<?>> types) {
 			String field = WORD_START.matcher(name).replaceAll((match) -> match.group(1).toUpperCase(Locale.ROOT));
+			// The first word of a property, such as "seeds", is also a near miss
+			String firstWord = Pattern.quote(field.replaceFirst("s$", "")) + "\\p{Lu}.*";
 			return types.stream()
-				.flatMap((type) -> Stream.of(PropertyMatches.forField(field, type).getPossibleMatches()))
+				.flatMap((type) -> Stream.concat(Stream.of(PropertyMatches.forField(field, type).getPossibleMatches()),
+						Stream.of(type.getRecordComponents())
+							.map(RecordComponent::getName)
+							.filter((property) -> !this.variable && property.matches(firstWord))))
+				.distinct()
 				.map((match) -> parent + "." + DataObjectPropertyName.toDashedForm(match))
 				.toList();
 		}

@@ -5,12 +5,16 @@ import java.util.Map;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.spring.autoconfigure.ConfigurationMetadata;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -48,8 +52,20 @@ class ClusterPropertiesCheckTests {
 	}
 
 	@Test
-	void anUnknownPropertyWithoutASimilarOneIsRejected() {
-		rejects("clusterboot.discovery.zookeeper", "clusterboot.discovery.zookeeper: does not exist");
+	@ExtendWith(OutputCaptureExtension.class)
+	void aPropertyThatMayBelongToALaterVersionOnlyWarns(CapturedOutput output) {
+		accepts("clusterboot.discovery.zookeeper");
+		accepts("clusterboot.workflows.enabled");
+		assertThat(output).contains("clusterboot.discovery.zookeeper has no effect",
+				"clusterboot.workflows.enabled has");
+	}
+
+	@Test
+	void aMisplacedDotOrSecretIsRejected() {
+		rejects("clusterboot.cache-names", "does not exist");
+		rejects("clusterboot.seed.nodes", "does not exist");
+		rejects("clusterboot.secret", "does not exist");
+		rejects("clusterboot.seeds", "Did you mean clusterboot.seed-nodes?");
 	}
 
 	@Test
