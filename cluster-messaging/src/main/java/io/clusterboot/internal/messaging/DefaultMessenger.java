@@ -102,6 +102,11 @@ public final class DefaultMessenger implements Messenger {
 		return this.handlers.add(registration);
 	}
 
+	/** Returns whether the application has a listener or a service. */
+	public boolean servesApplication() {
+		return this.handlers.hasAnyOfApplication();
+	}
+
 	@Override
 	public void onUndelivered(Consumer<? super MessageUndeliveredEvent> listener) {
 		this.deadLetters.addListener(listener);

@@ -86,6 +86,10 @@ final class Handlers {
 		return () -> this.byName.remove(registration.name(), added);
 	}
 
+	boolean hasAnyOfApplication() {
+		return !this.byName.keySet().stream().allMatch(InternalHandlers::contains);
+	}
+
 	private HandlerRegistration observed(HandlerRegistration registration) {
 		MessageObserver present = this.observer;
 		return (present == null || InternalHandlers.contains(registration.name())) ? registration

@@ -89,6 +89,10 @@ public final class DefaultOwnership implements Ownership {
 		return this.standby;
 	}
 
+	public boolean hasClaims() {
+		return !this.claims.isEmpty();
+	}
+
 	/** Whether this member has claimed a key. */
 	public boolean hasClaimed(String key) {
 		return this.claims.containsKey(key);

@@ -22,6 +22,13 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 public final class ClusterEventListenerFactory implements EventListenerFactory, Ordered {
 
+	private volatile boolean hasListeners;
+
+	/** Returns whether the application itself listens. */
+	public boolean hasListeners() {
+		return this.hasListeners;
+	}
+
 	@Override
 	public int getOrder() {
 		// Before the default factory, which supports all methods, and after any other.
@@ -39,6 +46,9 @@ public final class ClusterEventListenerFactory implements EventListenerFactory, 
 
 	@Override
 	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
+		if (!type.getName().startsWith("io.clusterboot.internal.")) {
+			this.hasListeners = true;
+		}
 		return new ExceptionLoggingListener(beanName, type, method);
 	}
 

@@ -15,6 +15,7 @@ import io.clusterboot.routing.Router;
 import io.clusterboot.routing.RouterSettings;
 import io.clusterboot.routing.RoutingStrategy;
 import io.clusterboot.spring.ClusterExchange;
+import io.clusterboot.spring.ClusterRouter;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -51,9 +52,22 @@ public final class ClusterClientFactory implements DisposableBean {
 		this.executor = executor;
 	}
 
+	public DefaultClusterRouterFactory routerFactory() {
+		return this.routerFactory;
+	}
+
+	/**
+	 * Creates the bean of a router, also if a test has mocked the bean of the factory.
+	 */
+	ClusterRouter createFromProperties(String name) {
+		return this.routerFactory.createFromProperties(name);
+	}
+
 	<T> T create(Class<T> type) {
-		return type
-			.cast(ProxyFactory.getProxy(type, new ClusterClientInterceptor(type, (method) -> route(type, method))));
+		// The class loader of a web server's thread cannot implement an interface that is
+		// not public
+		return type.cast(new ProxyFactory(type, new ClusterClientInterceptor(type, (method) -> route(type, method)))
+			.getProxy(type.getClassLoader()));
 	}
 
 	private Route route(Class<?> type, Method method) {

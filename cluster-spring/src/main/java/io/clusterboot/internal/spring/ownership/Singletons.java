@@ -219,7 +219,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 		this.entityRoles.put(name, role);
 	}
 
-	synchronized boolean isEmpty() {
+	synchronized public boolean isEmpty() {
 		return this.byName.isEmpty() && this.entityRoles.isEmpty();
 	}
 

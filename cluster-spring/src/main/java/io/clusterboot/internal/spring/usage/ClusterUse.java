@@ -1,0 +1,103 @@
+package io.clusterboot.internal.spring.usage;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
+import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.internal.spring.topics.TopicsHolder;
+import io.clusterboot.internal.topics.TopicStatistics;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.ownership.Ownership;
+import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterRouter;
+import io.clusterboot.spring.ClusterRouterFactory;
+import io.clusterboot.spring.ClusterTemplate;
+import io.clusterboot.topics.ClusterTopics;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/** Finds out whether an application uses its cluster. It creates no bean. */
+public final class ClusterUse {
+
+	private static final List<Class<?>> API = List.of(Cluster.class, ClusterLocks.class, Ownership.class,
+			ClusterTopics.class, ClusterTemplate.class, ClusterEntities.class, ClusterRouterFactory.class,
+			ClusterRouter.class, Messenger.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Cluster cluster;
+
+	private final ClusterSettings settings;
+
+	public ClusterUse(ConfigurableListableBeanFactory beans, Cluster cluster, ClusterSettings settings) {
+		this.beans = beans;
+		this.cluster = cluster;
+		this.settings = settings;
+	}
+
+	/** Returns why the process must run on without a thread of its own. */
+	public Optional<String> reasonToRun() {
+		if (any(OwnershipServices.class, (services) -> services.ownership().hasClaims())
+				|| any(Singletons.class, (singletons) -> !singletons.isEmpty()) || hostsEntities()) {
+			return Optional.of("the application has jobs, singletons or entities");
+		}
+		if (any(DefaultMessenger.class, DefaultMessenger::servesApplication)
+				|| any(ClusterEventListenerFactory.class, ClusterEventListenerFactory::hasListeners) || topics()
+					.anyMatch((topic) -> topic.subscribers() > 0 && !topic.name().equals("clusterboot.caches"))) {
+			return Optional.of("the application listens to other members");
+		}
+		if (!this.settings.roles().isEmpty() || this.settings.seedNodes().contains(this.cluster.self().address())) {
+			return Optional.of("this node is a seed node or has a role");
+		}
+		return findUser().map((bean) -> "the bean '" + bean + "' uses it");
+	}
+
+	/** Returns whether a running task may take a lock, call an entity or publish. */
+	public boolean isOpenToTasks() {
+		return topics().findAny().isPresent() || findUser().isPresent() || hostsEntities()
+				|| any(OwnershipServices.class, (services) -> services.locks().attempts() > 0);
+	}
+
+	private boolean hostsEntities() {
+		return any(HostedEntities.class, (hosted) -> true);
+	}
+
+	private Stream<TopicStatistics> topics() {
+		return existing(TopicsHolder.class).flatMap((holder) -> holder.topics().statistics().stream());
+	}
+
+	private Optional<String> findUser() {
+		return Stream
+			.concat(API.stream().flatMap(this::namesOf), Stream.of("clusterLockProvider", "clusterLockRegistry"))
+			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
+			.filter((dependent) -> !isOfLibrary(dependent))
+			.findFirst();
+	}
+
+	private boolean isOfLibrary(String name) {
+		Object bean = this.beans.getSingleton(name);
+		return name.startsWith("cluster") && bean != null && bean.getClass().getName().startsWith("io.clusterboot.");
+	}
+
+	private <T> boolean any(Class<T> type, Predicate<T> condition) {
+		return existing(type).anyMatch(condition);
+	}
+
+	private <T> Stream<T> existing(Class<T> type) {
+		return namesOf(type).map(this.beans::getSingleton).filter(type::isInstance).map(type::cast);
+	}
+
+	private Stream<String> namesOf(Class<?> type) {
+		return Stream.of(this.beans.getBeanNamesForType(type, false, false));
+	}
+
+}
