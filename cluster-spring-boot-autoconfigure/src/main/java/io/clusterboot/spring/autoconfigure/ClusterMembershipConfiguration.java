@@ -28,12 +28,15 @@ import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
 import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.membership.StandbyProperty;
+import io.clusterboot.internal.spring.membership.TaskWait;
+import io.clusterboot.internal.spring.usage.ClusterUse;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +68,26 @@ class ClusterMembershipConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(Cluster.class)
-	ClusterRuntime cluster(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
+	ClusterHolder clusterHolder(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
 			ObjectProvider<ContactPointRegistry.OfWitness> registry, ConfigurableApplicationContext context) {
 		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases),
 				registry.getIfAvailable());
 		context.addApplicationListener(new StandbyProperty(cluster,
 				() -> Binder.get(context.getEnvironment()).bind("clusterboot.standby", Boolean.class).orElse(false)));
 		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
-		return cluster;
+		return new ClusterHolder(cluster);
+	}
+
+	@Bean(destroyMethod = "")
+	@ConditionalOnMissingBean(Cluster.class)
+	ClusterRuntime cluster(ClusterHolder node) {
+		return node.runtime();
+	}
+
+	@Bean(destroyMethod = "")
+	@ConditionalOnMissingBean
+	ClusterHolder clusterHolderOfApplication(Cluster cluster) {
+		return new ClusterHolder(cluster);
 	}
 
 	/** A test or a servlet container does not end with the application. */
@@ -111,8 +126,8 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ClusterEventPublisher clusterEventPublisher(Cluster cluster, ConfigurableApplicationContext context) {
-		return new ClusterEventPublisher(cluster, context);
+	ClusterEventPublisher clusterEventPublisher(ClusterHolder node, ConfigurableApplicationContext context) {
+		return new ClusterEventPublisher(node.cluster(), context);
 	}
 
 	@Bean
@@ -121,21 +136,33 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ClusterTransportLifecycle clusterTransportLifecycle(Cluster cluster, ClusterEventPublisher events, ContextEnd end) {
-		if (cluster instanceof ClusterRuntime runtime) {
-			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end);
+	ClusterUse clusterUse(ConfigurableListableBeanFactory beans, ClusterHolder node, ClusterSettings settings) {
+		return new ClusterUse(beans, node.cluster(), settings);
+	}
+
+	@Bean
+	ClusterTransportLifecycle clusterTransportLifecycle(ClusterHolder node, ClusterEventPublisher events,
+			ContextEnd end, ClusterUse use) {
+		if (node.cluster() instanceof ClusterRuntime runtime) {
+			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end, use::reasonToRun);
 		}
 		return new ClusterTransportLifecycle(() -> {
 		}, () -> {
-		}, events, end);
+		}, events, end, use::reasonToRun);
+	}
+
+	@Bean
+	TaskWait clusterTaskWait(ConfigurableListableBeanFactory beans, ShutdownSequence shutdown, ContextEnd end,
+			ClusterUse use) {
+		return new TaskWait(beans, shutdown, end, use::isOpenToTasks);
 	}
 
 	/** Does not depend on the cluster, because listeners are created early. */
 	@Bean
 	@ConditionalOnMissingBean(value = ApplicationAvailability.class, search = SearchStrategy.CURRENT)
-	ReadinessGate applicationAvailability(ObjectProvider<Cluster> cluster) {
+	ReadinessGate applicationAvailability(ObjectProvider<ClusterHolder> node) {
 		ReadinessGate gate = new ReadinessGate();
-		gate.add(() -> SplitWatch.of(cluster.getObject()).notReadyBecause());
+		gate.add(() -> SplitWatch.of(node.getObject().cluster()).notReadyBecause());
 		return gate;
 	}
 
@@ -165,7 +192,7 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	ShutdownSequence clusterShutdownSequence(Cluster cluster, ClusterSettings settings,
+	ShutdownSequence clusterShutdownSequence(ClusterHolder node, ClusterSettings settings,
 			ConfigurableApplicationContext context) {
 		Binder binder = Binder.get(context.getEnvironment());
 		Duration timeout = settings.shutdownTimeout();
@@ -177,7 +204,7 @@ class ClusterMembershipConfiguration {
 			.reduce(binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
 				.orElseGet(() -> Duration.ofSeconds(30)), BinaryOperator.maxBy(Duration::compareTo));
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		return new ShutdownSequence(cluster, timeout, () -> set ? timeout : timeOfPlainTask(configured, beans));
+		return new ShutdownSequence(node.cluster(), timeout, () -> set ? timeout : timeOfPlainTask(configured, beans));
 	}
 
 	/** The application may configure its executors in code. A hand-over gets 1 s. */
@@ -187,11 +214,11 @@ class ClusterMembershipConfiguration {
 	}
 
 	@Bean
-	StageLifecycle clusterMembershipLifecycle(Cluster cluster, ShutdownSequence shutdown, ContextEnd end,
+	StageLifecycle clusterMembershipLifecycle(ClusterHolder node, ShutdownSequence shutdown, ContextEnd end,
 			ClusterEventPublisher events) {
 		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, end, () -> {
 			events.start();
-			if (cluster instanceof ClusterRuntime runtime) {
+			if (node.cluster() instanceof ClusterRuntime runtime) {
 				runtime.join();
 			}
 		});

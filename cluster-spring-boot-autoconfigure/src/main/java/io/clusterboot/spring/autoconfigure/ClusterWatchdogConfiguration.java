@@ -1,8 +1,8 @@
 package io.clusterboot.spring.autoconfigure;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.runtime.WatchdogSettings;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.LivenessReporter;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -22,11 +22,11 @@ public final class ClusterWatchdogConfiguration {
 	@Lazy(false)
 	Watchdog clusterWatchdog(ClusterWatchdogProperties properties, ConfigurableApplicationContext context) {
 		// the node of a parent context has the settings of that context
-		Watchdog watchdog = context.getBeansOfType(Cluster.class)
+		Watchdog watchdog = context.getBeansOfType(ClusterHolder.class)
 			.values()
 			.stream()
 			.findFirst()
-			.map(Watchdog::of)
+			.map((node) -> Watchdog.of(node.cluster()))
 			.orElseGet(Watchdog::new);
 		watchdog.configure(new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(),
 				properties.maxHoldTime(), properties.maxCallTime(), properties.gracePeriod()),

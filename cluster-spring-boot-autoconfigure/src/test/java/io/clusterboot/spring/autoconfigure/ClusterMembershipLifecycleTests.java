@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
@@ -32,6 +34,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link StageLifecycle} and {@link ClusterTransportLifecycle}.
@@ -57,9 +60,9 @@ class ClusterMembershipLifecycleTests {
 	}
 
 	@Test
-	void onlyTopicsAndTheMembershipWaitForExecutorsAndEndBeforeConnectionFactories() {
-		assertThat(phase(ShutdownStage.LOCKS)).isGreaterThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
-		assertThat(phase(ShutdownStage.TOPICS)).isLessThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
+	void onlyJobsEndBeforeExecutorsAndAllStagesBeforeConnectionFactories() {
+		assertThat(phase(ShutdownStage.WORK)).isGreaterThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
+		assertThat(phase(ShutdownStage.ENTITIES)).isLessThan(ExecutorConfigurationSupport.DEFAULT_PHASE);
 		assertThat(phase(ShutdownStage.MESSAGES)).isPositive();
 	}
 
@@ -169,11 +172,30 @@ class ClusterMembershipLifecycleTests {
 	}
 
 	@Test
+	void keepsTheApplicationAliveAfterItsMainMethodOnlyIfItUsesTheCluster() throws Exception {
+		for (Optional<String> use : List.of(Optional.of("it has a job"), Optional.<String>empty())) {
+			CompletableFuture<Thread> deciding = new CompletableFuture<>();
+			ClusterTransportLifecycle lifecycle = new ClusterTransportLifecycle(() -> {
+			}, () -> {
+			}, events(), this.end, () -> {
+				deciding.complete(Thread.currentThread());
+				return use;
+			});
+			new Thread(lifecycle::start).start();
+			Thread thread = deciding.get(Patience.SECONDS, TimeUnit.SECONDS);
+			await().atMost(Patience.LIMIT)
+				.until(() -> thread
+					.getState() == (use.isPresent() ? Thread.State.TIMED_WAITING : Thread.State.TERMINATED));
+			lifecycle.stop();
+		}
+	}
+
+	@Test
 	void keepAliveThreadEndsEvenIfTheTransportFailsToClose() {
 		ClusterTransportLifecycle lifecycle = new ClusterTransportLifecycle(() -> {
 		}, () -> {
 			throw new IllegalStateException("stuck");
-		}, events(), this.end);
+		}, events(), this.end, Optional::empty);
 		lifecycle.start();
 		CountDownLatch done = new CountDownLatch(1);
 		try {
@@ -195,7 +217,7 @@ class ClusterMembershipLifecycleTests {
 
 	private ClusterTransportLifecycle transport() {
 		return new ClusterTransportLifecycle(() -> this.steps.add("bind"), () -> this.steps.add("close"), events(),
-				this.end);
+				this.end, () -> Optional.of("it has a job"));
 	}
 
 	private StageLifecycle membership(Duration timeout) {

@@ -34,6 +34,7 @@ final class PatchedSpring implements InvocationInterceptor {
 			"org.springframework.integration.endpoint.", List.of("adviceChain"),
 			"org.springframework.integration.channel.", List.of("executor"),
 			"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport", List.of("awaitTerminationMillis"),
+			"org.springframework.scheduling.quartz.SchedulerFactoryBean", List.of("waitForJobsToCompleteOnShutdown"),
 			"org.springframework.core.task.SimpleAsyncTaskExecutor",
 			List.of("taskTerminationTimeout", "activeThreads"));
 

@@ -13,6 +13,7 @@ import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingProperties;
@@ -94,14 +95,16 @@ public final class ClusterBucket4jAutoConfiguration {
 		@Bean
 		@Lazy(false)
 		Buckets clusterBuckets(ClusterBucket4jProperties properties, Environment environment,
-				ObjectProvider<ClusterRuntime> cluster, ObjectProvider<Messenger> messenger,
+				ObjectProvider<ClusterHolder> cluster, ObjectProvider<Messenger> messenger,
 				ObjectProvider<ClusterMessagingProperties> messaging, ObjectProvider<ShutdownSequence> shutdown,
 				MessageThreads closedLater) {
 			long maxBytes = properties.maxSize().toBytes();
 			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofMegabytes(512).toBytes()) {
 				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 512MB");
 			}
-			ClusterRuntime node = cluster.getIfAvailable();
+			ClusterHolder holder = cluster.getIfAvailable();
+			ClusterRuntime node = (holder != null && holder.cluster() instanceof ClusterRuntime runtime) ? runtime
+					: null;
 			ClusterMessagingProperties limits = messaging.getIfAvailable();
 			if (node != null && (limits == null || limits.maxPayloadSize().toBytes() < Buckets.MIN_PAYLOAD_BYTES
 					|| limits.maxOutstandingAsks() < BucketProtocol.MAX_WAITING)) {

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.integration;
 
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
 import io.clusterboot.internal.spring.integration.OwnedRoles;
@@ -35,19 +36,19 @@ public final class ClusterIntegrationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)
-	ClusterLockRegistry clusterLockRegistry(DefaultClusterLocks locks) {
-		return new ClusterLockRegistry(locks);
+	ClusterLockRegistry clusterLockRegistry(OwnershipServices services) {
+		return new ClusterLockRegistry(services.locks());
 	}
 
 	@Bean
-	OwnedRoles clusterOwnedRoles(ConfigurableApplicationContext context, Ownership ownership,
+	OwnedRoles clusterOwnedRoles(ConfigurableApplicationContext context, OwnershipServices services,
 			ClusterSettings settings) {
-		return new OwnedRoles(context, ownership, settings.shutdownTimeout(), OwnedRoles.START_TIMEOUT);
+		return new OwnedRoles(context, services.ownership(), settings.shutdownTimeout(), OwnedRoles.START_TIMEOUT);
 	}
 
 	@Bean
-	RoleLeadership clusterRoleLeadership(OwnedRoles roles, Ownership ownership, ClusterSettings settings) {
-		return new RoleLeadership(roles, ownership, settings.shutdownTimeout());
+	RoleLeadership clusterRoleLeadership(OwnedRoles roles, OwnershipServices services, ClusterSettings settings) {
+		return new RoleLeadership(roles, services.ownership(), settings.shutdownTimeout());
 	}
 
 	@Bean

@@ -6,6 +6,7 @@ import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.ClusterClientFactory;
@@ -38,6 +39,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -62,9 +64,9 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
-	Messenger clusterMessenger(Cluster cluster, GrpcTransport transport, ClusterMessagingProperties properties,
+	Messenger clusterMessenger(ClusterHolder node, GrpcTransport transport, ClusterMessagingProperties properties,
 			Codecs codecs, MessageThreads threads, ObjectProvider<MessageObserver> observer) {
-		return new DefaultMessenger(cluster, transport.conversations(), properties.settings(), codecs,
+		return new DefaultMessenger(node.cluster(), transport.conversations(), properties.settings(), codecs,
 				threads.executor(), observer.getIfAvailable());
 	}
 
@@ -81,28 +83,28 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ClusterTemplate clusterTemplate(Cluster cluster, Messenger messenger, ClusterMessagingProperties properties,
+	ClusterTemplate clusterTemplate(ClusterHolder node, Messenger messenger, ClusterMessagingProperties properties,
 			MessageThreads threads) {
-		return new ClusterTemplate(cluster, messenger, properties.askTimeout(), threads.executor());
+		return new ClusterTemplate(node.cluster(), messenger, properties.askTimeout(), threads.executor());
 	}
 
 	@Bean
-	DefaultClusterRouterFactory clusterRouterFactory(Cluster cluster, Messenger messenger,
+	DefaultClusterRouterFactory clusterRouterFactory(ClusterClientFactory clients) {
+		return clients.routerFactory();
+	}
+
+	@Bean
+	ClusterClientFactory clusterClientFactory(ClusterHolder node, Messenger messenger, Codecs codecs,
 			ClusterMessagingProperties properties, ClusterRouterProperties routerProperties, MessageThreads threads) {
-		return new DefaultClusterRouterFactory(cluster, messenger, threads.executor(), properties.askTimeout(),
-				routerProperties::findSettings);
+		DefaultClusterRouterFactory routers = new DefaultClusterRouterFactory(node.cluster(), messenger,
+				threads.executor(), properties.askTimeout(), routerProperties::findSettings);
+		return new ClusterClientFactory(routers, messenger, codecs, properties.askTimeout(), threads.executor());
 	}
 
 	@Bean
-	ClusterClientFactory clusterClientFactory(DefaultClusterRouterFactory routerFactory, Messenger messenger,
-			Codecs codecs, ClusterMessagingProperties properties, MessageThreads threads) {
-		return new ClusterClientFactory(routerFactory, messenger, codecs, properties.askTimeout(), threads.executor());
-	}
-
-	@Bean
-	ClusterServiceExporter clusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster,
+	ClusterServiceExporter clusterServiceExporter(ConfigurableListableBeanFactory beans, ClusterHolder node,
 			Messenger messenger, Codecs codecs, ClusterMessagingProperties properties, MessageThreads threads) {
-		return new ClusterServiceExporter(beans, cluster, messenger, codecs, properties.service().concurrency(),
+		return new ClusterServiceExporter(beans, node.cluster(), messenger, codecs, properties.service().concurrency(),
 				properties.settings().maxPayloadBytes(), threads.executor());
 	}
 
@@ -114,8 +116,8 @@ public final class ClusterMessagingAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	MessagingServices clusterMessagingServices(Cluster cluster, Messenger messenger, ShutdownSequence shutdown) {
-		return new MessagingServices(cluster, messenger, shutdown);
+	MessagingServices clusterMessagingServices(ClusterHolder node, Messenger messenger, ShutdownSequence shutdown) {
+		return new MessagingServices(node.cluster(), messenger, shutdown);
 	}
 
 	@Bean
@@ -159,8 +161,11 @@ public final class ClusterMessagingAutoConfiguration {
 
 		@Bean
 		@Order
-		MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper) {
-			return new JsonCodec(mapper.getIfAvailable());
+		MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper, Environment environment) {
+			return new JsonCodec(mapper.getIfAvailable(),
+					Binder.get(environment)
+						.bind("clusterboot.events.strict-content", Boolean.class)
+						.orElseGet(() -> false));
 		}
 
 	}

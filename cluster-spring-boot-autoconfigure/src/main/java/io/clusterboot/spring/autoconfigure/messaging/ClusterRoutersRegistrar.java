@@ -34,7 +34,7 @@ final class ClusterRoutersRegistrar implements ImportBeanDefinitionRegistrar {
 					"is also the name of another bean. Each router is a bean with its name, so rename one of them");
 		}
 		RootBeanDefinition definition = new RootBeanDefinition(ClusterRouter.class);
-		definition.setFactoryBeanName("clusterRouterFactory");
+		definition.setFactoryBeanName("clusterClientFactory");
 		definition.setUniqueFactoryMethodName("createFromProperties");
 		definition.getConstructorArgumentValues().addIndexedArgumentValue(0, name);
 		registry.registerBeanDefinition(name, definition);

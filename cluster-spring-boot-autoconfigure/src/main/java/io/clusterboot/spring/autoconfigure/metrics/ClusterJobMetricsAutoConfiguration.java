@@ -2,9 +2,11 @@ package io.clusterboot.spring.autoconfigure.metrics;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.jobs.ClusterJobs;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -22,8 +24,8 @@ import org.springframework.context.annotation.Bean;
 public final class ClusterJobMetricsAutoConfiguration {
 
 	@Bean
-	ClusterJobMetrics clusterJobMetrics(ClusterJobs jobs, Cluster cluster) {
-		return new ClusterJobMetrics(jobs, cluster.state().name());
+	ClusterJobMetrics clusterJobMetrics(ClusterJobs jobs, BeanFactory beans) {
+		return new ClusterJobMetrics(jobs, ClusterHolder.clusterIn(beans).state().name());
 	}
 
 }

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.metrics;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,8 +35,8 @@ public final class ClusterMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(ClusterRuntime.class)
 	@ConditionalOnMissingBean(name = "clusterRuntimeMetrics")
-	MeterBinder clusterRuntimeMetrics(ClusterRuntime cluster, ObjectProvider<GrpcTransport> transport) {
-		return new ClusterRuntimeMetrics(cluster, transport.getIfAvailable());
+	MeterBinder clusterRuntimeMetrics(ClusterHolder node, ObjectProvider<GrpcTransport> transport) {
+		return new ClusterRuntimeMetrics(node.runtime(), transport.getIfAvailable());
 	}
 
 }

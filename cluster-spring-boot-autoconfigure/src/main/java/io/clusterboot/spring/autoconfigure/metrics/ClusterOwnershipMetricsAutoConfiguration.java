@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
+import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.spring.entities.HostedEntities;
@@ -25,8 +26,8 @@ import org.springframework.context.annotation.Bean;
 public final class ClusterOwnershipMetricsAutoConfiguration {
 
 	@Bean
-	ClusterOwnershipMetrics clusterOwnershipMetrics(DefaultOwnership ownership, DefaultClusterLocks locks) {
-		return new ClusterOwnershipMetrics(ownership, locks);
+	ClusterOwnershipMetrics clusterOwnershipMetrics(OwnershipServices services) {
+		return new ClusterOwnershipMetrics(services.ownership(), services.locks());
 	}
 
 	@Bean

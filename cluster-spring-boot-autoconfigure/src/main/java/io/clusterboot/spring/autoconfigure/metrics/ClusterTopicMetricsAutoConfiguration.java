@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
+import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,8 +22,8 @@ import org.springframework.context.annotation.Bean;
 public final class ClusterTopicMetricsAutoConfiguration {
 
 	@Bean
-	ClusterTopicMetrics clusterTopicMetrics(DefaultClusterTopics topics) {
-		return new ClusterTopicMetrics(topics);
+	ClusterTopicMetrics clusterTopicMetrics(TopicsHolder holder) {
+		return new ClusterTopicMetrics(holder.topics());
 	}
 
 }

@@ -7,6 +7,7 @@ import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
@@ -43,12 +44,12 @@ public final class ClusterOwnershipAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	OwnershipServices clusterOwnershipServices(ClusterRuntime cluster, Messenger messenger, ShutdownSequence shutdown,
+	OwnershipServices clusterOwnershipServices(ClusterHolder node, Messenger messenger, ShutdownSequence shutdown,
 			ObjectProvider<ClusterMessagingProperties> messaging, ApplicationEventPublisher publisher) {
 		ClusterMessagingProperties properties = messaging.getIfAvailable();
 		int maxPayloadBytes = (properties != null) ? Math.toIntExact(properties.maxPayloadSize().toBytes())
 				: MessagingSettings.DEFAULT.maxPayloadBytes();
-		return new OwnershipServices(cluster, messenger, maxPayloadBytes, shutdown, publisher::publishEvent);
+		return new OwnershipServices(node.runtime(), messenger, maxPayloadBytes, shutdown, publisher::publishEvent);
 	}
 
 	@Bean(destroyMethod = "")
@@ -64,19 +65,19 @@ public final class ClusterOwnershipAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	DefaultClusterJobs clusterJobs(ClusterRuntime cluster, Messenger messenger, OwnershipServices services,
+	DefaultClusterJobs clusterJobs(ClusterHolder node, Messenger messenger, OwnershipServices services,
 			Singletons singletons, ShutdownSequence shutdown, Environment environment) {
-		DefaultClusterJobs jobs = new DefaultClusterJobs(cluster, messenger, services.ownership(), singletons,
+		DefaultClusterJobs jobs = new DefaultClusterJobs(node.runtime(), messenger, services.ownership(), singletons,
 				environment.getProperty("spring.application.name", ""));
 		shutdown.add(ShutdownStage.LOCKS, jobs::flush);
 		return jobs;
 	}
 
 	@Bean
-	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterRuntime cluster,
-			ClusterSettings settings, DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end,
-			ShutdownSequence shutdown) {
-		return new SingletonLifecycle(singletons, cluster, settings, ownership, jobs, end, shutdown::workTimeout);
+	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterHolder node, ClusterSettings settings,
+			OwnershipServices services, DefaultClusterJobs jobs, ContextEnd end, ShutdownSequence shutdown) {
+		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs, end,
+				shutdown::workTimeout);
 	}
 
 	@Bean

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.ports;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.internal.spring.ports.TrafficDrain;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -28,8 +29,8 @@ public final class ClusterShutdownAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "clusterShutdownDelay")
-	ShutdownDelay clusterShutdownDelay(Cluster cluster, ApplicationContext context, ClusterProperties properties) {
-		return new ShutdownDelay(cluster, context, properties.shutdownDelay());
+	ShutdownDelay clusterShutdownDelay(ClusterHolder node, ApplicationContext context, ClusterProperties properties) {
+		return new ShutdownDelay(node.cluster(), context, properties.shutdownDelay());
 	}
 
 	@Bean

@@ -26,13 +26,12 @@ public final class ClusterShedLockAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(LockProvider.class)
-	ClusterLockProvider clusterLockProvider(DefaultClusterLocks locks, OwnershipServices services,
-			ClusterWatchdogProperties watchdog) {
+	ClusterLockProvider clusterLockProvider(OwnershipServices services, ClusterWatchdogProperties watchdog) {
 		if (watchdog.maxRunTime() != null || watchdog.maxHoldTime() != null) {
 			Loggers.OWNERSHIP.info("The longest times of clusterboot.watchdog do not apply to ShedLock. "
 					+ "Its lockAtMostFor releases a lock, and interrupts nothing");
 		}
-		return new ClusterLockProvider(locks, services.ownership()::isStandby);
+		return new ClusterLockProvider(services.locks(), services.ownership()::isStandby);
 	}
 
 }

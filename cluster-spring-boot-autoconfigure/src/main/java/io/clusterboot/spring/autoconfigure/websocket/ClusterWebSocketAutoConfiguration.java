@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.websocket;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.spring.websocket.BrokerBridge;
 import io.clusterboot.internal.spring.websocket.LoginSockets;
 import io.clusterboot.internal.spring.websocket.SessionRepositoryPostProcessor;
@@ -61,10 +62,10 @@ public final class ClusterWebSocketAutoConfiguration {
 	}
 
 	private static DefaultClusterTopics topics(String property, ApplicationContext context) {
-		return context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable(() -> {
+		return context.getBeanProvider(TopicsHolder.class).getIfAvailable(() -> {
 			throw new InvalidSettingException(property, "needs the topics of the cluster. They are absent "
 					+ "with clusterboot.messaging.enabled=false, and if the application declares its own ClusterTopics");
-		});
+		}).topics();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.runtime.LateWrites;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicStatistics;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -51,7 +55,7 @@ class TasksAtShutdownTests {
 
 	private static final Duration LIMIT = Duration.ofSeconds(60);
 
-	private static final int LAST_PHASE = StageLifecycle.phaseOf(ShutdownStage.TOPICS) + 1;
+	private static final int LAST_PHASE = StageLifecycle.phaseOf(ShutdownStage.ENTITIES) + 2;
 
 	private final Deque<AnnotationConfigApplicationContext> members = new ArrayDeque<>();
 
@@ -89,7 +93,7 @@ class TasksAtShutdownTests {
 
 	@Test
 	@Tag("slow")
-	void taskThatDoesNotEndGetsItsTimeOnceAndIsReported() {
+	void taskThatDoesNotEndGetsItsTimeOnceAndClearsNoCache() {
 		startSubscriber();
 		ThreadPoolTaskExecutor pool = awaited(new ThreadPoolTaskExecutor(), Duration.ofMillis(1500));
 		SimpleAsyncTaskExecutor threads = awaited(new SimpleAsyncTaskExecutor(), Duration.ofMillis(1500));
@@ -99,7 +103,22 @@ class TasksAtShutdownTests {
 		assertThat(CompletableFuture.runAsync(leaving::close)).succeedsWithin(LIMIT);
 		assertThat(pool).extracting("awaitTerminationMillis").isEqualTo(1000L);
 		assertThat(threads).extracting("activeThreads").isEqualTo(Set.of());
-		await().atMost(LIMIT).until(() -> this.notices.get() == 1);
+		assertThat(this.notices).hasValue(0);
+	}
+
+	@Test
+	void executorThatIsNotMeantToFinishItsTasksGetsNoTime() {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		RootBeanDefinition mailer = new RootBeanDefinition(ExecutorService.class, Executors::newCachedThreadPool);
+		mailer.setDestroyMethodName("shutdownNow");
+		beans.registerBeanDefinition("mailer", mailer);
+		run(beans.getBean(Executor.class), this.released::join);
+		Thread stopping = new Thread(() -> new ApplicationExecutors(beans).awaitTasks(LIMIT));
+		stopping.start();
+		while (stopping.isAlive()) {
+			assertThat(stopping.getState()).isNotEqualTo(Thread.State.TIMED_WAITING);
+		}
+		beans.destroySingletons();
 	}
 
 	@Test

@@ -65,6 +65,9 @@ public enum SpringInternal {
 	ACTIVE_THREADS("The wait for running work at a stop", "org.springframework.core.task.SimpleAsyncTaskExecutor",
 			"activeThreads", Collection.class),
 
+	QUARTZ_WAITS("The wait for running work at a stop", "org.springframework.scheduling.quartz.SchedulerFactoryBean",
+			"waitForJobsToCompleteOnShutdown", boolean.class),
+
 	KEY_ELEMENTS("The eviction of one key with several parameters", "org.springframework.cache.interceptor.SimpleKey",
 			"params", Object[].class),
 

@@ -99,7 +99,8 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	@Override
 	public int getPhase() {
-		return StageLifecycle.phaseOf(ShutdownStage.ENTITIES);
+		return this.running ? StageLifecycle.phaseOf(ShutdownStage.ENTITIES)
+				: StageLifecycle.startPhaseOf(ShutdownStage.ENTITIES);
 	}
 
 }

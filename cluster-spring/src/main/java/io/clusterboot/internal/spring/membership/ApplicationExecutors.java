@@ -9,19 +9,25 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import org.quartz.SchedulerException;
 
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.quartz.SchedulerFactoryBean;
+import org.springframework.util.ClassUtils;
 
 /**
  * The executors and schedulers of an application at its stop. Spring waits for some of
- * them only when it destroys them, which is too late for their tasks to publish.
+ * them only when it destroys them, which is too late for their tasks to use the cluster.
+ * One that is destroyed with {@code shutdownNow} is not meant to finish its tasks.
  */
 public final class ApplicationExecutors {
 
@@ -33,12 +39,17 @@ public final class ApplicationExecutors {
 
 	private static final long POLL_MS = 10;
 
+	private static final boolean QUARTZ_PRESENT = Stream
+		.of("org.quartz.Scheduler", "org.springframework.scheduling.quartz.SchedulerFactoryBean")
+		.allMatch((name) -> ClassUtils.isPresent(name, ApplicationExecutors.class.getClassLoader()));
+
 	private final List<Object> singletons = new ArrayList<>();
 
-	public ApplicationExecutors(SingletonBeanRegistry beans) {
+	public ApplicationExecutors(ConfigurableListableBeanFactory beans) {
 		for (String name : beans.getSingletonNames()) {
 			Object bean = beans.getSingleton(name);
-			if (bean != null) {
+			if (bean != null && !(beans.containsBeanDefinition(name)
+					&& "shutdownNow".equals(beans.getBeanDefinition(name).getDestroyMethodName()))) {
 				this.singletons.add(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean));
 			}
 		}
@@ -49,8 +60,8 @@ public final class ApplicationExecutors {
 		return this.singletons.stream().mapToLong(ApplicationExecutors::terminationMs).max().orElse(0);
 	}
 
-	/** Waits for their tasks in Spring's place, and returns whether all have ended. */
-	public boolean awaitTasks(Duration limit) {
+	/** Waits for their tasks in Spring's place. */
+	public void awaitTasks(Duration limit) {
 		long began = System.nanoTime();
 		while (true) {
 			long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
@@ -58,7 +69,7 @@ public final class ApplicationExecutors {
 			if (waitedMs >= limit.toMillis() || Thread.currentThread().isInterrupted()
 					|| busy.stream().allMatch((executor) -> waitedMs >= waitMs(executor))) {
 				busy.forEach((executor) -> deduct(executor, waitedMs));
-				return busy.isEmpty();
+				return;
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
 		}
@@ -75,6 +86,9 @@ public final class ApplicationExecutors {
 		if (executor instanceof ExecutorConfigurationSupport pool && !pool.isRunning()) {
 			return LAST_WAIT_MS;
 		}
+		if (isQuartz(executor)) {
+			return Long.MAX_VALUE;
+		}
 		return (terminationMs(executor) > 0) ? terminationMs(executor) : DEFAULT_WAIT_MS;
 	}
 
@@ -85,7 +99,7 @@ public final class ApplicationExecutors {
 			return pool.getActiveCount() > 0
 					|| !(pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty());
 		}
-		return !threadsOf(executor).isEmpty();
+		return isQuartz(bean) ? Quartz.awaitsRunningJobs(bean) : !threadsOf(executor).isEmpty();
 	}
 
 	/** Spring tracks the threads only if it waits for them, or cancels them. */
@@ -106,6 +120,31 @@ public final class ApplicationExecutors {
 			threadsOf(simple).forEach((thread) -> ((Thread) thread).interrupt());
 			simple.setTaskTerminationTimeout(time);
 		}
+	}
+
+	private static boolean isQuartz(Object bean) {
+		return QUARTZ_PRESENT && Quartz.isScheduler(bean);
+	}
+
+	/** Separate, as Quartz is optional. */
+	private static final class Quartz {
+
+		static boolean isScheduler(Object bean) {
+			return bean instanceof SchedulerFactoryBean;
+		}
+
+		static boolean awaitsRunningJobs(Object bean) {
+			try {
+				return SpringInternal.QUARTZ_WAITS.isPresentOrWarn()
+						&& Boolean.TRUE.equals(SpringInternal.QUARTZ_WAITS.get(bean))
+						&& !((SchedulerFactoryBean) bean).getScheduler().getCurrentlyExecutingJobs().isEmpty();
+			}
+			catch (SchedulerException ex) {
+				Loggers.MEMBERSHIP.warn("Not waiting for the jobs of Quartz: its scheduler has failed", ex);
+				return false;
+			}
+		}
+
 	}
 
 }

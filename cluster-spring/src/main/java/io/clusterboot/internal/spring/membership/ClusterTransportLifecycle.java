@@ -1,8 +1,10 @@
 package io.clusterboot.internal.spring.membership;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -11,7 +13,7 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Listens for other members, from before the web server starts until the node has left.
  * During this time, a non-daemon thread keeps an application without a web server
- * running.
+ * running, if it uses the cluster.
  */
 public final class ClusterTransportLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -26,11 +28,16 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 
 	private final ContextEnd end;
 
-	private volatile @Nullable CountDownLatch stopped;
+	private final Supplier<Optional<String>> use;
+
+	private volatile @Nullable Thread keepAlive;
 
 	private volatile boolean open;
 
-	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events, ContextEnd end) {
+	/** Creates the lifecycle, with a source of the reason to keep running, if any. */
+	public ClusterTransportLifecycle(Runnable bind, Runnable close, ClusterEventPublisher events, ContextEnd end,
+			Supplier<Optional<String>> use) {
+		this.use = use;
 		this.bind = bind;
 		this.close = close;
 		this.events = events;
@@ -41,23 +48,25 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 	public void start() {
 		this.bind.run();
 		this.open = true;
-		CountDownLatch stopped = new CountDownLatch(1);
-		this.stopped = stopped;
-		keepAliveUntil(stopped);
+		Thread starter = Thread.currentThread();
+		Thread thread = new Thread(() -> keepAlive(starter), "cluster-keep-alive");
+		thread.setDaemon(false);
+		this.keepAlive = thread;
+		thread.start();
 	}
 
 	@Override
 	public void stop() {
-		CountDownLatch stopped = this.stopped;
-		this.stopped = null;
+		Thread thread = this.keepAlive;
+		this.keepAlive = null;
 		try {
 			if (this.end.isFinal()) {
 				destroy();
 			}
 		}
 		finally {
-			if (stopped != null) {
-				stopped.countDown();
+			if (thread != null) {
+				thread.interrupt();
 			}
 		}
 	}
@@ -76,22 +85,35 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 		}
 	}
 
-	private void keepAliveUntil(CountDownLatch stopped) {
-		Thread thread = new Thread(() -> {
-			try {
-				stopped.await();
+	/** It decides when the main method has returned, as that may still subscribe. */
+	private void keepAlive(Thread starter) {
+		try {
+			starter.join();
+			Optional<String> reason = this.use.get();
+			if (reason.isPresent()) {
+				if (isLastThread()) {
+					Loggers.MEMBERSHIP.info("The cluster keeps the JVM alive until the context is closed, because {}",
+							reason.get());
+				}
+				Thread.sleep(Long.MAX_VALUE);
 			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-			}
-		}, "cluster-keep-alive");
-		thread.setDaemon(false);
-		thread.start();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private static boolean isLastThread() {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.allMatch((other) -> other.isDaemon() || other == Thread.currentThread()
+					|| other.getName().equals("DestroyJavaVM"));
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.stopped != null;
+		return this.keepAlive != null;
 	}
 
 	@Override

@@ -26,9 +26,6 @@ public final class StageLifecycle implements SmartLifecycle {
 
 	private final Runnable onStart;
 
-	private Runnable beforeStop = () -> {
-	};
-
 	private volatile boolean running;
 
 	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, ContextEnd end) {
@@ -41,12 +38,6 @@ public final class StageLifecycle implements SmartLifecycle {
 		this.stage = stage;
 		this.end = end;
 		this.onStart = onStart;
-	}
-
-	/** Sets what has to end before the stage begins. It may block. */
-	public StageLifecycle after(Runnable wait) {
-		this.beforeStop = wait;
-		return this;
 	}
 
 	@Override
@@ -68,7 +59,6 @@ public final class StageLifecycle implements SmartLifecycle {
 			return;
 		}
 		this.running = false;
-		this.beforeStop.run();
 		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
 		if (this.stage == ShutdownStage.LOCKS) {
 			ended.join();
@@ -83,21 +73,26 @@ public final class StageLifecycle implements SmartLifecycle {
 	/** Spring asks again at the stop, so a node joins late and also leaves late. */
 	@Override
 	public int getPhase() {
-		return this.running ? phaseOf(this.stage) : Math.max(phaseOf(this.stage), JOIN_PHASE);
+		return this.running ? phaseOf(this.stage) : startPhaseOf(this.stage);
+	}
+
+	/** Entities start after the join. */
+	public static int startPhaseOf(ShutdownStage stage) {
+		return Math.max(phaseOf(stage), (stage == ShutdownStage.ENTITIES) ? DEFAULT_PHASE - 1400 : JOIN_PHASE);
 	}
 
 	/**
-	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, when they can
-	 * still use locks and call other members. Executors and pollers stop in
-	 * {@code DEFAULT_PHASE / 2}, when they can still publish. Connection factories stop
-	 * in phase 0, when the last messages have been handled.
+	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, and executors
+	 * and pollers stop in {@code DEFAULT_PHASE / 2}. They can still use entities, locks
+	 * and topics then. Connection factories stop in phase 0, when the last messages have
+	 * been handled.
 	 */
 	public static int phaseOf(ShutdownStage stage) {
 		return switch (stage) {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
-			case ENTITIES -> DEFAULT_PHASE - 1400;
-			case LOCKS -> DEFAULT_PHASE - 1500;
+			case ENTITIES -> 6;
+			case LOCKS -> 5;
 			case TOPICS -> 4;
 			case MEMBERSHIP -> 3;
 			case MESSAGES -> 2;

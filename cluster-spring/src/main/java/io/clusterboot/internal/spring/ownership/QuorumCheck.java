@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.ownership;
 
-import java.util.Set;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
@@ -18,9 +17,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * whether it has jobs, locks or entities.
  */
 public final class QuorumCheck implements SmartInitializingSingleton {
-
-	/** The beans that depend on locks or singletons in each application. */
-	private static final Set<String> INFRASTRUCTURE = Set.of("clusterSingletonLifecycle", "clusterOwnershipMetrics");
 
 	private final ClusterSettings settings;
 
@@ -46,10 +42,11 @@ public final class QuorumCheck implements SmartInitializingSingleton {
 	}
 
 	private boolean usesKeys() {
-		return !this.singletons.isEmpty() || Stream.of(ClusterLocks.class, Ownership.class, ClusterEntities.class)
-			.flatMap((type) -> Stream.of(this.beans.getBeanNamesForType(type, false, false)))
-			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
-			.anyMatch((dependent) -> !INFRASTRUCTURE.contains(dependent));
+		return !this.singletons.isEmpty()
+				|| Stream.of(ClusterLocks.class, Ownership.class, ClusterEntities.class)
+					.flatMap((type) -> Stream.of(this.beans.getBeanNamesForType(type, false, false)))
+					.anyMatch((name) -> this.beans.getDependentBeans(name).length > 0)
+				|| Stream.of("clusterLockProvider", "clusterLockRegistry").anyMatch(this.beans::containsBeanDefinition);
 	}
 
 	/**

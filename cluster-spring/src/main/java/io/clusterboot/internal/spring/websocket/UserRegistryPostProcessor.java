@@ -5,8 +5,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -83,7 +83,7 @@ public final class UserRegistryPostProcessor implements BeanPostProcessor {
 					+ "it or the UserDestinationResolver. Use Spring's own classes, unless yours cover all members");
 			return;
 		}
-		SessionExchange exchange = new SessionExchange(this.used.local, context.getBean(Cluster.class),
+		SessionExchange exchange = new SessionExchange(this.used.local, ClusterHolder.clusterIn(context),
 				topics.toOthers(BrokerBridge.topicName("clusterboot.users.", context),
 						topics.formatOf(List.of(byte[].class))),
 				maxPayloadBytes, context.getBean(MessageThreads.class).executor());

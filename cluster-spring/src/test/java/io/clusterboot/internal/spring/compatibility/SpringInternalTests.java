@@ -36,6 +36,7 @@ class SpringInternalTests {
 				"org.springframework.integration.channel.AbstractExecutorChannel.executor",
 				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain",
 				"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport.awaitTerminationMillis",
+				"org.springframework.scheduling.quartz.SchedulerFactoryBean.waitForJobsToCompleteOnShutdown",
 				"org.springframework.core.task.SimpleAsyncTaskExecutor.activeThreads",
 				"org.springframework.core.task.SimpleAsyncTaskExecutor.taskTerminationTimeout");
 	}
