@@ -6,12 +6,14 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.events.ClusterWideAotProcessor;
 import io.clusterboot.internal.spring.events.ClusterWideEvents;
 import io.clusterboot.internal.spring.events.MicrometerTopicObserver;
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.TopicObserver;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.micrometer.observation.ObservationRegistry;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -19,11 +21,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterWide @ClusterWide}
@@ -46,6 +50,15 @@ public final class ClusterEventsAutoConfiguration {
 	@Lazy
 	static ClusterWideAotProcessor clusterWideAotProcessor(ApplicationContext context) {
 		return new ClusterWideAotProcessor(context, packagesOf(context));
+	}
+
+	/** Has no condition, which an AOT build would evaluate too early. */
+	@Bean
+	@Lazy(false)
+	static DisposableBean clusterReactorHook(Environment environment) {
+		boolean wanted = Binder.get(environment).bind(ReactiveTransactions.HOOK_PROPERTY, Boolean.class).orElse(false);
+		return wanted ? ReactiveTransactions.installHook()::run : () -> {
+		};
 	}
 
 	private static List<String> packagesOf(ApplicationContext context) {

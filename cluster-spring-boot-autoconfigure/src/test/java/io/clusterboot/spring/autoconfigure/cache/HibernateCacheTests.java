@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -107,6 +110,32 @@ class HibernateCacheTests {
 	@Test
 	void updateOfAReadWriteEntity() {
 		assertFollows(this::pages, (session) -> book(session).pages = 2, 2);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void changeOfAnotherMemberLeavesTheLockOfARunningUpdate(CapturedOutput output) {
+		reader.inTransaction((session) -> {
+			book(session).pages = 2;
+			session.flush();
+			int before = INVALIDATIONS_OF_BOOKS.get();
+			writer.getCache().evictEntityData(Book.class);
+			await().until(() -> INVALIDATIONS_OF_BOOKS.get() > before);
+		});
+		assertThat(output).doesNotContain("HHH90001005");
+	}
+
+	@Test
+	void longTransactionLoadsOnceAfterAChange() {
+		reader.inTransaction((session) -> {
+			reader.getCache().evictEntityData(Shelf.class);
+			int before = STATEMENTS.get();
+			for (int row = 0; row < 100; row++) {
+				session.clear();
+				assertThat(shelf(session).width).isOne();
+			}
+			assertThat(STATEMENTS.get() - before).isOne();
+		});
 	}
 
 	@Test

@@ -5,13 +5,13 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import javax.cache.configuration.MutableConfiguration;
 
-import io.clusterboot.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +85,7 @@ class OrdinaryCachingCodeTests {
 		Consumer<AnnotationConfigApplicationContext> beans = (context) -> {
 			context.registerBean(CacheManager.class, () -> CacheMembers.caffeine(false));
 			context.register(Prices.class, ReactiveDatabase.class);
+			context.registerBean(AclCache.class, () -> acls(cache(context, "acls")));
 		};
 		String[] properties = { "clusterboot.cache.names=*", "clusterboot.cache.max-staleness=1h" };
 		ApplicationContext one = this.members.start(beans, properties);
@@ -92,13 +93,14 @@ class OrdinaryCachingCodeTests {
 		assertAclsAreWithdrawn(one, two);
 		assertReactiveEvictionFollowsItsCommit(one, two);
 		assertOverlappingWritesAreNotKept(one);
-		assertThat(output).contains("Evictions reach all members: cache '").doesNotContain("Cannot send a key");
+		assertThat(output).contains("Evictions reach all members: cache '")
+			.doesNotContain("Cannot send a key", "is no bean");
 	}
 
 	private static void assertAclsAreWithdrawn(ApplicationContext one, ApplicationContext two) {
 		Cache cached = cache(one, "acls");
-		AclCache here = acls(cached);
-		AclCache there = acls(cache(two, "acls"));
+		AclCache here = one.getBean(AclCache.class);
+		AclCache there = two.getBean(AclCache.class);
 		MutableAcl contract = acl(1);
 		assertThat(there.getFromCache(contract.getObjectIdentity())).isNull();
 		there.putInCache(contract);
@@ -164,6 +166,48 @@ class OrdinaryCachingCodeTests {
 			assertThat(output).contains("Another member does not list a cache: 'stock'");
 		});
 		assertThat(output).contains("Listed cache is not the one in use: 'offers'", "asks for 'acme:offers'");
+	}
+
+	@Test
+	void managerThatNeedsATenantStartsAndIsCovered(CapturedOutput output) {
+		ThreadLocal<String> tenant = new ThreadLocal<>();
+		Consumer<AnnotationConfigApplicationContext> beans = (context) -> context.registerBean(CacheManager.class,
+				() -> new TenantCaches(tenant));
+		ApplicationContext one = this.members.start(beans, "clusterboot.cache.max-staleness=1h");
+		ApplicationContext two = this.members.start(beans, "clusterboot.cache.max-staleness=1h");
+		assertThat(output).contains("Cannot check clusterboot.cache.names at the start");
+		tenant.set("acme");
+		cache(two, "prices").get("a", () -> 1);
+		cache(one, "prices").evict("a");
+		await().pollInSameThread().atMost(TIMEOUT).until(() -> cache(two, "prices").get("a") == null);
+	}
+
+	@Test
+	void keyOfAnotherVersionClearsAndAnAclCacheThatIsNoBeanWarns(CapturedOutput output) {
+		Consumer<AnnotationConfigApplicationContext> beans = (context) -> context
+			.registerBean(ConcurrentMapCacheManager.class);
+		ApplicationContext one = this.members.start(beans, "spring.application.version=1");
+		ApplicationContext two = this.members.start(beans, "spring.application.version=2");
+		cache(two, "prices").get(7L, () -> 1);
+		cache(one, "prices").evict("v2:7");
+		await().atMost(TIMEOUT).until(() -> cache(two, "prices").get(7L) == null);
+		acls(cache(one, "prices")).getFromCache(acl(1).getObjectIdentity());
+		assertThat(output).contains("Its AclCache is no bean");
+	}
+
+	static class TenantCaches extends ConcurrentMapCacheManager {
+
+		private final ThreadLocal<String> tenant;
+
+		TenantCaches(ThreadLocal<String> tenant) {
+			this.tenant = tenant;
+		}
+
+		@Override
+		public Cache getCache(String name) {
+			return super.getCache(Objects.requireNonNull(this.tenant.get(), "no tenant") + ":" + name);
+		}
+
 	}
 
 	@Test

@@ -116,7 +116,8 @@ class ClusterWideEventsTests {
 	}
 
 	private static AnnotationConfigApplicationContext create(Class<?>... beans) {
-		AnnotationConfigApplicationContext context = EventNodes.create(beans);
+		AnnotationConfigApplicationContext context = EventNodes.create(
+				List.of("clusterboot.transactions.reactor-hook=true", "clusterboot.events.strict-content=true"), beans);
 		context.registerBean(TransactionalEventListenerFactory.class);
 		context.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
 		context.registerBean(ObservationRegistry.class, ClusterWideEventsTests::tracingRegistry);
@@ -312,15 +313,25 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
-	void anEventOrAMessageThatWouldChangeFailsWithItsField() {
+	void withoutTheHookAnApplicationWithReactiveTransactionsIsWarnedOnce(CapturedOutput output) {
+		try (AnnotationConfigApplicationContext plain = EventNodes.create(Publishers.class)) {
+			plain.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
+			EventNodes.start(plain).publishEvent(new Note("one"));
+			plain.publishEvent(new Note("two"));
+		}
+		assertThat(output).containsOnlyOnce("even from inside a reactive transaction");
+	}
+
+	@Test
+	void anEventOrAMessageThatWouldChangeFailsWithItsFieldIfContentIsStrict() {
 		@ClusterWide
 		record Changed(Object id) {
 		}
-		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> sender.publishEvent(new Changed(7L)))
-			.withMessageContaining("Changed.id would change from Long to Integer");
+		assertThatExceptionOfType(UndeliveredException.class).isThrownBy(() -> sender.publishEvent(new Changed(7f)))
+			.withMessageContaining("Changed.id would change from Float to Double");
 		assertThatExceptionOfType(UndeliveredException.class)
-			.isThrownBy(() -> sender.getBean(ClusterTopics.class).topic("ids", Changed.class).publish(new Changed(7L)))
-			.withMessageContaining("Changed.id would change from Long to Integer");
+			.isThrownBy(() -> sender.getBean(ClusterTopics.class).topic("ids", Changed.class).publish(new Changed(7f)))
+			.withMessageContaining("Changed.id would change from Float to Double");
 	}
 
 	@Test

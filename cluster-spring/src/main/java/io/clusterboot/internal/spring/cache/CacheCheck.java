@@ -84,19 +84,19 @@ public final class CacheCheck implements ReplicaCheck {
 	}
 
 	private static boolean isLocal(Cache cache) {
-		Cache target = Transactions.targetOf(cache);
+		Cache target = Decorators.targetOf(cache);
 		return ProviderView.isView(target)
 				|| !(target instanceof NoOpCache || CacheProviders.isRemote(target.getClass())
 						|| CacheProviders.isRemote(target.getNativeCache().getClass()));
 	}
 
 	private static boolean isJCache(Cache cache) {
-		return Inspection.isA(Transactions.targetOf(cache).getClass(), "org.springframework.cache.jcache.JCacheCache");
+		return Inspection.isA(Decorators.targetOf(cache).getClass(), "org.springframework.cache.jcache.JCacheCache");
 	}
 
 	private Optional<String> findObstacle(String name, Cache cache, Candidate manager) {
 		return this.caches.isListed(name) ? manager.findObstacle(name, cache, this.caches)
-				: CacheProviders.findObstacle(Transactions.targetOf(cache));
+				: CacheProviders.findObstacle(Decorators.targetOf(cache));
 	}
 
 	/** Returns the names in annotations whose manager creates local caches on demand. */

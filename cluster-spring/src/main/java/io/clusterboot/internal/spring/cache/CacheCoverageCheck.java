@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Printable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,14 +24,11 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
-import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 
 /**
  * Fails the start unless each cache that {@code clusterboot.cache.names} names is
@@ -47,7 +46,23 @@ final class CacheCoverageCheck {
 		this.caches = caches;
 	}
 
+	/** A manager may need what only a request has, such as a tenant on its thread. */
 	void run() {
+		try {
+			check();
+		}
+		catch (InvalidSettingException | BeansException ex) {
+			throw ex;
+		}
+		catch (RuntimeException ex) {
+			Loggers.MESSAGING.warn(
+					"Cannot check {} at the start, because a cache manager has thrown {}. Each listed cache "
+							+ "is covered on its first use, if it is supported.",
+					ClusterCaches.PROPERTY, Printable.of(ex.toString()));
+		}
+	}
+
+	private void check() {
 		List<String> regions = this.caches.namesOf((cache) -> cache.local().hasRegions());
 		List<String> entries = unmatched(this.caches.names().entries(), regions);
 		if (!entries.isEmpty() && this.beans.getBeanNamesForType(CacheAspectSupport.class).length == 0) {
@@ -60,21 +75,17 @@ final class CacheCoverageCheck {
 		List<CachingMethod> methods = CachingMethod.in(this.beans);
 		Set<String> annotated = new TreeSet<>();
 		methods.forEach((method) -> annotated.addAll(method.operation().getCacheNames()));
-		Set<String> used = new TreeSet<>(namesIn(managers));
-		used.addAll(annotated);
 		boolean derived = resolvers().anyMatch((resolver) -> !isSimple(resolver));
 		this.caches.names().declare(annotated, derived);
+		declareKeys(annotated, methods);
+		Set<String> used = new TreeSet<>(namesIn(managers));
+		used.addAll(annotated);
 		methods.forEach((method) -> checkNamedManager(method.operation()));
 		entries.stream().filter((entry) -> !CacheNames.isPattern(entry)).forEach((name) -> check(name, managers));
 		managers.stream().filter(Candidate::isProxy).forEach(this::coverListed);
 		reportUnused(
 				unmatched(entries, used).stream().filter((entry) -> !(derived && CacheNames.isPattern(entry))).toList(),
 				used);
-		declareKeys(annotated, methods);
-		if (methods.stream().anyMatch((method) -> method.operation() instanceof CachePutOperation)
-				&& resolvers().anyMatch(CacheCoverageCheck::mayKeepCaches)) {
-			this.caches.distrustAnnotations();
-		}
 		new LongBoundWarnings(this.beans, this.caches).report(methods);
 	}
 
@@ -108,12 +119,6 @@ final class CacheCoverageCheck {
 
 	private static boolean isSimple(CacheResolver resolver) {
 		return resolver.getClass() == SimpleCacheResolver.class;
-	}
-
-	/** Spring's own method asks the manager each time. */
-	private static boolean mayKeepCaches(CacheResolver resolver) {
-		return ClassUtils.getMethod(resolver.getClass(), "resolveCaches", CacheOperationInvocationContext.class)
-			.getDeclaringClass() != AbstractCacheResolver.class;
 	}
 
 	/** Returns the managers, first those that a cache most likely belongs to. */
@@ -227,10 +232,10 @@ final class CacheCoverageCheck {
 
 		/** Returns why a listed cache is not covered, as the end of a sentence. */
 		Optional<String> findObstacle(String name, Cache cache, ClusterCaches caches) {
-			Cache target = Transactions.targetOf(cache);
+			Cache target = Decorators.targetOf(cache);
 			if (ProviderView.isView(target) || Objects.requireNonNull(caches.find(name)).local().isWrappedBy(target)) {
 				Cache again = this.bean.getCache(name);
-				return (again != null && Transactions.targetOf(again) == target) ? Optional
+				return (again != null && Decorators.targetOf(again) == target) ? Optional
 					.of("is kept from another manager, so a @CachePut could pass for the load of an earlier call. "
 							+ "Ask the other manager in each call of getCache, and wrap its result anew")
 						: Optional.empty();

@@ -3,15 +3,16 @@ package io.clusterboot.internal.spring.cache;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.support.NoOpCacheManager;
-
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.internal.findings.Finding;
 import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 
 /** Says whether a cache is coherent on this member. It creates and reads no cache. */
 record CacheFindings(ClusterCaches caches, BeanFactory beans) {
@@ -33,7 +34,7 @@ record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 		long lagMs = (System.nanoTime() - this.caches.currentAsOfNanos()) / 1_000_000;
 		long boundMs = this.caches.maxStaleness().toMillis();
 		String lag = "It had all evictions " + lagMs + " ms ago";
-		String causes = causes(this.beans.getBean(Cluster.class));
+		String causes = causes(ClusterHolder.clusterIn(this.beans));
 		if (lagMs >= boundMs) {
 			return List.of(new Finding("clearing", lag + ", so it is cleared every " + boundMs + " ms. "
 					+ (causes.isEmpty() ? "Another node is slow, uncallable or outside the group" : causes)));

@@ -70,13 +70,13 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 		if (shared.local().findTarget(cache) != null) {
 			return shared.viewOf(cache);
 		}
-		Cache target = Transactions.targetOf(cache);
+		Cache target = Decorators.targetOf(cache);
 		if (ProviderView.isView(target)) {
 			// This manager delegates to another bean, and may keep its view
-			return Transactions.replaceTarget(cache, ((ProviderView) target).view().renew());
+			return Decorators.replaceTarget(cache, ((ProviderView) target).view().renew());
 		}
 		boolean covered = shared.local().findTarget(target) != null || cover(name, target, shared.local());
-		return covered ? Transactions.replaceTarget(cache, shared.viewOf(target)) : cache;
+		return covered ? Decorators.replaceTarget(cache, shared.viewOf(target)) : cache;
 	}
 
 	/** Returns whether the cache has become a target. */
@@ -97,7 +97,7 @@ final class CacheManagerInterceptor implements MethodInterceptor {
 	 */
 	private boolean isStable(String name, Cache target) {
 		Cache again = this.manager.getCache(name);
-		return (again != null && Transactions.targetOf(again) == target) || this.caches.isConnected();
+		return (again != null && Decorators.targetOf(again) == target) || this.caches.isConnected();
 	}
 
 	/**

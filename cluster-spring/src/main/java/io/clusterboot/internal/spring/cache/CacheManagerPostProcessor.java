@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +32,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Proxies each {@link CacheManager} by its class, so that it can still be injected as
- * such, and observes each transaction manager. It runs first, so that the decorators of
- * other post-processors wrap the views. A parameter of its {@code @Bean} method would
- * initialize the application's factory beans before autowiring works, so it receives what
- * it needs through callbacks.
+ * such, and observes transactions, caching annotations and caches of ACLs. It runs first,
+ * so that the decorators of other post-processors wrap the views. A parameter of its
+ * {@code @Bean} method would initialize the application's factory beans before autowiring
+ * works, so it receives what it needs through callbacks.
  */
 public final class CacheManagerPostProcessor
 		implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware, EnvironmentAware {
@@ -74,7 +76,7 @@ public final class CacheManagerPostProcessor
 	/** Generates the class of the proxy ahead of time. */
 	@Override
 	public Class<?> determineBeanType(Class<?> type, String beanName) {
-		if (!CacheManager.class.isAssignableFrom(type) || !needsProxy(type)) {
+		if (!(CacheManager.class.isAssignableFrom(type) || AclCaches.canObserve(type)) || !needsProxy(type)) {
 			return type;
 		}
 		ProxyFactory factory = proxyFactory(type);
@@ -84,17 +86,25 @@ public final class CacheManagerPostProcessor
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (caches().hasNames()) {
-			Transactions.observe(bean);
+		if (Transaction.SUPPORTED && caches().hasNames()) {
+			TransactionObserver.observe(bean);
 		}
-		if (!(bean instanceof CacheManager manager) || !needsProxy(bean.getClass())) {
+		if (caches().hasNames()) {
+			CacheCall.observe(bean, beans());
+		}
+		if (!(bean instanceof CacheManager || AclCaches.canObserve(bean.getClass())) || !needsProxy(bean.getClass())) {
 			return bean;
 		}
 		// A native image has a proxy only for the type that the bean declares
 		Class<?> declared = (NativeDetector.inNativeImage() && beans().containsBeanDefinition(beanName))
 				? beans().getMergedBeanDefinition(beanName).getResolvableType().toClass() : bean.getClass();
 		ProxyFactory factory = proxyFactory(declared.isInterface() ? declared : bean.getClass());
-		factory.setTarget(manager);
+		factory.setTarget(bean);
+		if (!(bean instanceof CacheManager manager)) {
+			caches().onAclCacheObserved();
+			factory.addAdvice(AclCaches.observer());
+			return factory.getProxy(beans().getBeanClassLoader());
+		}
 		CacheManagerInterceptor views = new CacheManagerInterceptor(manager, caches());
 		factory.addAdvisor(new EveryMethod(views));
 		Object proxy = factory.getProxy(beans().getBeanClassLoader());

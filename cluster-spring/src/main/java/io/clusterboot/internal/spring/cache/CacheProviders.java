@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 import javax.cache.configuration.CompleteConfiguration;
@@ -76,9 +77,19 @@ final class CacheProviders {
 				cache.clear();
 			}
 		}
-		else if (!isA(cache, CAFFEINE) || !Caffeines.expiresWithin(cache, expiry.maxAgeNanos())) {
+		else if (expiryNanos(cache).orElse(Long.MAX_VALUE) > expiry.maxAgeNanos()) {
 			entries.keySet().removeIf(expiry.keys());
 		}
+	}
+
+	/**
+	 * Returns the time after a write at which an entry expires; empty if it is unknown.
+	 */
+	static OptionalLong expiryNanos(Cache cache) {
+		if (cache instanceof ConcurrentMapCache) {
+			return OptionalLong.of(Long.MAX_VALUE);
+		}
+		return isA(cache, CAFFEINE) ? Caffeines.expiryNanos(cache) : OptionalLong.empty();
 	}
 
 	/** Returns null for JCache, whose iterator copies the values and counts hits. */
@@ -146,12 +157,12 @@ final class CacheProviders {
 			return ((CaffeineCache) cache).getNativeCache().asMap();
 		}
 
-		static boolean expiresWithin(Cache cache, long nanos) {
-			return ((CaffeineCache) cache).getNativeCache()
-				.policy()
-				.expireAfterWrite()
-				.filter((expiry) -> expiry.getExpiresAfter(TimeUnit.NANOSECONDS) <= nanos)
-				.isPresent();
+		static OptionalLong expiryNanos(Cache cache) {
+			var policy = ((CaffeineCache) cache).getNativeCache().policy();
+			return policy.expireVariably().isPresent() ? OptionalLong.empty()
+					: OptionalLong.of(policy.expireAfterWrite()
+						.map((expiry) -> expiry.getExpiresAfter(TimeUnit.NANOSECONDS))
+						.orElse(Long.MAX_VALUE));
 		}
 
 	}

@@ -1,31 +1,32 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.Map;
+
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.findings.Question;
-import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
+import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
-import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.env.Environment;
 
 /**
  * Checks the caches, and connects them to the other members.
  */
-public final class CacheStart implements SmartInitializingSingleton, SmartApplicationListener, DisposableBean {
+public final class CacheStart implements SmartInitializingSingleton, SmartApplicationListener {
 
 	private final ConfigurableListableBeanFactory beans;
 
 	private final ClusterCaches caches;
-
-	private @Nullable Runnable stopFollowing;
 
 	public CacheStart(ConfigurableListableBeanFactory beans, CacheManagerPostProcessor postProcessor) {
 		this.beans = beans;
@@ -43,20 +44,23 @@ public final class CacheStart implements SmartInitializingSingleton, SmartApplic
 		this.beans.getBeansOfType(RegionSource.class, false, false).values().forEach(RegionSource::run);
 		if (this.caches.hasNames()) {
 			new CacheCoverageCheck(this.beans, this.caches).run();
-			this.stopFollowing = ReactiveTransactions.follow(this.beans);
 		}
 		else if (this.caches.namesOf((cache) -> cache.local().hasRegions()).isEmpty()) {
 			return;
 		}
-		DefaultClusterTopics topics = this.beans.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
+		DefaultClusterTopics topics = TopicsHolder.topicsIn(this.beans);
 		if (topics == null) {
 			throw new InvalidSettingException(
 					this.caches.hasNames() ? ClusterCaches.PROPERTY : "clusterboot.hibernate.enabled",
 					"evictions travel as messages, which are not available. Remove "
 							+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
 		}
-		this.caches.connect(topics, this.beans.getBean(Cluster.class),
-				this.beans.getBeanProvider(Messenger.class).getIfUnique());
+		Cluster cluster = ClusterHolder.clusterIn(this.beans);
+		String version = this.beans.getBean(Environment.class).getProperty("spring.application.version");
+		if (version != null && cluster instanceof ClusterRuntime node) {
+			node.putInitialMetadata(Map.of(ClusterCaches.VERSION_KEY, Integer.toHexString(version.hashCode())));
+		}
+		this.caches.connect(topics, cluster, this.beans.getBeanProvider(Messenger.class).getIfUnique());
 	}
 
 	@Override
@@ -87,13 +91,6 @@ public final class CacheStart implements SmartInitializingSingleton, SmartApplic
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE + 1;
-	}
-
-	@Override
-	public void destroy() {
-		if (this.stopFollowing != null) {
-			this.stopFollowing.run();
-		}
 	}
 
 }

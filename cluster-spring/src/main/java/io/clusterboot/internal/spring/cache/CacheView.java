@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.spring.cache.Misses.Lookup;
+import io.clusterboot.internal.spring.cache.Misses.Miss;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -13,8 +14,7 @@ import org.springframework.cache.Cache;
  * What a cache manager returns for a listed cache, inside a {@link ProviderView}. Loads
  * and writes both call {@link #put}, so the view tells them apart:
  * <ul>
- * <li>Spring asks for the cache for each operation of each call, and receives a new view
- * each time. So a put after the miss of an annotation is a load, and stays local.
+ * <li>A put after a miss of the same {@link CacheCall} is a load, and stays local.
  * <li>A put after a miss of the application may be either. The other members compare the
  * value with their own.
  * <li>Any other put is a write, and evicts the key on the other members.
@@ -31,7 +31,13 @@ final class CacheView implements Cache {
 
 	private final long createdAt = Versions.current();
 
-	private volatile @Nullable Misses misses;
+	/** Spring asks for the cache in each call, and may use it later on another thread. */
+	private final @Nullable CacheCall createdIn = CacheCall.current();
+
+	/** The only miss so far, whose put may come from any thread. */
+	private volatile @Nullable Lookup onlyMiss;
+
+	private boolean missed;
 
 	/** Serves only a warning, so threads need not agree on it. */
 	private @Nullable Object lastHit;
@@ -62,6 +68,7 @@ final class CacheView implements Cache {
 		try {
 			this.shared.local().enforceBound();
 			value = this.target.get(key);
+			value = (value != null) ? value : this.shared.loads().findKept(this.target, key);
 			return value;
 		}
 		finally {
@@ -71,9 +78,14 @@ final class CacheView implements Cache {
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
 		this.shared.local().enforceBound();
 		T value = this.target.get(key, type);
+		ValueWrapper kept = (value == null) ? this.shared.loads().findKept(this.target, key) : null;
+		if (kept != null && (type == null || type.isInstance(kept.get()))) {
+			value = (T) kept.get();
+		}
 		onLookup(key, value != null, false);
 		return value;
 	}
@@ -83,7 +95,7 @@ final class CacheView implements Cache {
 		CompletableFuture<?> value = null;
 		try {
 			this.shared.local().enforceBound();
-			value = this.target.retrieve(key);
+			value = this.shared.loads().retrieve(this.target, key);
 			return value;
 		}
 		finally {
@@ -105,37 +117,41 @@ final class CacheView implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		Lookup missed = takeMiss(key);
-		if (missed != null) {
-			load(key, value, missed);
-			return;
+		CacheCall call = call();
+		Lookup ofAcls = (value != null && AclCaches.isOfAcls(value)) ? this.shared.misses().peek(ACLS) : null;
+		Lookup missed = (ofAcls != null) ? ofAcls : takeMiss(key);
+		if (missed == null || (call != null && missed.call() == null)) {
+			this.shared.put(this.target, key, value, (call != null) ? Origin.after(call.began(), this.shared.local())
+					: Origin.unknown(this.createdAt, this.shared.local()));
 		}
-		Caller caller = Caller.find();
-		if (caller == Caller.STANDARD_ANNOTATION) {
-			evict(key);
+		else if (ofAcls != null || (call != null && call.equals(missed.call()))) {
+			this.shared.load(this.target, key, value, missed.origin());
 		}
 		else {
-			this.shared.put(this.target, key, value,
-					(caller == Caller.ANNOTATION) ? Origin.after(this.createdAt, this.shared.local())
-							: Origin.unknown(this.createdAt, this.shared.local()));
+			loadOrWrite(key, value, missed.origin());
 		}
 	}
 
-	private void load(Object key, @Nullable Object value, Lookup missed) {
+	private void loadOrWrite(Object key, @Nullable Object value, Origin origin) {
 		boolean stored = false;
 		try {
-			stored = this.shared.loads().put(this.target, key, value, missed.origin());
+			stored = this.shared.loads().put(this.target, key, value, origin);
 		}
 		finally {
-			if (!missed.certain()) {
-				this.shared.compare(key, value, stored);
-			}
+			this.shared.compare(key, value, stored);
 		}
+	}
+
+	/** A resolver may keep a view for later calls. */
+	private @Nullable CacheCall call() {
+		CacheCall current = CacheCall.current();
+		return (current != null) ? current : this.createdIn;
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		this.shared.local().enforceBound();
+		this.shared.keys().learn(key);
 		Lookup missed = takeMiss(key);
 		Origin origin = (missed != null) ? missed.origin() : Origin.unknown(this.createdAt, this.shared.local());
 		ValueWrapper present = this.shared.loads().putIfAbsent(this.target, key, value, origin);
@@ -148,7 +164,7 @@ final class CacheView implements Cache {
 	@Override
 	@SuppressWarnings("ReferenceEquality") // the same variable in both calls
 	public void evict(Object key) {
-		if (key == this.lastHit && Caller.find() == Caller.APPLICATION) {
+		if (key == this.lastHit && call() == null && !AclCaches.isEvicting()) {
 			this.shared.reportConditionalEviction();
 		}
 		forgetMiss(key);
@@ -190,46 +206,55 @@ final class CacheView implements Cache {
 			// The put may come from a thread outside the transaction
 			this.shared.loads().evictAfterRollback(key);
 		}
-		Caller caller = Caller.find();
-		Origin origin = Origin.after(Versions.current(), this.shared.local());
-		if (caller == Caller.ACL_EVICTION) {
+		Origin origin = this.shared.onMiss(key);
+		if (AclCaches.isEvicting()) {
 			// Only the absent ACL knows its second key
 			clear();
 		}
-		else if (caller != Caller.ACL_LOAD) {
-			onMiss(key, new Lookup(origin, caller != Caller.APPLICATION && this.shared.trustsAnnotations()),
-					asynchronous);
-		}
-		// Parents are looked up by their ids, when their children have been read
-		else if (!(key instanceof Long)) {
-			onMiss(ACLS, new Lookup(origin, true), asynchronous);
-		}
-	}
-
-	private synchronized void onMiss(Object key, Lookup lookup, boolean asynchronous) {
-		Misses misses = this.misses;
-		if (misses != null) {
-			misses.add(key, lookup);
+		else if (AclCaches.isOfAcls(key)) {
+			this.shared.misses().add(Lookup.of(ACLS, origin, null, false, this));
 		}
 		else {
-			this.misses = new Misses(key, lookup, asynchronous);
+			onMiss(Lookup.of(key, origin, call(), asynchronous, this));
 		}
 	}
 
+	/** The put of an annotation needs only the view, and may never follow. */
+	private synchronized void onMiss(Lookup lookup) {
+		Lookup first = this.onlyMiss;
+		if (first != null && first.call() != null) {
+			this.shared.misses().add(first);
+		}
+		if (this.missed || lookup.call() == null) {
+			this.shared.misses().add(lookup);
+		}
+		this.onlyMiss = this.missed ? null : lookup;
+		this.missed = true;
+	}
+
+	/** Forgets this thread's miss of a key, as its next put would not be a load. */
 	private void forgetMiss(Object key) {
-		Misses misses = this.misses;
-		if (misses != null) {
-			misses.forget(key);
+		Lookup only = this.onlyMiss;
+		if (only != null && only.miss().equals(Miss.of(key))) {
+			this.onlyMiss = null;
+		}
+		if (this.createdIn == null) {
+			this.shared.misses().take(key);
 		}
 	}
 
+	/** Returns the miss that a put follows, or null for a write. */
 	private @Nullable Lookup takeMiss(Object key) {
-		Misses misses = this.misses;
-		if (misses == null) {
-			return null;
+		Lookup only = this.onlyMiss;
+		if (only == null || !only.miss().key().equals(key)) {
+			Lookup last = this.shared.misses().take(key);
+			return (last != null && last.precedesPutOf(this)) ? last : null;
 		}
-		Lookup ofAcls = misses.peek(ACLS);
-		return (ofAcls != null) ? ofAcls : misses.take(key);
+		if (!only.asynchronous()) {
+			this.onlyMiss = null;
+		}
+		this.shared.misses().remove(only);
+		return only;
 	}
 
 }

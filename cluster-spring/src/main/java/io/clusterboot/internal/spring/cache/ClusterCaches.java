@@ -12,15 +12,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.runtime.LateWrites;
 import io.clusterboot.internal.runtime.SplitWatch;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
+import io.clusterboot.internal.spring.report.ReplicaWatch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.Messenger;
@@ -41,6 +45,9 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	static final String PROPERTY = "clusterboot.cache.names";
 
 	static final String MAX_AGE_PROPERTY = "clusterboot.cache.max-age";
+
+	/** The key in the metadata of a member with a hash of the application's version. */
+	static final String VERSION_KEY = "clusterboot.cache.version";
 
 	private static final String TOPIC = "clusterboot.caches";
 
@@ -93,7 +100,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private boolean waitedForWarmUp;
 
-	private volatile boolean trustsAnnotations = true;
+	private final AtomicBoolean warnsOfAcls = new AtomicBoolean(true);
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
 		this.names = new CacheNames(names);
@@ -141,11 +148,10 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	/**
 	 * Adds a region, whether or not its name is listed.
-	 * @param invalidate empties it, after a change of another member and at the bounds
 	 */
-	public SharedRegion region(String name, Runnable invalidate) {
+	public SharedRegion region(String name, SharedRegion.Storage storage) {
 		SharedCache cache = share(name);
-		cache.local().addRegion(invalidate);
+		cache.local().addRegion(storage);
 		return new SharedRegion(cache);
 	}
 
@@ -172,14 +178,34 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		}
 	}
 
-	/** A resolver that keeps a view lets a {@code @CachePut} follow an earlier miss. */
-	void distrustAnnotations() {
-		this.trustsAnnotations = false;
+	void onAclCacheObserved() {
+		this.warnsOfAcls.set(false);
 	}
 
 	@Override
-	public boolean trustsAnnotations() {
-		return this.trustsAnnotations;
+	public void onAcl(String cache) {
+		if (this.warnsOfAcls.getAndSet(false)) {
+			Loggers.MESSAGING
+				.warn("A withdrawn permission can stay in force for up to {}: cache '{}'. Its AclCache is no "
+						+ "bean, and skips the eviction of an ACL that this member lacks. Declare the SpringCacheBasedAclCache "
+						+ "as a bean.", MAX_AGE_PROPERTY, Printable.of(cache));
+		}
+	}
+
+	@Override
+	public boolean versionsDiffer() {
+		Cluster cluster = this.cluster;
+		ClusterState state = (cluster != null) ? cluster.state() : null;
+		Member self = (state != null) ? state.selfMember().orElse(null) : null;
+		return state != null && self != null
+				&& state.members()
+					.stream()
+					.anyMatch((other) -> agree(self, other, ReplicaWatch.APPLICATION_KEY)
+							&& other.metadata().containsKey(VERSION_KEY) && !agree(self, other, VERSION_KEY));
+	}
+
+	private static boolean agree(Member one, Member other, String key) {
+		return Objects.equals(one.metadata().get(key), other.metadata().get(key));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // until it is ready, reads clear

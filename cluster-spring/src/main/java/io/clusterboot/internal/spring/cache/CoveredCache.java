@@ -34,8 +34,7 @@ final class CoveredCache {
 
 	private final List<Target> targets = new CopyOnWriteArrayList<>();
 
-	/** Each action clears a {@link SharedRegion}. */
-	private final List<Runnable> regions = new CopyOnWriteArrayList<>();
+	private final List<SharedRegion.Storage> regions = new CopyOnWriteArrayList<>();
 
 	/** Makes the check and the store atomic. No load runs under it. */
 	private final Lock versionLock = new ReentrantLock();
@@ -98,8 +97,8 @@ final class CoveredCache {
 		return target;
 	}
 
-	void addRegion(Runnable invalidation) {
-		this.regions.add(invalidation);
+	void addRegion(SharedRegion.Storage region) {
+		this.regions.add(region);
 	}
 
 	boolean hasRegions() {
@@ -125,7 +124,7 @@ final class CoveredCache {
 
 	private void expire(Expiry expiry) {
 		if (expiry.whole()) {
-			clearRegions();
+			distrustOnFailure(() -> this.regions.forEach(SharedRegion.Storage::expire));
 		}
 		forEachTarget((target) -> CacheProviders.expire(target, expiry));
 	}
@@ -233,6 +232,12 @@ final class CoveredCache {
 		}
 	}
 
+	/** Returns whether a target would still have a value that it has not taken. */
+	boolean mayStillUse(Cache target, Object key, long version, long loadedNanos) {
+		return isUnchanged(key, version)
+				&& System.nanoTime() - loadedNanos < this.bound.lifetimeNanos(CacheProviders.expiryNanos(target));
+	}
+
 	/**
 	 * Runs a store if the key has no invalidation after the origin, and says so. A value
 	 * that may be older than a change of another member stays only until the bound.
@@ -317,7 +322,7 @@ final class CoveredCache {
 
 	/** The regions are first, because a target may load its values from them. */
 	void clear(long version) {
-		clearRegions();
+		distrustOnFailure(() -> this.regions.forEach(SharedRegion.Storage::invalidate));
 		this.versionLock.lock();
 		try {
 			this.clearedAt = Math.max(this.clearedAt, version);
@@ -332,11 +337,7 @@ final class CoveredCache {
 		forEachTarget(Cache::clear);
 	}
 
-	private void clearRegions() {
-		distrustOnFailure(() -> this.regions.forEach(Runnable::run));
-	}
-
-	private void forEachTarget(Consumer<Cache> invalidation) {
+	void forEachTarget(Consumer<Cache> invalidation) {
 		distrustOnFailure(() -> {
 			for (Target target : this.targets) {
 				Cache cache = target.cache().get();

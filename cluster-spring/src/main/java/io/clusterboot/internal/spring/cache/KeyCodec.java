@@ -38,7 +38,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Converts the key of a cache to text and back, with its types. An eviction with a key
  * that is almost right evicts nothing, so both directions verify their result with the
- * other one, and return nothing if it differs. The caller then clears the cache.
+ * other one, and return nothing if it differs.
  * <p>
  * A key is a tree. Each node is a type followed by either a text, or the number of
  * children and the children. Each of these words has its length in front, as in

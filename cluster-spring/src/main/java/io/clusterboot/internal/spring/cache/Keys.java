@@ -12,8 +12,8 @@ import io.clusterboot.internal.logging.Printable;
 
 /**
  * The keys of one cache. During a rolling update, another member may build them in
- * another way, so that its key would evict nothing. The receiver then clears the cache.
- * It notices that by the types in a key, and for texts by the key expressions.
+ * another way, so that its key would evict nothing. The receiver notices that by the
+ * types in a key, and for texts by the key expressions.
  */
 final class Keys {
 
@@ -23,7 +23,7 @@ final class Keys {
 
 	private final KeyCodec codec;
 
-	/** Those of the keys that this member has stored or evicted. */
+	/** Those of the keys that this member has loaded or evicted. */
 	private final Set<String> shapes = ConcurrentHashMap.newKeySet();
 
 	private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
@@ -57,10 +57,9 @@ final class Keys {
 		boolean differ = !own.isEmpty() && !own.equals(other)
 				&& other.startsWith(own.substring(0, own.indexOf(':') + 1));
 		if (differ && !this.reportedFormats.getAndSet(true)) {
-			Loggers.MESSAGING.info(
-					"Another member builds the keys of a cache in another way: '{}'. Each of its "
-							+ "evictions clears the cache. That is normal during a rolling update.",
-					Printable.of(this.cache));
+			Loggers.MESSAGING
+				.info("Another member has other key expressions for a cache: '{}'. While replicas differ in "
+						+ "spring.application.version, its evictions clear the cache.", Printable.of(this.cache));
 		}
 		return differ;
 	}
@@ -80,8 +79,7 @@ final class Keys {
 		learn(key);
 		Optional<String> text = this.codec.encode(key);
 		// The application cannot change the keys of ACLs
-		if (text.isEmpty() && !key.getClass().getName().startsWith("org.springframework.security.acls.")
-				&& this.reported.add(key.getClass())) {
+		if (text.isEmpty() && !AclCaches.isOfAcls(key) && this.reported.add(key.getClass())) {
 			Loggers.MESSAGING.warn("Cannot send a key of cache '{}': {}. The other members clear the whole cache "
 					+ "instead. Use keys of up to {} characters that consist of texts, numbers, UUIDs, dates, enums, "
 					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", Printable.of(this.cache),
@@ -90,10 +88,18 @@ final class Keys {
 		return text.orElse(CacheMessage.ALL_KEYS);
 	}
 
-	/** Returns the key of a text, or nothing if the whole cache has to be cleared. */
+	Optional<String> tryEncode(Object key) {
+		return this.codec.encode(key);
+	}
+
+	/** Returns the key of a text, or nothing if this member cannot have such a key. */
 	Optional<Object> decode(String text) {
-		return text.equals(CacheMessage.ALL_KEYS) ? Optional.empty() : this.codec.decode(text)
-			.filter((key) -> this.codec.shapeOf(key).filter(this.shapes::contains).isPresent());
+		return text.equals(CacheMessage.ALL_KEYS) ? Optional.empty() : this.codec.decode(text);
+	}
+
+	/** Returns whether this member has used a key of the same types. */
+	boolean isFamiliar(String text) {
+		return decode(text).flatMap(this.codec::shapeOf).filter(this.shapes::contains).isPresent();
 	}
 
 }

@@ -1,13 +1,17 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.transactions.Transaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -25,41 +29,83 @@ final class Loads {
 
 	private final CoveredCache cache;
 
-	private final Keys keys;
+	private final SharedCache shared;
+
+	/** The values of {@code READ_UNCOMMITTED}, which only such transactions accept. */
+	private final KeptValues uncommitted = new KeptValues();
 
 	private final Map<Entry, Load> running = new ConcurrentHashMap<>();
 
 	/** Saves a second lookup, which would count as a miss, unless a load has ended. */
 	private final AtomicLong ended = new AtomicLong();
 
-	Loads(CoveredCache cache, Keys keys) {
+	Loads(SharedCache shared, CoveredCache cache) {
 		this.cache = cache;
-		this.keys = keys;
+		this.shared = shared;
 	}
 
-	/** Returns whether the value is stored. */
+	/** Returns whether the value is stored for all readers. */
 	boolean put(Cache target, Object key, @Nullable Object value, Origin origin) {
-		this.keys.learn(key);
-		evictAfterRollback(key);
-		return this.cache.storeIfUnchanged(key, origin, () -> target.put(key, value));
+		return store(target, key, value, origin, () -> target.put(key, value));
 	}
 
 	@Nullable ValueWrapper putIfAbsent(Cache target, Object key, @Nullable Object value, Origin origin) {
-		this.keys.learn(key);
-		evictAfterRollback(key);
-		AtomicReference<@Nullable ValueWrapper> present = new AtomicReference<>();
-		boolean unchanged = this.cache.storeIfUnchanged(key, origin, () -> present.set(target.putIfAbsent(key, value)));
-		return unchanged ? present.get() : target.get(key);
+		AtomicReference<@Nullable ValueWrapper> present = new AtomicReference<>(findKept(target, key));
+		boolean stored = present.get() == null
+				&& store(target, key, value, origin, () -> present.set(target.putIfAbsent(key, value)));
+		return (stored || present.get() != null) ? present.get() : target.get(key);
 	}
 
-	/** A load in a transaction may have read a change that is never committed. */
+	private boolean store(Cache target, Object key, @Nullable Object value, Origin origin, Runnable store) {
+		evictAfterRollback(key);
+		if (!origin.uncommitted() && this.cache.storeIfUnchanged(key, origin, store)) {
+			return true;
+		}
+		KeptValues scope = (origin.uncommitted() && this.cache.isUnchanged(key, origin.since())) ? this.uncommitted
+				: origin.scope();
+		if (scope != null) {
+			scope.put(target, key, value, origin.missedAt());
+		}
+		return false;
+	}
+
+	/** Returns a value that only the current transaction or request may use. */
+	@Nullable ValueWrapper findKept(Cache target, Object key) {
+		for (KeptValues scope : scopes(Transaction.current())) {
+			KeptValues.Kept kept = scope.find(target, key);
+			if (kept != null && this.cache.mayStillUse(target, key, kept.version(), kept.nanos())) {
+				return new SimpleValueWrapper(kept.value());
+			}
+		}
+		return null;
+	}
+
+	/** Precedes a change in a transaction, which takes its version only at the end. */
+	void forgetKept(@Nullable Object key, Transaction transaction) {
+		scopes(transaction).forEach((scope) -> this.cache.forEachTarget((target) -> scope.forget(target, key)));
+	}
+
+	private List<KeptValues> scopes(@Nullable Transaction transaction) {
+		WebRequests.Request request = WebRequests.current();
+		return Stream
+			.of(Origin.keptBy(transaction), (request != null) ? request.kept() : null,
+					(transaction != null && transaction.readsUncommitted()) ? this.uncommitted : null)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	/** Returns what the provider would for a value that it has. */
+	@Nullable CompletableFuture<?> retrieve(Cache target, Object key) {
+		CompletableFuture<?> present = target.retrieve(key);
+		ValueWrapper kept = (present == null) ? findKept(target, key) : null;
+		return (kept != null) ? CompletableFuture.completedFuture(allowsNull(target) ? kept : kept.get()) : present;
+	}
+
+	/** A load may have read a change of its transaction that is never committed. */
 	void evictAfterRollback(Object key) {
-		if (Transactions.isActive()) {
-			Transactions.defer((committed) -> {
-				if (!committed) {
-					this.cache.evict(key, Versions.next());
-				}
-			});
+		Transaction transaction = Transaction.current();
+		if (transaction != null && !transaction.isReadOnly()) {
+			PendingChanges.of(transaction, this.shared, (pending) -> pending.onLoad(key));
 		}
 	}
 
@@ -68,12 +114,12 @@ final class Loads {
 			this.cache.enforceBound();
 			long endedBefore = this.ended.get();
 			ValueWrapper value = target.get(key);
+			value = (value != null) ? value : findKept(target, key);
 			if (value != null) {
 				return value.get();
 			}
 			Entry entry = new Entry(target, key);
-			Load own = new Load(Origin.after(Versions.current(), this.cache), Thread.currentThread(),
-					new CompletableFuture<>());
+			Load own = new Load(this.shared.onMiss(key), Thread.currentThread(), new CompletableFuture<>());
 			Load load = joinOrBegin(entry, own);
 			if (load.equals(own)) {
 				return run(entry, own, loader, endedBefore);
@@ -92,7 +138,7 @@ final class Loads {
 			value = (this.ended.get() != endedBefore) ? entry.target().get(entry.key()) : null;
 			if (value == null) {
 				value = new SimpleValueWrapper(call(entry.key(), loader));
-				put(entry.target(), entry.key(), value.get(), load.origin());
+				this.shared.load(entry.target(), entry.key(), value.get(), load.origin());
 			}
 			return value.get();
 		}
@@ -114,12 +160,12 @@ final class Loads {
 	CompletableFuture<?> retrieve(Cache target, Object key, Supplier<? extends CompletableFuture<?>> loader) {
 		this.cache.enforceBound();
 		long endedBefore = this.ended.get();
-		CompletableFuture<?> present = target.retrieve(key);
+		CompletableFuture<?> present = retrieve(target, key);
 		if (present != null) {
 			return present.thenApply(Loads::unwrap);
 		}
 		Entry entry = new Entry(target, key);
-		Load own = new Load(Origin.after(Versions.current(), this.cache), null, new CompletableFuture<>());
+		Load own = new Load(this.shared.onMiss(key), null, new CompletableFuture<>());
 		Load load = joinOrBegin(entry, own);
 		if (load.equals(own)) {
 			start(entry, own, loader, endedBefore);
@@ -139,7 +185,7 @@ final class Loads {
 			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)
 					: loader.get().whenComplete((value, failure) -> {
 						if (failure == null && (value != null || allowsNull(entry.target()))) {
-							put(entry.target(), entry.key(), value, load.origin());
+							this.shared.load(entry.target(), entry.key(), value, load.origin());
 						}
 					});
 			loaded.whenComplete((value, failure) -> {

@@ -62,7 +62,7 @@ record LongBoundWarnings(ConfigurableListableBeanFactory beans, ClusterCaches ca
 			if (this.beans.getSingleton(bean) instanceof Cache cache && this.caches.isListed(cache.getName())
 					&& Objects.requireNonNull(this.caches.find(cache.getName()))
 						.local()
-						.findTarget(Transactions.targetOf(cache)) != null) {
+						.findTarget(Decorators.targetOf(cache)) != null) {
 				Loggers.MESSAGING.warn(
 						"Changes through a Cache bean stay on this member: bean '{}' of cache '{}'. "
 								+ "Create the cache in the method of its manager, and use CacheManager.getCache.",

@@ -1,59 +1,43 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The misses of one {@link CacheView} that no put has followed, each with the origin of
- * its value. The view of an annotation has one miss, whose put may come from any thread.
- * A view that the application keeps has many, and only the thread tells which put belongs
- * to which.
+ * The misses of one cache that no put has followed, each with the origin of its value.
+ * The thread tells which put belongs to which, also if the application asks the manager
+ * for the cache again, within one request and {@link #MAX_LOAD_NANOS}.
  */
 final class Misses {
 
 	/** A put whose miss is forgotten counts as a write, which costs a message. */
 	static final int CAPACITY = 10_000;
 
-	private final Map<Miss, Lookup> lookups = new ConcurrentHashMap<>(2);
+	/** A thread that puts later, through another view, is doing something else. */
+	private static final long MAX_LOAD_NANOS = 10_000_000_000L;
 
-	/** The view's only miss so far. */
-	private volatile @Nullable Miss only;
+	private final Map<Miss, Lookup> lookups = new ConcurrentHashMap<>();
 
-	/** Each subscription to the result of a reactive method puts its value. */
-	private final boolean asynchronous;
-
-	Misses(Object key, Lookup lookup, boolean asynchronous) {
-		this.asynchronous = asynchronous;
-		Miss first = Miss.of(key);
-		this.lookups.put(first, lookup);
-		this.only = first;
-	}
-
-	void add(Object key, Lookup lookup) {
-		this.only = null;
+	void add(Lookup lookup) {
 		if (this.lookups.size() >= CAPACITY) {
 			this.lookups.clear();
 		}
-		this.lookups.put(Miss.of(key), lookup);
+		this.lookups.put(lookup.miss(), lookup);
 	}
 
-	/** Forgets this thread's miss of a key, as its next put would not be a load. */
-	void forget(Object key) {
-		this.lookups.remove(Miss.of(key));
+	void remove(Lookup lookup) {
+		this.lookups.remove(lookup.miss(), lookup);
 	}
 
-	/** Returns the miss that a put follows, or null for a write. */
+	/** Returns and forgets this thread's last miss of a key. */
 	@Nullable Lookup take(Object key) {
-		Miss only = this.only;
-		if (only == null || !only.key().equals(key)) {
-			return this.lookups.remove(Miss.of(key));
-		}
-		return this.asynchronous ? this.lookups.get(only) : this.lookups.remove(only);
+		return this.lookups.isEmpty() ? null : this.lookups.remove(Miss.of(key));
 	}
 
-	/** Returns this thread's last miss of a key, and keeps it. */
+	/** Returns the same, and keeps it. */
 	@Nullable Lookup peek(Object key) {
 		return this.lookups.get(Miss.of(key));
 	}
@@ -61,14 +45,30 @@ final class Misses {
 	/**
 	 * A lookup that has missed.
 	 *
+	 * @param miss its thread and key
 	 * @param origin that of the value that is read next
-	 * @param certain whether the put that follows is known to be a load
+	 * @param call the call of an annotation that it belongs to
+	 * @param asynchronous whether each subscription to a result puts its value
+	 * @param view the view that has missed
+	 * @param request the web request of the thread
+	 * @param nanos the time
 	 */
-	record Lookup(Origin origin, boolean certain) {
+	record Lookup(Miss miss, Origin origin, @Nullable CacheCall call, boolean asynchronous, CacheView view,
+			WebRequests.@Nullable Request request, long nanos) {
+
+		static Lookup of(Object key, Origin origin, @Nullable CacheCall call, boolean asynchronous, CacheView view) {
+			return new Lookup(Miss.of(key), origin, call, asynchronous, view, WebRequests.current(), System.nanoTime());
+		}
+
+		boolean precedesPutOf(CacheView other) {
+			return this.view.equals(other) || (Objects.equals(this.request, WebRequests.current())
+					&& System.nanoTime() - this.nanos < MAX_LOAD_NANOS);
+		}
+
 	}
 
 	/** The hash is kept, because a cached method may change its argument. */
-	private record Miss(long thread, Object key, int hash) {
+	record Miss(long thread, Object key, int hash) {
 
 		static Miss of(Object key) {
 			return new Miss(Thread.currentThread().getId(), key, key.hashCode());

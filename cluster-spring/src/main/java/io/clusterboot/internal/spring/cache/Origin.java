@@ -2,26 +2,40 @@ package io.clusterboot.internal.spring.cache;
 
 import java.util.OptionalLong;
 
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction.Stage;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The earliest time at which a value may have been read. That is before its miss if the
  * database answers from the snapshot of a transaction, or JPA from the entities that the
  * transaction or the web request has loaded.
  *
  * @param since the {@link Versions version} at that time
+ * @param missedAt the version at the miss
  * @param proven false if the value may be older still
+ * @param uncommitted whether the value may be a change that is never committed
+ * @param scope keeps the value if the cache rejects it
  */
-record Origin(long since, boolean proven) {
+record Origin(long since, long missedAt, boolean proven, boolean uncommitted, @Nullable KeptValues scope) {
 
 	/** Returns that of a value that this thread has read after a version. */
 	static Origin after(long version, CoveredCache cache) {
-		OptionalLong transaction = Transactions.start();
-		OptionalLong request = WebRequests.start();
-		long since = Math.min(version, transaction.orElse(version));
+		OptionalLong began = Transaction.start();
+		long since = began.isPresent() ? Math.min(version, Versions.before(began.getAsLong())) : version;
+		WebRequests.Request request = WebRequests.current();
 		// A request that clears a cache must be able to fill it again
-		if (request.isPresent() && cache.isChangedByOthersAfter(request.getAsLong())) {
-			since = Math.min(since, request.getAsLong());
+		if (request != null && cache.isChangedByOthersAfter(request.began())) {
+			since = Math.min(since, request.began());
 		}
-		return new Origin(since, transaction.isPresent() || request.isPresent());
+		Transaction transaction = Transaction.current();
+		boolean uncommitted = transaction != null && transaction.readsUncommitted();
+		KeptValues scope = (request != null && !uncommitted) ? request.kept() : keptBy(transaction);
+		return new Origin(since, version, true, uncommitted, scope);
+	}
+
+	static @Nullable KeptValues keptBy(@Nullable Transaction transaction) {
+		return (transaction != null) ? transaction.join(Stage.CACHES, KeptValues.class, KeptValues::new) : null;
 	}
 
 	/**
@@ -30,8 +44,8 @@ record Origin(long since, boolean proven) {
 	 */
 	static Origin unknown(long viewCreatedAt, CoveredCache cache) {
 		long version = Versions.current();
-		return new Origin(after(cache.isChangedByOthersAfter(viewCreatedAt) ? viewCreatedAt : version, cache).since(),
-				false);
+		Origin known = after(cache.isChangedByOthersAfter(viewCreatedAt) ? viewCreatedAt : version, cache);
+		return new Origin(known.since, version, false, known.uncommitted, known.scope);
 	}
 
 }

@@ -2,8 +2,6 @@ package io.clusterboot.internal.spring.cache;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
-import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
@@ -11,16 +9,16 @@ import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
 import io.clusterboot.internal.spring.cache.CoveredCache.Target;
-import io.clusterboot.internal.spring.cache.Transactions.Completion;
+import io.clusterboot.internal.spring.cache.PendingChanges.Completion;
+import io.clusterboot.internal.spring.transactions.Transaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 
 /**
- * A listed cache, and the changes that reach all members. A change applies here at once.
- * In a transaction, it counts and is sent only at the end, because a load until then
- * finds the old value or one that is rolled back. Each eviction is {@link Reviews
- * repeated}.
+ * A listed cache, and the changes that reach all members. A change applies here at once,
+ * and in a transaction it is {@link PendingChanges completed} at the end. Each eviction
+ * is {@link Reviews repeated}.
  */
 final class SharedCache {
 
@@ -34,16 +32,21 @@ final class SharedCache {
 
 	private final Loads loads;
 
-	private final AtomicBoolean reportedValue = new AtomicBoolean();
+	private final Misses misses = new Misses();
+
+	private final Comparisons comparisons;
 
 	private final AtomicBoolean reportedCondition = new AtomicBoolean();
+
+	private final AtomicBoolean clearingWaits = new AtomicBoolean();
 
 	SharedCache(String name, CoveredCache local, KeyCodec codec, Others others) {
 		this.name = name;
 		this.local = local;
 		this.keys = new Keys(name, codec);
 		this.others = others;
-		this.loads = new Loads(local, this.keys);
+		this.loads = new Loads(this, local);
+		this.comparisons = new Comparisons(name, local, this.keys, others);
 	}
 
 	CoveredCache local() {
@@ -52,6 +55,10 @@ final class SharedCache {
 
 	Loads loads() {
 		return this.loads;
+	}
+
+	Misses misses() {
+		return this.misses;
 	}
 
 	Keys keys() {
@@ -66,54 +73,105 @@ final class SharedCache {
 			.apply(new CacheView(this, cache));
 	}
 
-	/** Returns whether the application has a region, or has stored or evicted a key. */
+	/** Returns whether the application has a region, or has loaded or evicted a key. */
 	boolean isUsed() {
 		return this.keys.hasAny() || this.local.hasRegions();
 	}
 
-	boolean trustsAnnotations() {
-		return this.others.trustsAnnotations();
+	/** Returns the origin of the value that is loaded next. */
+	Origin onMiss(Object key) {
+		this.keys.learn(key);
+		if (AclCaches.isOfAcls(key)) {
+			this.others.onAcl(this.name);
+		}
+		return Origin.after(Versions.current(), this.local);
+	}
+
+	/** Stores a value that is known to be loaded. */
+	void load(Cache target, Object key, @Nullable Object value, Origin origin) {
+		this.comparisons.onLoad(key);
+		this.loads.put(target, key, value, origin);
 	}
 
 	void put(Cache target, Object key, @Nullable Object value, Origin origin) {
-		change(() -> this.local.replace(target, key, value, origin, false), (committed) -> {
-			if (!committed || !this.local.replace(target, key, value, origin, true)) {
-				invalidate((version) -> this.local.evict(key, version));
+		change(key, () -> this.local.replace(target, key, value, origin, false), (committed) -> {
+			try {
+				if (!committed || !this.local.replace(target, key, value, origin, true)) {
+					invalidate((version) -> this.local.evict(key, version));
+				}
 			}
-		}, key, new Invalidation(this.name, this.keys.encode(key)));
+			finally {
+				send(key);
+			}
+		});
 	}
 
 	void evict(Object key) {
-		change(() -> this.local.drop(key), (committed) -> invalidate((version) -> this.local.evict(key, version)), key,
-				new Invalidation(this.name, this.keys.encode(key)));
+		change(key, () -> this.local.drop(key), (committed) -> completeEviction(key));
 	}
 
 	void clear() {
-		change(this.local::dropAll, (committed) -> invalidate(this.local::clear), null,
-				Invalidation.ofAllKeys(this.name));
+		change(null, this.local::dropAll, (committed) -> completeClearing());
 	}
 
-	/**
-	 * Follows a put that may be a load or a write. To evict would let the loads of two
-	 * members evict each other. So each member keeps the same value, and evicts another
-	 * one only at the end of the bound.
-	 */
+	private void change(@Nullable Object key, Runnable inTransaction, Completion completion) {
+		Transaction transaction = Transaction.current();
+		if (transaction == null) {
+			completion.run(true);
+			return;
+		}
+		try {
+			this.loads.forgetKept(key, transaction);
+			inTransaction.run();
+		}
+		finally {
+			PendingChanges.of(transaction, this, (pending) -> pending.add(key, completion));
+		}
+	}
+
+	void completeEviction(Object key) {
+		try {
+			invalidate((version) -> this.local.evict(key, version));
+		}
+		finally {
+			send(key);
+		}
+	}
+
+	void completeClearing() {
+		try {
+			invalidate(this.local::clear);
+		}
+		finally {
+			this.others.send(Invalidation.ofAllKeys(this.name));
+		}
+	}
+
+	private void send(Object key) {
+		this.others.send(new Invalidation(this.name, this.keys.encode(key)));
+		String formats = (key instanceof String) ? this.keys.formats() : "";
+		if (!formats.isEmpty()) {
+			this.others.send(new KeyFormats(this.name, formats));
+		}
+	}
+
+	/** Follows a put that may be a load or a write. */
 	void compare(Object key, @Nullable Object value, boolean stored) {
 		if (!stored) {
 			this.local.drop(key);
 		}
-		String hash = ValueHash.of(value);
-		if (hash.equals(ValueHash.NONE) && value != null && this.others.canRace()
-				&& !this.reportedValue.getAndSet(true)) {
-			Loggers.MESSAGING
-				.warn("Cannot compare a value of cache '{}': {}. A put after a miss may be a write, so the "
-						+ "other members evict its key, and load it again. Load with Cache.get(key, loader) or @Cacheable.",
-						Printable.of(this.name), value.getClass().getName());
+		Runnable announcement = this.comparisons.prepare(key, value);
+		if (announcement == null) {
+			return;
 		}
-		Predicate<@Nullable Object> same = has(hash).or((held) -> held == value);
-		change(() -> {
-		}, (committed) -> review((version) -> this.local.evictUnless(key, same, version)), key,
-				new Comparison(this.name, this.keys.encode(key), hash));
+		Transaction transaction = Transaction.current();
+		AtomicBoolean deferred = new AtomicBoolean();
+		if (transaction != null) {
+			PendingChanges.of(transaction, this, (pending) -> deferred.set(pending.addComparison(announcement)));
+		}
+		if (!deferred.get()) {
+			announcement.run();
+		}
 	}
 
 	void reportConditionalEviction() {
@@ -125,48 +183,14 @@ final class SharedCache {
 		}
 	}
 
-	private static Predicate<@Nullable Object> has(String hash) {
-		return (value) -> !hash.equals(ValueHash.NONE) && hash.equals(ValueHash.of(value));
-	}
-
 	/** Tells the others of a change of a region, which has applied it here. */
 	void announce() {
 		review(this.local::clear);
 		this.others.send(Invalidation.ofAllKeys(this.name));
 	}
 
-	private void change(Runnable inTransaction, Completion completion, @Nullable Object key, CacheMessage message) {
-		if (!Transactions.isActive()) {
-			complete(completion, true, key, message);
-			return;
-		}
-		Runnable release = this.others.reserve();
-		try {
-			inTransaction.run();
-		}
-		finally {
-			Transactions.defer((committed) -> {
-				try {
-					complete(completion, committed, key, message);
-				}
-				finally {
-					release.run();
-				}
-			});
-		}
-	}
-
-	private void complete(Completion completion, boolean committed, @Nullable Object key, CacheMessage message) {
-		try {
-			completion.run(committed);
-		}
-		finally {
-			this.others.send(message);
-			String formats = (key instanceof String) ? this.keys.formats() : "";
-			if (!formats.isEmpty()) {
-				this.others.send(new KeyFormats(this.name, formats));
-			}
-		}
+	Runnable reserve() {
+		return this.others.reserve();
 	}
 
 	private void invalidate(LongConsumer invalidation) {
@@ -182,22 +206,34 @@ final class SharedCache {
 	}
 
 	void onMessage(CacheMessage message) {
-		if (message instanceof Invalidation invalidation) {
-			onChange(ofKey(invalidation.key(), this.local::evict));
-		}
-		else if (message instanceof Comparison comparison) {
-			this.local.review(ofKey(comparison.key(),
-					(key, version) -> this.local.evictUnless(key, has(comparison.hash()), version)));
+		if (message instanceof Comparison comparison) {
+			this.comparisons.onMessage(comparison);
 		}
 		else if (message instanceof KeyFormats other && this.keys.differFrom(other.formats())) {
+			onForeignKey();
+		}
+		else if (message instanceof Invalidation invalidation && invalidation.key().equals(CacheMessage.ALL_KEYS)) {
 			onChange(this.local::clear);
+		}
+		else if (message instanceof Invalidation invalidation) {
+			// It decodes each time, as this member may have used the types meanwhile
+			onChange((version) -> this.keys.decode(invalidation.key())
+				.ifPresent((key) -> this.local.evict(key, version)));
+			if (this.others.versionsDiffer() && !this.keys.isFamiliar(invalidation.key())) {
+				onForeignKey();
+			}
 		}
 	}
 
-	/** Decodes a key each time, as this member may have used its types meanwhile. */
-	private LongConsumer ofKey(String text, ObjLongConsumer<Object> eviction) {
-		return (version) -> this.keys.decode(text)
-			.ifPresentOrElse((key) -> eviction.accept(key, version), () -> this.local.clear(version));
+	/** Another version may have its own key for a value that this member has cached. */
+	private void onForeignKey() {
+		if (this.others.versionsDiffer() && !this.clearingWaits.getAndSet(true)) {
+			this.local.review((version) -> {
+				this.clearingWaits.set(false);
+				this.local.onChangeByOthers();
+				this.local.clear(version);
+			});
+		}
 	}
 
 	private void onChange(LongConsumer invalidation) {
@@ -209,11 +245,14 @@ final class SharedCache {
 	/** The other members, and what is known of the application. */
 	interface Others {
 
-		/** Returns whether a put after the miss of an annotation is its load. */
-		boolean trustsAnnotations();
-
 		/** Returns whether a change of this thread can race with other members. */
 		boolean canRace();
+
+		/** Returns whether a replica has another {@code spring.application.version}. */
+		boolean versionsDiffer();
+
+		/** Notes that a cache holds the ACLs of Spring Security. */
+		void onAcl(String cache);
 
 		void send(CacheMessage message);
 

@@ -22,4 +22,17 @@ public final class SharedRegion {
 		this.shared.announce();
 	}
 
+	/** The data of a region on this member. */
+	@FunctionalInterface
+	public interface Storage {
+
+		/** Empties it after a change, which older transactions have not seen. */
+		void invalidate();
+
+		/** Empties it at the limit of age, which is no change. */
+		default void expire() {
+		}
+
+	}
+
 }

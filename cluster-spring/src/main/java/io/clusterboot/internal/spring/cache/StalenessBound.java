@@ -57,6 +57,11 @@ final class StalenessBound {
 		return this.times.nowNanos();
 	}
 
+	/** Takes the expiry of a provider. If that is unknown, only the bound is certain. */
+	long lifetimeNanos(OptionalLong expiryNanos) {
+		return Math.min(this.maxAgeNanos, expiryNanos.orElse(this.maxStalenessNanos));
+	}
+
 	/**
 	 * Adds a cache. A transaction that is older than the last gap stores nothing in it.
 	 * The caller holds the lock.

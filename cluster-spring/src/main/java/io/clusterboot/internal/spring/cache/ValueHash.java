@@ -40,7 +40,10 @@ final class ValueHash {
 	/** That of a value that cannot be read completely. It matches no value. */
 	static final String NONE = "";
 
-	static final int MAX_OBJECTS = 100_000;
+	static final int MAX_OBJECTS = 2000;
+
+	/** Of all texts and arrays of bytes. With both limits, a hash takes a few ms. */
+	static final int MAX_LENGTH = 256 * 1024;
 
 	private static final int MAX_DEPTH = 64;
 
@@ -55,6 +58,8 @@ final class ValueHash {
 	private final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
 
 	private int objects;
+
+	private long length;
 
 	private ValueHash() throws NoSuchAlgorithmException {
 	}
@@ -71,7 +76,9 @@ final class ValueHash {
 	}
 
 	private String hash(@Nullable Object value) throws IllegalAccessException {
-		if (++this.objects > MAX_OBJECTS || this.path.size() > MAX_DEPTH) {
+		this.length += (value instanceof byte[] bytes) ? bytes.length
+				: (value instanceof String text) ? text.length() : 0;
+		if (++this.objects > MAX_OBJECTS || this.length > MAX_LENGTH || this.path.size() > MAX_DEPTH) {
 			throw new IllegalArgumentException("The value is too large");
 		}
 		if (value == null || this.path.containsKey(value)) {

@@ -36,6 +36,11 @@ final class Versions {
 		return last.accumulateAndGet(System.nanoTime() - START_NANOS, (before, now) -> Math.max(before + 1, now));
 	}
 
+	/** Returns a version that precedes all changes since a {@link System#nanoTime()}. */
+	static long before(long nanos) {
+		return Math.max(FIRST, nanos - START_NANOS - 1);
+	}
+
 	static void markEvicted(Object cache, Object key, long version) {
 		evictedAt.accumulateAndGet(slotOf(cache, key), version, Math::max);
 	}

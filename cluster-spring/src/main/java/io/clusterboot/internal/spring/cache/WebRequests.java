@@ -1,7 +1,5 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.OptionalLong;
-
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.ServletContext;
@@ -13,15 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WebRequests {
 
-	private static final ThreadLocal<@Nullable Long> started = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Request> started = new ThreadLocal<>();
 
 	private WebRequests() {
 	}
 
-	/** Returns the {@link Versions version} at the start, if there is a request. */
-	static OptionalLong start() {
-		Long version = started.get();
-		return (version != null) ? OptionalLong.of(version) : OptionalLong.empty();
+	static @Nullable Request current() {
+		return started.get();
+	}
+
+	/** The {@link Versions version} at the start, and the values of this request. */
+	record Request(long began, KeptValues kept) {
+
 	}
 
 	/** Separate, as the servlet API is optional. */
@@ -32,12 +33,14 @@ public final class WebRequests {
 
 		public static void observe(ServletContext context) {
 			Filter filter = (request, response, chain) -> {
-				started.set(Versions.next());
+				Request current = new Request(Versions.next(), new KeptValues());
+				started.set(current);
 				try {
 					chain.doFilter(request, response);
 				}
 				finally {
 					started.remove();
+					current.kept().clear();
 				}
 			};
 			FilterRegistration.Dynamic registration = context.addFilter("clusterCacheFilter", filter);

@@ -3,27 +3,23 @@ package io.clusterboot.internal.spring.events;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
-import io.clusterboot.internal.spring.transactions.ReactiveTransactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
+import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
 import org.slf4j.event.Level;
 
-import org.springframework.core.Ordered;
-import org.springframework.transaction.reactive.TransactionContext;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.context.ApplicationContext;
 
 /**
- * Holds events back until the transaction in which they were published commits. Only an
- * application with {@code spring-tx} loads this class.
- * <p>
- * It sends in {@code afterCompletion}, because an {@code afterCommit} callback that is
- * registered during that phase never runs. It does so before the transactional listeners
- * run, whose events must not overtake those of the transaction.
+ * Holds events back until the transaction in which they were published commits. It sends
+ * them before the transactional listeners run, whose events must not overtake them.
  */
 final class AfterCommit {
 
@@ -31,8 +27,12 @@ final class AfterCommit {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
 
-	AfterCommit(DefaultTopic<?> topic) {
+	private final AtomicBoolean warnsOfReactor;
+
+	AfterCommit(DefaultTopic<?> topic, ApplicationContext context) {
 		this.topic = topic;
+		this.warnsOfReactor = new AtomicBoolean(ReactiveTransactions.arePossibleWith(context)
+				&& !context.getEnvironment().containsProperty(ReactiveTransactions.HOOK_PROPERTY));
 	}
 
 	/**
@@ -44,64 +44,21 @@ final class AfterCommit {
 	 * @throws UndeliveredException if this node is leaving, so that the transaction fails
 	 */
 	boolean defer(Runnable event, Object source) {
-		Transaction reactive = ReactiveTransactions.current(source);
-		if (TransactionSynchronizationManager.isSynchronizationActive()
-				&& TransactionSynchronizationManager.isActualTransactionActive()
-				&& !(reactive != null && source instanceof TransactionContext)) {
-			pendingEvents().events.add(event);
-			return true;
+		Transaction named = ReactiveTransactions.of(source);
+		Transaction transaction = (named != null) ? named : Transaction.current();
+		if (transaction != null) {
+			transaction.join(Stage.EVENTS, this, PendingEvents::new, (pending) -> pending.events.add(event));
 		}
-		if (reactive != null) {
-			Runnable release = this.topic.reserve();
-			reactive.afterCompletion((status) -> complete(List.of(event), status, release));
+		else if (this.warnsOfReactor.get() && this.warnsOfReactor.getAndSet(false)) {
+			Loggers.MESSAGING.warn("A @ClusterWide event is sent at once, even from inside a reactive transaction. "
+					+ "To send it after the commit, use TransactionalEventPublisher, or set {}=true. "
+					+ "The value false ends this warning", ReactiveTransactions.HOOK_PROPERTY);
 		}
-		return reactive != null;
+		return transaction != null;
 	}
 
-	private PendingEvents pendingEvents() {
-		if (TransactionSynchronizationManager.getResource(this) instanceof PendingEvents pending) {
-			return pending;
-		}
-		PendingEvents pending = new PendingEvents();
-		TransactionSynchronizationManager.registerSynchronization(pending);
-		pending.resume();
-		return pending;
-	}
-
-	/** Sends or discards the events of a transaction, and ends their reservation. */
-	private void complete(List<Runnable> events, int status, Runnable release) {
-		try {
-			sendOutcome(events, status);
-		}
-		catch (UndeliveredException ex) {
-			this.log.log(Level.WARN, "stopped",
-					"A @ClusterWide event was not sent, because this node left before the commit. "
-							+ "The other members are notified of a gap: " + ex.getMessage());
-		}
-		finally {
-			release.run();
-		}
-	}
-
-	/**
-	 * The outcome is also unknown for a transactional method that joins a completed
-	 * transaction. Spring then calls {@code afterCommit} even after a rollback.
-	 */
-	private void sendOutcome(List<Runnable> events, int status) {
-		if (status == TransactionSynchronization.STATUS_COMMITTED) {
-			events.forEach(Runnable::run);
-		}
-		else if (status == TransactionSynchronization.STATUS_UNKNOWN && !events.isEmpty()) {
-			this.log.log(Level.WARN, "unknown outcome",
-					"Events of a transaction were not sent: " + events.size()
-							+ " events. Its outcome is unknown. The other members are notified of a gap. "
-							+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
-			this.topic.sendGap();
-		}
-	}
-
-	/** The events of the transaction of a thread. */
-	private final class PendingEvents implements TransactionSynchronization {
+	/** The events of one transaction. */
+	private final class PendingEvents implements Transaction.Participant {
 
 		private final List<Runnable> events = new ArrayList<>();
 
@@ -110,49 +67,43 @@ final class AfterCommit {
 		private final Runnable release = AfterCommit.this.topic.reserve();
 
 		@Override
-		public int getOrder() {
-			return Ordered.HIGHEST_PRECEDENCE;
-		}
-
-		@Override
-		public void suspend() {
-			if (TransactionSynchronizationManager.getResource(AfterCommit.this) == this) {
-				TransactionSynchronizationManager.unbindResource(AfterCommit.this);
-			}
-		}
-
-		/** Of the instances of one transaction, the last one takes further events. */
-		@Override
-		public void resume() {
-			TransactionSynchronizationManager.unbindResourceIfPossible(AfterCommit.this);
-			TransactionSynchronizationManager.bindResource(AfterCommit.this, this);
-		}
-
-		@Override
-		public void savepoint(Object savepoint) {
+		public void onSavepoint(Object savepoint) {
 			this.eventsBeforeSavepoint.put(savepoint, this.events.size());
 		}
 
 		/** An unknown savepoint is older than the first event. */
 		@Override
-		public void savepointRollback(Object savepoint) {
+		public void onRollbackTo(Object savepoint) {
 			int kept = Math.min(this.eventsBeforeSavepoint.getOrDefault(savepoint, 0), this.events.size());
 			this.events.subList(kept, this.events.size()).clear();
 		}
 
 		/**
-		 * JTA may complete the transaction on another thread. An event that is published
-		 * after this call, as by a flush of JPA, begins another instance.
+		 * The outcome is also unknown for a transactional method that joins a completed
+		 * transaction. Spring then calls {@code afterCommit} even after a rollback.
 		 */
 		@Override
-		public void beforeCompletion() {
-			suspend();
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			suspend();
-			complete(this.events, status, this.release);
+		public void afterCompletion(Outcome outcome) {
+			try {
+				if (outcome == Outcome.COMMITTED) {
+					this.events.forEach(Runnable::run);
+				}
+				else if (outcome == Outcome.UNKNOWN && !this.events.isEmpty()) {
+					AfterCommit.this.log.log(Level.WARN, "unknown outcome",
+							"Events of a transaction were not sent: " + this.events.size()
+									+ " events. Its outcome is unknown. The other members are notified of a gap. "
+									+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
+					AfterCommit.this.topic.sendGap();
+				}
+			}
+			catch (UndeliveredException ex) {
+				AfterCommit.this.log.log(Level.WARN, "stopped",
+						"A @ClusterWide event was not sent, because this node left before the commit. "
+								+ "The other members are notified of a gap: " + ex.getMessage());
+			}
+			finally {
+				this.release.run();
+			}
 		}
 
 	}

@@ -8,7 +8,8 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
-import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
+import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.PreparedMessage;
@@ -30,7 +31,6 @@ import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
-import org.springframework.util.ClassUtils;
 
 /**
  * Connects an application context and its descendants to the topic of
@@ -170,12 +170,13 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		}
 		catch (RuntimeException ex) {
 			// The application may catch this and commit, or never see it.
-			if (!channel.defer(channel.topic::sendGap, source) && ListenerContexts.hasErrorHandler(this.context)) {
+			if (!channel.afterCommit.defer(channel.topic::sendGap, source)
+					&& ListenerContexts.hasErrorHandler(this.context)) {
 				channel.topic.sendGap();
 			}
 			throw ex;
 		}
-		if (!channel.defer(() -> channel.topic.send(message), source)) {
+		if (!channel.afterCommit.defer(() -> channel.topic.send(message), source)) {
 			channel.topic.send(message);
 		}
 	}
@@ -218,9 +219,9 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	}
 
 	private @Nullable Engine findEngine() {
-		DefaultClusterTopics topics = this.context.getBeanProvider(DefaultClusterTopics.class).getIfAvailable();
+		DefaultClusterTopics topics = TopicsHolder.topicsIn(this.context);
 		return (topics != null)
-				? new Engine(topics, this.context.getBean(Codecs.class), this.context.getBean(Cluster.class)) : null;
+				? new Engine(topics, this.context.getBean(Codecs.class), ClusterHolder.clusterIn(this.context)) : null;
 	}
 
 	private RuntimeException withoutTopics(Class<?> type) {
@@ -239,7 +240,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		Channel open = this.channel;
 		if (open != null) {
 			open.subscription.close();
-			open.stopFollowing.run();
 		}
 	}
 
@@ -278,20 +278,15 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	/** The open topic. */
 	private static final class Channel {
 
-		private static final boolean TRANSACTIONS_PRESENT = ClassUtils
-			.isPresent("org.springframework.transaction.TransactionStatus", Channel.class.getClassLoader());
-
 		private final UnknownTypes unknown;
 
 		private final EventTypes types;
 
 		private final DefaultTopic<Object> topic;
 
-		private final @Nullable AfterCommit afterCommit;
+		private final AfterCommit afterCommit;
 
 		private final TopicSubscription subscription;
-
-		private final Runnable stopFollowing;
 
 		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context,
 				List<ListenerSignature> signatures) {
@@ -300,14 +295,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 					engine.cluster(), signatures);
 			this.types = new EventTypes(engine.codecs(), this.unknown);
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
-			this.afterCommit = TRANSACTIONS_PRESENT ? new AfterCommit(this.topic) : null;
+			this.afterCommit = new AfterCommit(this.topic, context);
 			this.subscription = this.topic.subscribe(listeners);
-			this.stopFollowing = ReactiveTransactions.follow(context);
-		}
-
-		/** Returns whether there is a transaction, after whose commit the action runs. */
-		boolean defer(Runnable send, Object source) {
-			return this.afterCommit != null && this.afterCommit.defer(send, source);
 		}
 
 	}

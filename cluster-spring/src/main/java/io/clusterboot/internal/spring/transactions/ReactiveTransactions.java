@@ -1,6 +1,6 @@
 package io.clusterboot.internal.spring.transactions;
 
-import java.util.function.IntConsumer;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -17,86 +17,91 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives plain method calls inside an operator of Reactor access to the reactive
- * transaction of that operator. Reactor and {@code spring-tx} may be absent.
+ * Finds the reactive {@link Transaction} of plain method calls. It is in the context of
+ * Reactor, so a call has it only below a publisher that is {@link #bind bound}, or with
+ * the hook that binds all. Reactor and {@code spring-tx} may be absent.
  */
 public final class ReactiveTransactions {
 
-	private static final boolean PRESENT = Stream
-		.of("reactor.core.publisher.Mono", "org.springframework.transaction.ReactiveTransactionManager")
-		.allMatch((name) -> ClassUtils.isPresent(name, ReactiveTransactions.class.getClassLoader()));
+	/** The property that binds each operator of the JVM. */
+	public static final String HOOK_PROPERTY = "clusterboot.transactions.reactor-hook";
+
+	private static final boolean PRESENT = Transaction.SUPPORTED
+			&& ClassUtils.isPresent("reactor.core.publisher.Mono", ReactiveTransactions.class.getClassLoader());
 
 	private ReactiveTransactions() {
 	}
 
+	/** Returns whether the application has reactive transactions. It creates no bean. */
+	public static boolean arePossibleWith(ListableBeanFactory beans) {
+		return PRESENT && Synchronization.isPossibleWith(beans);
+	}
+
 	/**
-	 * Follows the transactions of the operators that are assembled from now on, if the
-	 * application has reactive transactions. It creates no bean.
+	 * Binds the operators that are assembled from now on.
 	 * @return an action that ends this
 	 */
-	public static Runnable follow(ListableBeanFactory beans) {
-		return (PRESENT && Transaction.isPossibleWith(beans)) ? TransactionSubscriber.install() : () -> {
+	public static Runnable installHook() {
+		return PRESENT ? TransactionSubscriber.install() : () -> {
 		};
 	}
 
 	/**
-	 * Returns the transaction of the current code, if it has not completed.
-	 * @param source the source of an application event, which may name the transaction
+	 * Lets the subscribers of a {@code Mono} or a {@code Flux} find their transaction.
 	 */
-	public static @Nullable Transaction current(@Nullable Object source) {
-		return PRESENT ? Transaction.find(source) : null;
+	public static @Nullable Object bind(@Nullable Object result, Class<?> declared) {
+		Object bound = PRESENT ? TransactionSubscriber.bind(result) : result;
+		return declared.isInstance(bound) ? bound : result;
 	}
 
-	/** A reactive transaction. */
-	public static final class Transaction {
+	static @Nullable Transaction current() {
+		return PRESENT ? Synchronization.find(TransactionSubscriber.current()) : null;
+	}
 
-		private final TransactionContext context;
+	/**
+	 * Returns a transaction, if it has not completed.
+	 * @param source may be a {@code TransactionContext}, as for the events of Spring's
+	 * {@code TransactionalEventPublisher}
+	 */
+	public static @Nullable Transaction of(@Nullable Object source) {
+		return PRESENT ? Synchronization.find(source) : null;
+	}
 
-		private Transaction(TransactionContext context) {
-			this.context = context;
-		}
+	/** It runs before the transactional listeners, and usually on an event loop. */
+	private record Synchronization(Transaction transaction) implements TransactionSynchronization, Ordered {
 
-		private static boolean isPossibleWith(ListableBeanFactory beans) {
+		static boolean isPossibleWith(ListableBeanFactory beans) {
 			return Stream.of(ReactiveTransactionManager.class, TransactionalOperator.class)
 				.anyMatch((type) -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true,
 						false).length > 0);
 		}
 
-		private static @Nullable Transaction find(@Nullable Object source) {
-			TransactionContext context = (source instanceof TransactionContext named) ? named
-					: TransactionSubscriber.current();
-			return (context != null && context.isActualTransactionActive() && context.getSynchronizations() != null)
-					? new Transaction(context) : null;
-		}
-
-		/**
-		 * Runs an action after the commit or the rollback, before the transactional
-		 * listeners, and usually on an event loop.
-		 * @param action receives a status of {@link TransactionSynchronization}
-		 */
-		public void afterCompletion(IntConsumer action) {
-			// Operators of one transaction may run in parallel.
-			synchronized (this.context) {
+		static @Nullable Transaction find(@Nullable Object source) {
+			if (!(source instanceof TransactionContext context)) {
+				return null;
+			}
+			synchronized (context) {
+				Set<TransactionSynchronization> registered = context.getSynchronizations();
+				if (registered == null || !context.isActualTransactionActive()) {
+					return null;
+				}
+				for (TransactionSynchronization other : registered) {
+					if (other instanceof Synchronization own) {
+						return own.transaction;
+					}
+				}
+				Transaction created = new Transaction(context.isCurrentTransactionReadOnly(),
+						context.getCurrentTransactionIsolationLevel());
 				try {
-					new TransactionSynchronizationManager(this.context).registerSynchronization(new Completion(action));
-					return;
+					new TransactionSynchronizationManager(context)
+						.registerSynchronization(new Synchronization(created));
 				}
 				catch (IllegalStateException completed) {
 					// Another thread has just completed it, as after a cancellation.
+					created.complete(STATUS_UNKNOWN);
 				}
+				return created;
 			}
-			action.accept(TransactionSynchronization.STATUS_UNKNOWN);
-		}
-
-	}
-
-	/** Not a record, because Spring keeps only one of several equal synchronizations. */
-	private static final class Completion implements TransactionSynchronization, Ordered {
-
-		private final IntConsumer action;
-
-		private Completion(IntConsumer action) {
-			this.action = action;
 		}
 
 		@Override
@@ -106,7 +111,7 @@ public final class ReactiveTransactions {
 
 		@Override
 		public Mono<Void> afterCompletion(int status) {
-			return Mono.fromRunnable(() -> this.action.accept(status));
+			return Mono.fromRunnable(() -> this.transaction.complete(status));
 		}
 
 	}

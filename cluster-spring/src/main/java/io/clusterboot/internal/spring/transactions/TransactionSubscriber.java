@@ -5,11 +5,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.Fuseable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
@@ -67,6 +70,12 @@ final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.Qu
 			Hooks.resetOnEachOperator(HOOK);
 			Schedulers.resetOnScheduleHook(HOOK);
 		}
+	}
+
+	@SuppressWarnings("unchecked")
+	static @Nullable Object bind(@Nullable Object result) {
+		var binding = Operators.<Object, Object>liftPublisher((source, actual) -> new TransactionSubscriber(actual));
+		return (result instanceof Mono || result instanceof Flux) ? binding.apply((Publisher<Object>) result) : result;
 	}
 
 	static @Nullable TransactionContext current() {

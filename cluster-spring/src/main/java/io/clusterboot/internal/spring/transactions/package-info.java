@@ -1,5 +1,11 @@
 /**
- * Tells events and caches which reactive transaction the current code belongs to.
+ * What caches, events, locks and entities know of Spring's transactions. No feature
+ * registers a callback of its own with Spring, so their order is declared in one place.
+ * <p>
+ * In reading order: a feature joins the current {@code Transaction} as a participant.
+ * {@code TransactionObserver} connects the transactions of threads, and
+ * {@code ReactiveTransactions} those of Reactor. To add a feature, add a
+ * {@code Transaction.Stage}.
  */
 @NullMarked
 package io.clusterboot.internal.spring.transactions;

@@ -58,7 +58,7 @@ class CacheViewTests {
 	}
 
 	private Cache transactionAware() {
-		return Transactions.replaceTarget(new TransactionAwareCacheDecorator(this.target), view());
+		return Decorators.replaceTarget(new TransactionAwareCacheDecorator(this.target), view());
 	}
 
 	private Object stored(Object key) {

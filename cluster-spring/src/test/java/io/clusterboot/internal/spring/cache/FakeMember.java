@@ -28,6 +28,8 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 
 	boolean alone;
 
+	boolean versionsDiffer;
+
 	Duration lag = Duration.ZERO;
 
 	private boolean cutOff;
@@ -43,8 +45,13 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	}
 
 	@Override
-	public boolean trustsAnnotations() {
-		return true;
+	public boolean versionsDiffer() {
+		return this.versionsDiffer;
+	}
+
+	@Override
+	public void onAcl(String cache) {
+		throw new AssertionError("No test has ACLs");
 	}
 
 	@Override

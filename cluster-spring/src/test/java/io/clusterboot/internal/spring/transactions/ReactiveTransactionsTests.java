@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.spring.transactions.ReactiveTransactions.Transaction;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +18,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -30,7 +28,6 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
-import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
@@ -47,14 +44,11 @@ class ReactiveTransactionsTests {
 
 	private final TransactionalOperator operator = TransactionalOperator.create(this.database);
 
-	private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-
 	private Runnable stop;
 
 	@BeforeEach
 	void follow() {
-		this.beans.registerSingleton("transactionManager", this.database);
-		this.stop = ReactiveTransactions.follow(this.beans);
+		this.stop = ReactiveTransactions.installHook();
 	}
 
 	@AfterEach
@@ -136,25 +130,24 @@ class ReactiveTransactionsTests {
 	}
 
 	@Test
-	void operatorsAreUntouchedUnlessAnApplicationHasReactiveTransactions() {
+	void theHookEndsWithItsLastUser() {
 		Class<?> hooked = Flux.range(0, 2).getClass();
-		Runnable second = ReactiveTransactions.follow(this.beans);
+		Runnable second = ReactiveTransactions.installHook();
 		second.run();
 		second.run();
 		assertThat((Object) Flux.range(0, 2)).isExactlyInstanceOf(hooked);
 		this.stop.run();
-		this.stop = ReactiveTransactions.follow(new DefaultListableBeanFactory());
 		assertThat((Object) Flux.range(0, 2)).isNotExactlyInstanceOf(hooked);
 	}
 
 	private void note(String what) {
-		Transaction transaction = ReactiveTransactions.current(null);
+		Transaction transaction = Transaction.current();
 		if (transaction == null) {
 			this.seen.add(what + " at once");
 			return;
 		}
-		transaction.afterCompletion((status) -> this.seen
-			.add(what + ((status == TransactionSynchronization.STATUS_COMMITTED) ? " committed" : " rolled back")));
+		transaction.<Transaction.Participant>join(Transaction.Stage.EVENTS, new Object(), () -> (outcome) -> this.seen
+			.add(what + ((outcome == Transaction.Outcome.COMMITTED) ? " committed" : " rolled back")));
 	}
 
 	public static class Prices {

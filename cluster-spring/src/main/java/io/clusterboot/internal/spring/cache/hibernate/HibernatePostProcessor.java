@@ -8,6 +8,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.internal.spring.cache.RegionSource;
+import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -18,7 +19,6 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.orm.jpa.hibernate.LocalSessionFactoryBean;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -76,8 +76,8 @@ public final class HibernatePostProcessor
 		else if (this.coverage != null && bean instanceof LocalSessionFactoryBean factory) {
 			factory.getHibernateProperties().put(Coverage.SETTING, this.coverage);
 		}
-		else if (this.coverage != null && bean instanceof AbstractPlatformTransactionManager manager) {
-			TransactionStart.observe(manager);
+		else if (this.coverage != null) {
+			TransactionObserver.observe(bean);
 		}
 		return bean;
 	}

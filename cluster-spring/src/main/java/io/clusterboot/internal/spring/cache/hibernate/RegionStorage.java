@@ -1,11 +1,15 @@
 package io.clusterboot.internal.spring.cache.hibernate;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 import javax.cache.Cache;
 
 import io.clusterboot.internal.spring.cache.ClusterCaches;
+import io.clusterboot.internal.spring.cache.KeptValues;
 import io.clusterboot.internal.spring.cache.SharedRegion;
 import org.hibernate.cache.jcache.internal.JCacheAccessImpl;
 import org.hibernate.cache.spi.access.SoftLock;
@@ -19,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <li>A lock or a removal is a change. {@code READ_WRITE} locks each entry that it
  * writes, and the other strategies remove it. Any other put is a load or an insert.
  * <li>A transaction that began before the last invalidation stores no value, because its
- * snapshot may be older than the change.
+ * snapshot may be older than the change. Its session keeps the value until the next
+ * change.
+ * <li>An invalidation leaves the locks of running transactions, which Hibernate expects.
  * </ol>
  */
-final class RegionStorage extends JCacheAccessImpl {
+final class RegionStorage extends JCacheAccessImpl implements SharedRegion.Storage {
 
 	/** Makes the check and the put atomic. */
 	private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -32,20 +38,39 @@ final class RegionStorage extends JCacheAccessImpl {
 	/** Spring knows the cache by a name with the prefix, which may differ by version. */
 	private final @Nullable SharedRegion prefixed;
 
+	/** The soft locks in the cache, each with the time at which it expires. */
+	private final Map<Object, Map.Entry<Object, Long>> softLocks = new ConcurrentHashMap<>();
+
+	private final AtomicLong changes = new AtomicLong();
+
 	private long invalidatedAt = Long.MIN_VALUE;
 
 	RegionStorage(String name, Cache<Object, Object> cache, ClusterCaches caches) {
 		super(cache);
-		this.region = caches.region(name, this::invalidate);
-		this.prefixed = name.equals(cache.getName()) ? null : caches.region(cache.getName(), this::invalidate);
+		this.region = caches.region(name, this);
+		this.prefixed = name.equals(cache.getName()) ? null : caches.region(cache.getName(), this);
 	}
 
-	private void invalidate() {
+	@Override
+	public void invalidate() {
+		empty(true);
+	}
+
+	@Override
+	public void expire() {
+		empty(false);
+	}
+
+	private void empty(boolean changed) {
 		this.lock.writeLock().lock();
 		try {
-			this.invalidatedAt = SimpleTimestamper.next();
+			long now = SimpleTimestamper.next();
+			this.invalidatedAt = changed ? now : this.invalidatedAt;
+			this.changes.incrementAndGet();
+			this.softLocks.values().removeIf((held) -> held.getValue() < now);
 			if (!getUnderlyingCache().isClosed()) {
 				super.evictData();
+				this.softLocks.forEach((key, held) -> getUnderlyingCache().put(key, held.getKey()));
 			}
 		}
 		finally {
@@ -69,24 +94,11 @@ final class RegionStorage extends JCacheAccessImpl {
 	@Override
 	public @Nullable Object getFromCache(Object key, SharedSessionContractImplementor session) {
 		enforceBound();
-		return super.getFromCache(key, session);
-	}
-
-	@Override
-	public void putIntoCache(Object key, Object value, SharedSessionContractImplementor session) {
-		if (value instanceof SoftLock) {
-			super.putIntoCache(key, value, session);
-			SessionChanges.add(session, this.region);
-			return;
-		}
 		this.lock.readLock().lock();
 		try {
-			if (session.getCacheTransactionSynchronization().getCachingTimestamp() > this.invalidatedAt) {
-				super.putIntoCache(key, value, session);
-			}
-			else {
-				super.evictData(key);
-			}
+			Object value = super.getFromCache(key, session);
+			KeptValues.Kept kept = (value == null) ? SessionChanges.keptBy(session).find(this, key) : null;
+			return (kept != null && kept.version() == this.changes.get()) ? kept.value() : value;
 		}
 		finally {
 			this.lock.readLock().unlock();
@@ -94,9 +106,39 @@ final class RegionStorage extends JCacheAccessImpl {
 	}
 
 	@Override
+	public void putIntoCache(Object key, Object value, SharedSessionContractImplementor session) {
+		this.lock.readLock().lock();
+		try {
+			this.softLocks.remove(key);
+			if (value instanceof SoftLock) {
+				this.softLocks.put(key, Map.entry(value, SimpleTimestamper.next() + SimpleTimestamper.timeOut()));
+				super.putIntoCache(key, value, session);
+			}
+			else if (session.getCacheTransactionSynchronization().getCachingTimestamp() > this.invalidatedAt) {
+				super.putIntoCache(key, value, session);
+			}
+			else {
+				super.evictData(key);
+				SessionChanges.keptBy(session).put(this, key, value, this.changes.get());
+			}
+		}
+		finally {
+			this.lock.readLock().unlock();
+		}
+		if (value instanceof SoftLock) {
+			onChange(session);
+		}
+	}
+
+	private void onChange(SharedSessionContractImplementor session) {
+		this.changes.incrementAndGet();
+		SessionChanges.add(session, this.region);
+	}
+
+	@Override
 	public void removeFromCache(Object key, SharedSessionContractImplementor session) {
 		super.removeFromCache(key, session);
-		SessionChanges.add(session, this.region);
+		onChange(session);
 	}
 
 	@Override
@@ -108,6 +150,7 @@ final class RegionStorage extends JCacheAccessImpl {
 	@Override
 	public void evictData(Object key) {
 		super.evictData(key);
+		this.changes.incrementAndGet();
 		SessionChanges.announce(this.region);
 	}
 

@@ -2,17 +2,20 @@ package io.clusterboot.internal.spring.cache.hibernate;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.spring.cache.ClusterCaches;
+import io.clusterboot.internal.spring.cache.KeptValues;
 import io.clusterboot.internal.spring.cache.SharedRegion;
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import org.hibernate.SessionEventListener;
 import org.hibernate.cache.spi.AbstractCacheTransactionSynchronization;
 import org.hibernate.cache.spi.RegionFactory;
+import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Announces each region and table that a session has changed once, at the end of its
@@ -27,7 +30,13 @@ final class SessionChanges extends AbstractCacheTransactionSynchronization imple
 	/** Each value ends the {@link ClusterCaches#reserve() reservation} of the message. */
 	private final Map<SharedRegion, Runnable> changed = new LinkedHashMap<>();
 
-	private final long joinedStart = TransactionStart.current();
+	/** A session that joins late, as with JTA, reads a snapshot that is older than it. */
+	private final long joinedStart = startOfTransaction();
+
+	/** The values that regions have rejected, because the transaction is too old. */
+	private final KeptValues kept = new KeptValues();
+
+	private long keptSince;
 
 	private boolean listening;
 
@@ -39,6 +48,27 @@ final class SessionChanges extends AbstractCacheTransactionSynchronization imple
 	@Override
 	public long getCachingTimestamp() {
 		return Math.min(super.getCachingTimestamp(), this.joinedStart);
+	}
+
+	/** Returns a time by Hibernate's clock; the greatest one without a transaction. */
+	private static long startOfTransaction() {
+		OptionalLong began = Transaction.start();
+		if (began.isEmpty()) {
+			return Long.MAX_VALUE;
+		}
+		// Each clock rounds by up to 1 ms
+		long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began.getAsLong()) + 2;
+		return SimpleTimestamper.next() - ageMs * SimpleTimestamper.ONE_MS;
+	}
+
+	/** Returns the values of the current transaction of a session. */
+	static KeptValues keptBy(SharedSessionContractImplementor session) {
+		SessionChanges changes = (SessionChanges) session.getCacheTransactionSynchronization();
+		if (changes.keptSince != changes.getCachingTimestamp()) {
+			changes.keptSince = changes.getCachingTimestamp();
+			changes.kept.clear();
+		}
+		return changes.kept;
 	}
 
 	static void add(SharedSessionContractImplementor session, SharedRegion region) {
@@ -63,8 +93,9 @@ final class SessionChanges extends AbstractCacheTransactionSynchronization imple
 	 */
 	static void announce(SharedRegion region) {
 		region.announce();
-		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new Repetition(region));
+		Transaction transaction = Transaction.ofThread();
+		if (transaction != null) {
+			transaction.<Transaction.Participant>join(Stage.CACHES, region, () -> (outcome) -> region.announce());
 		}
 	}
 
@@ -86,21 +117,6 @@ final class SessionChanges extends AbstractCacheTransactionSynchronization imple
 			this.changed.values().forEach(Runnable::run);
 			this.changed.clear();
 		}
-	}
-
-	/** A transaction keeps only one of equal synchronizations. */
-	private record Repetition(SharedRegion region) implements TransactionSynchronization {
-
-		@Override
-		public int getOrder() {
-			return HIGHEST_PRECEDENCE;
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			this.region.announce();
-		}
-
 	}
 
 }

@@ -29,9 +29,9 @@ final class TableTimestamps implements StorageAccess {
 	Table table(Object name) {
 		return this.tables.computeIfAbsent(name, (key) -> {
 			AtomicLong received = new AtomicLong();
-			Runnable invalidate = () -> received.accumulateAndGet(SimpleTimestamper.next(), Math::max);
-			SharedRegion region = this.caches.region("hibernate-table:" + key, invalidate);
-			invalidate.run();
+			SharedRegion.Storage storage = () -> received.accumulateAndGet(SimpleTimestamper.next(), Math::max);
+			SharedRegion region = this.caches.region("hibernate-table:" + key, storage);
+			storage.invalidate();
 			return new Table(region, received, new AtomicLong());
 		});
 	}
