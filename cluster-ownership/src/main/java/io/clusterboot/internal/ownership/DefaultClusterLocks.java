@@ -26,6 +26,9 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	private static final long THREAD_END_MS = 250;
 
+	/** Leaves most of the locks of a member to its other work. */
+	static final int MAX_KEPT = 10_000;
+
 	private final NodeStart start;
 
 	private final LockAttempts attempts;
@@ -46,6 +49,8 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	private volatile long deadlockNanos;
 
 	private final AtomicBoolean warnedOfAsync = new AtomicBoolean();
+
+	private final AtomicBoolean warnedOfLimit = new AtomicBoolean();
 
 	/**
 	 * Creates the locks of a node, on the thread that lets the node join afterwards.
@@ -199,7 +204,19 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	/** Lets the current transaction, if any, keep a lock that is about to be closed. */
 	public void keepInTransaction(LockClaim claim) {
 		Set<LockClaim> locks = this.transactionLocks.get();
-		if (locks != null && claim.belongsToCurrentThread() && locks.add(claim)) {
+		if (locks == null || !claim.belongsToCurrentThread() || locks.contains(claim)) {
+			return;
+		}
+		if (locks.size() >= MAX_KEPT) {
+			if (!this.warnedOfLimit.getAndSet(true)) {
+				Loggers.OWNERSHIP.warn(
+						"A transaction keeps {} locks, so further ones are free before its commit: '{}'. "
+								+ "Commit in smaller steps, or call closeNow if the locks do not guard its rows",
+						MAX_KEPT, Printable.of(claim.name().text()));
+			}
+		}
+		else {
+			locks.add(claim);
 			Holder holder = new Holder(claim.name(), Thread.currentThread());
 			claim.onKeptByTransaction(() -> this.kept.remove(holder, claim));
 			if (!claim.isLost()) {

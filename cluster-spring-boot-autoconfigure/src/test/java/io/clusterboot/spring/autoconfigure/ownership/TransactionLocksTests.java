@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -46,6 +47,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
@@ -93,6 +95,26 @@ class TransactionLocksTests {
 	void stop() {
 		this.member.close();
 		this.database.shutdown();
+	}
+
+	@Test
+	void readOnlyTransactionKeepsNoLock() {
+		TransactionTemplate readOnly = new TransactionTemplate(new DataSourceTransactionManager(this.database));
+		readOnly.setReadOnly(true);
+		readOnly.executeWithoutResult((status) -> {
+			use("a");
+			assertThat(isFree(this.locks, "a", Patience.LIMIT)).isTrue();
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void oneTransactionLeavesMostLocksToOthers(CapturedOutput output) {
+		inTransaction((status) -> {
+			IntStream.range(0, 10_010).forEach((customer) -> use("customer-" + customer));
+			assertThat(this.locks.held()).isEqualTo(10_000);
+		});
+		assertThat(output).containsOnlyOnce("further ones are free before its commit");
 	}
 
 	@ParameterizedTest

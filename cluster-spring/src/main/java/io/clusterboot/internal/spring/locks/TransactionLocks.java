@@ -4,49 +4,39 @@ import java.util.HashSet;
 import java.util.Set;
 
 import io.clusterboot.internal.ownership.LockClaim;
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
+import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-
 /** The locks that were closed in one transaction, and are released when it ends. */
-public final class TransactionLocks implements TransactionSynchronization {
+public final class TransactionLocks implements Transaction.Participant {
 
 	private final Set<LockClaim> claims = new HashSet<>();
 
 	/**
-	 * Returns the locks of the current transaction; null if there is none.
+	 * Returns the locks of the current transaction; null if there is none, or if it is
+	 * read-only and so has nothing that the next holder could miss.
 	 * @param onFirstUse runs once in each transaction
 	 */
 	public static @Nullable Set<LockClaim> current(Runnable onFirstUse) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+		Transaction transaction = Transaction.ofThread();
+		if (transaction == null || transaction.isReadOnly()) {
 			return null;
 		}
-		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
-			if (registered instanceof TransactionLocks locks) {
-				return locks.claims;
-			}
-		}
-		TransactionLocks locks = new TransactionLocks();
-		TransactionSynchronizationManager.registerSynchronization(locks);
-		onFirstUse.run();
-		return locks.claims;
-	}
-
-	/** Follows the invalidation of caches, and precedes transactional listeners. */
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE + 1;
+		return transaction.join(Stage.LOCKS, TransactionLocks.class, () -> {
+			onFirstUse.run();
+			return new TransactionLocks();
+		}).claims;
 	}
 
 	@Override
-	public void beforeCommit(boolean readOnly) {
+	public void beforeCommit() {
 		this.claims.forEach(LockClaim::confirm);
 	}
 
 	@Override
-	public void afterCompletion(int status) {
+	public void afterCompletion(Outcome outcome) {
 		this.claims.forEach(LockClaim::onTransactionEnded);
 	}
 

@@ -27,8 +27,7 @@ public final class SnapshotWarning {
 	public void check() {
 		String name = Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(),
 				"a TransactionTemplate");
-		if (this.checked.size() < MAX_NAMES && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& this.checked.add(name)
+		if (this.checked.size() < MAX_NAMES && this.checked.add(name)
 				&& TransactionSynchronizationManager.getResourceMap()
 					.values()
 					.stream()
