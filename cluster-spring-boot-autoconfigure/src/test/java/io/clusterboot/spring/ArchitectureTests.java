@@ -52,22 +52,27 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
-					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall",
-					"ValueHash");
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityTransactions",
+					"HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall", "ValueHash");
+	}
+
+	@Test
+	void onlyTheseClassesObserveTransactions() {
+		assertThat(classesThatAccess(".*\\.(registerSynchronization|setTransactionExecutionListeners)"))
+			.containsOnly("TransactionObserver", "ReactiveTransactions");
 	}
 
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.containsOnly("ApplicationLaunch", "Caller", "EntityTransactions");
+			.containsOnly("ApplicationLaunch");
 	}
 
-	/** One runs only at build time, the others only for caches. */
+	/** One runs only at build time, the other only for caches. */
 	@Test
 	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
 		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
-			.containsOnly("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
+			.containsOnly("EntityAotProcessor", "CacheManagerPostProcessor");
 	}
 
 	/** Returns the names of the top-level classes that access a method or a field. */

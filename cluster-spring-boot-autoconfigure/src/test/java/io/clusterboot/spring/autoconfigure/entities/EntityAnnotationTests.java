@@ -97,10 +97,11 @@ class EntityAnnotationTests {
 	}
 
 	@Test
-	void keyWithTheIdFromAnArgumentMissesNoEviction() {
-		String reader = book("9").reader("9");
-		this.caches.getCache("readers").evict("a4b5/9");
-		assertThat(book("9").reader("9")).isNotEqualTo(reader);
+	void keyWithTheIdFromAnArgumentIsCachedAndMissesNoEviction() {
+		String reader = book("9").author("9");
+		assertThat(book("9").author("9")).isEqualTo(reader);
+		this.caches.getCache("authors").evict("of/9");
+		assertThat(book("9").author("9")).isNotEqualTo(reader);
 	}
 
 	@Test
@@ -141,6 +142,8 @@ class EntityAnnotationTests {
 
 		String reader(String day);
 
+		String author(String book);
+
 		String sales(int month);
 
 		String cover();
@@ -171,6 +174,12 @@ class EntityAnnotationTests {
 		@Override
 		@Cacheable(cacheNames = "readers", key = "target.shelf + '/' + #p0")
 		public String reader(String day) {
+			return UUID.randomUUID().toString();
+		}
+
+		@Override
+		@Cacheable(cacheNames = "authors", key = "'of/' + #p0")
+		public String author(String book) {
 			return UUID.randomUUID().toString();
 		}
 

@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.entities;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import javax.sql.DataSource;
@@ -13,6 +14,7 @@ import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
+import io.clusterboot.testsupport.Patience;
 import jakarta.annotation.PreDestroy;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
@@ -85,7 +87,7 @@ class EntityTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "callback", "thread", "operator" })
+	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator" })
 	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
@@ -94,10 +96,24 @@ class EntityTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "proxy of a bean", "template of a bean" })
-	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
+	@ValueSource(strings = { "proxy of a bean", "callback", "thread" })
+	void rollbackOfAnotherBeanOrThreadKeepsTheInstance(String way) {
 		this.basket.addAndRollBack(way);
 		assertThat(this.basket.size()).isEqualTo(2);
+	}
+
+	@Test
+	void templateOfAnotherBeanKeepsAnInstanceThatHasNone() {
+		Tally tally = this.entities.get(Tally.class, "trying");
+		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 2);
+	}
+
+	@Test
+	void timersOfADiscardedInstanceAreSetAgainWithoutAFurtherCall(CapturedOutput output) {
+		assertThatIOException().isThrownBy(this.entities.get(Tally.class, "timed")::refuse);
+		await().atMost(Patience.LIMIT).until(() -> this.journal.lines.contains("due"));
+		assertThat(this.journal.lines).containsExactly("activate", "refused", "activate", "due");
+		assertThat(output).doesNotContain("Timers dropped");
 	}
 
 	@Test
@@ -264,7 +280,6 @@ class EntityTransactionTests {
 
 				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
-				case "template of a bean" -> this.stock.tryOut();
 				default -> throw new IllegalArgumentException(way);
 			}
 			return this.size;
@@ -301,6 +316,10 @@ class EntityTransactionTests {
 
 	interface Tally {
 
+		int addAndTryOut();
+
+		void refuse() throws IOException;
+
 		Mono<Integer> count(boolean fail) throws IOException;
 
 		int addAtSecondAttempt(int amount);
@@ -317,12 +336,32 @@ class EntityTransactionTests {
 
 		private int count;
 
+		@Autowired
+		private Stock stock;
+
 		private String id;
 
 		@Override
 		public void activate(EntityContext context) {
 			this.id = context.id();
 			this.journal.lines.add("activate");
+			if (this.id.equals("timed")) {
+				boolean again = this.journal.lines.contains("refused");
+				context.schedule(again ? Duration.ZERO : Duration.ofHours(1), () -> this.journal.lines.add("due"));
+			}
+		}
+
+		@Override
+		public int addAndTryOut() {
+			this.stock.tryOut();
+			return ++this.count;
+		}
+
+		@Override
+		@Transactional(transactionManager = JDBC, rollbackFor = IOException.class)
+		public void refuse() throws IOException {
+			this.journal.lines.add("refused");
+			throw new IOException("too low");
 		}
 
 		@PreDestroy

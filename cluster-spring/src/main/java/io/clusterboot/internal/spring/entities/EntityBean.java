@@ -8,6 +8,7 @@ import java.util.Objects;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.entities.TrackedEntity;
+import io.clusterboot.internal.spring.transactions.Transaction;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -49,13 +50,14 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	private volatile boolean rolledBack;
 
-	private volatile long rollbacksBeforeTurn;
+	private final @Nullable EntityTransactions transactions;
 
 	EntityBean(Object exposed, Object target, EntityClass type, @Nullable ActiveEntities active) {
 		this.exposed = exposed;
 		this.target = target;
 		this.type = type;
 		this.active = active;
+		this.transactions = Transaction.SUPPORTED ? new EntityTransactions(this, type) : null;
 	}
 
 	@Override
@@ -68,14 +70,13 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			if (!proxy.isFrozen() && AopProxyUtils.getSingletonTarget(proxy) == this.target) {
 				proxy.addAdvice(this);
 				this.advised = true;
-				if (REACTOR && this.type.transactions != null) {
-					new ReactiveRollback(this).refuseRetries(proxy);
+				if (REACTOR && this.transactions != null) {
+					ReactiveRollback.refuseRetries(this, proxy);
 				}
 			}
 		}
-		EntityTransactions transactions = this.type.transactions;
-		if (transactions != null) {
-			transactions.inspect(this.target);
+		if (this.transactions != null) {
+			this.transactions.inspect(this.target);
 		}
 		if (lifecycle() instanceof EntityLifecycle lifecycle) {
 			run(() -> lifecycle.activate(context));
@@ -104,22 +105,25 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	/** Starts a turn on the current thread. Only a call can be refused. */
 	void enter(boolean call) {
 		this.entered = !(call && this.advised);
-		this.rollbacksBeforeTurn = this.type.unattributedRollbacks.get();
-		this.type.current.set(this);
+		if (this.transactions != null) {
+			this.transactions.enter();
+		}
 	}
 
 	void leave() {
-		this.type.current.remove();
+		if (this.transactions != null) {
+			this.transactions.leave();
+		}
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		this.entered = true;
-		EntityTransactions transactions = this.type.transactions;
+		EntityTransactions transactions = this.transactions;
 		if (transactions == null) {
 			return invocation.proceed();
 		}
-		transactions.join();
+		transactions.join(Transaction.ofThread());
 		Method method = invocation.getMethod();
 		Assert.state(!this.rolledBack || !ClassUtils.hasMethod(EntityLifecycle.class, method),
 				() -> method.getName() + " is not retried after a rollback, as it would see the changed fields");
@@ -128,7 +132,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			// an activation may catch a rollback, as of an insert that finds its row
 			this.rolledBack = false;
 		}
-		return REACTOR ? new ReactiveRollback(this).watch(result) : result;
+		return REACTOR ? ReactiveRollback.watch(transactions, result) : result;
 	}
 
 	/** An interceptor repeats a call after a rollback, so it gets newly loaded fields. */
@@ -164,7 +168,8 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	@Override
 	public boolean isSound() {
-		return !this.rolledBack && (!this.entered || this.type.unattributedRollbacks.get() == this.rollbacksBeforeTurn);
+		return !this.rolledBack
+				&& !(this.entered && this.transactions != null && this.transactions.mayHaveRolledBack());
 	}
 
 	@Override

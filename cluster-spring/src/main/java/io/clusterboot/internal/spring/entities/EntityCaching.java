@@ -1,16 +1,16 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-import io.clusterboot.entities.EntityContext;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.cache.CachingMethod;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -22,9 +22,6 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.objenesis.SpringObjenesis;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /** Replaces Spring's interceptor for a class of entities, to add the id to cache keys. */
 @SuppressWarnings("serial")
@@ -32,7 +29,7 @@ final class EntityCaching extends CacheInterceptor {
 
 	private static final ThreadLocal<String> ID = new ThreadLocal<>();
 
-	private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
+	private static final int MAX_KEYS = 1000;
 
 	private final Set<String> read = new HashSet<>();
 
@@ -40,6 +37,8 @@ final class EntityCaching extends CacheInterceptor {
 	private final Set<String> writtenByOthers = new HashSet<>();
 
 	private final Set<Method> withoutId = ConcurrentHashMap.newKeySet();
+
+	private final Map<Object, String> idsByKey = new ConcurrentHashMap<>();
 
 	EntityCaching(CacheInterceptor original, Class<?> type, ConfigurableListableBeanFactory beans) {
 		configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
@@ -82,14 +81,11 @@ final class EntityCaching extends CacheInterceptor {
 
 		private final String id;
 
-		private final Function<Object, Keys> forTarget;
-
 		private @Nullable Object generated;
 
 		Keys(CacheOperationMetadata metadata, @Nullable Object[] args, Object target, String id) {
 			super(metadata, args, target);
 			this.id = id;
-			this.forTarget = (other) -> new Keys(metadata, args, other, id);
 		}
 
 		@Override
@@ -99,15 +95,14 @@ final class EntityCaching extends CacheInterceptor {
 		}
 
 		/**
-		 * Other code may evict a key that contains the id, and would miss a changed one.
+		 * Other beans may evict a key, and would miss a changed one.
 		 */
 		private boolean mayCache(@Nullable Object result) {
 			Object key = declaredKey(result);
-			if (hasId(key, result)) {
+			if (hasId(key)) {
 				return true;
 			}
-			boolean mayChange = !containsId(key, "\\p{Alnum}")
-					&& Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
+			boolean mayChange = Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
 			if (EntityCaching.this.withoutId.add(getMethod())) {
 				Loggers.ENTITIES.warn(
 						"A cache key lacks the id of its entity: the result of {} {}. Use target.id in the key, or move a result that all ids share to another bean",
@@ -123,7 +118,7 @@ final class EntityCaching extends CacheInterceptor {
 			Object key = declaredKey(result);
 			// the length keeps the texts of keys apart, which remote caches store
 			Object extended = new SimpleKey(getTarget().getClass().getName(), this.id.length(), this.id, key);
-			boolean stays = key == null || hasId(key, result);
+			boolean stays = key == null || hasId(key);
 			if (key != null && !(getOperation() instanceof CacheableOperation)
 					&& !(stays && EntityCaching.this.withoutId.isEmpty())) {
 				// another method or id may have stored the entry in the other form
@@ -142,39 +137,31 @@ final class EntityCaching extends CacheInterceptor {
 			return super.generateKey(result);
 		}
 
-		/** Whether a key is the id, or contains it and reads it from a field. */
-		private boolean hasId(@Nullable Object key, @Nullable Object result) {
-			if (String.valueOf(key).equals(this.id)) {
-				return true;
+		/**
+		 * Whether a key is the id, or can contain it. That is assumed of one that is
+		 * built from the entity or from an argument that is the id, until two ids produce
+		 * it.
+		 */
+		private boolean hasId(@Nullable Object key) {
+			if (key == null || isId(key)) {
+				return key != null;
 			}
-			if (!containsId(key, "\\d") || getTarget() instanceof Record) {
+			CacheOperation operation = getOperation();
+			if (!(operation.getKey().contains("target") || !operation.getKeyGenerator().isEmpty()
+					|| Stream.of(getArgs()).anyMatch(this::isId))) {
 				return false;
 			}
-			Keys ofCopy = this.forTarget.apply(copyWithoutId());
-			try {
-				return !Objects.equals(key, ofCopy.declaredKey(result));
+			Map<Object, String> ids = EntityCaching.this.idsByKey;
+			if (ids.size() >= MAX_KEYS) {
+				ids.clear();
 			}
-			catch (RuntimeException ex) {
-				// the key needs a field that the copy lacks
-				return true;
-			}
+			return !EntityCaching.this.withoutId.contains(getMethod()) && (!(operation instanceof CacheableOperation)
+					|| ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id));
 		}
 
-		private boolean containsId(@Nullable Object key, String notNextTo) {
-			return String.valueOf(key)
-				.matches("(?s).*(?<!" + notNextTo + ")" + Pattern.quote(this.id) + "(?!" + notNextTo + ").*");
-		}
-
-		private Object copyWithoutId() {
-			Object copy = OBJENESIS.newInstance(getTarget().getClass());
-			ReflectionUtils.doWithFields(copy.getClass(), (field) -> {
-				Object value = field.get(getTarget());
-				boolean simple = value != null && ClassUtils.isSimpleValueType(value.getClass());
-				if (!(value instanceof EntityContext || (simple && String.valueOf(value).equals(this.id)))) {
-					field.set(copy, value);
-				}
-			}, (field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
-			return copy;
+		private boolean isId(@Nullable Object value) {
+			return (value instanceof String || value instanceof Number || value instanceof UUID)
+					&& this.id.equals(value.toString());
 		}
 
 	}

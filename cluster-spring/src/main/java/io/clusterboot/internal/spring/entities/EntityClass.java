@@ -2,39 +2,31 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.cache.CacheCall;
+import io.clusterboot.internal.spring.transactions.Transaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** What the instances of one class share to tell whether their fields are sound. */
+/** What the instances of one class share. */
 final class EntityClass {
-
-	/** The instance for which a thread works. */
-	@SuppressWarnings("ThreadLocalUsage") // each class has its own listener
-	final ThreadLocal<@Nullable EntityBean> current = new ThreadLocal<>();
-
-	/** Counts the rollbacks on other threads. Each may concern any running turn. */
-	final AtomicLong unattributedRollbacks = new AtomicLong();
-
-	final @Nullable EntityTransactions transactions;
 
 	final SingletonSupplier<Boolean> wrapsTimers = SingletonSupplier.of(this::checkTimers);
 
 	private final Map<CacheInterceptor, EntityCaching> caching = new ConcurrentHashMap<>();
 
-	private final Map<Class<?>, Boolean> singletons = new ConcurrentHashMap<>();
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	final Class<?> type;
 
@@ -47,8 +39,9 @@ final class EntityClass {
 		this.beanName = definition.beanName();
 		this.beans = beans;
 
-		this.transactions = isPresent("org.springframework.transaction.TransactionManager")
-				? new EntityTransactions(this, beans) : null;
+		if (Transaction.SUPPORTED) {
+			EntityTransactions.observeManagers(beans);
+		}
 	}
 
 	EntityBean create(@Nullable ActiveEntities active) {
@@ -61,10 +54,12 @@ final class EntityClass {
 
 	void addIdToCacheKeys(Advised proxy, String id) {
 		for (Advisor advisor : proxy.getAdvisors()) {
-			if (advisor instanceof PointcutAdvisor where && advisor.getAdvice() instanceof CacheInterceptor original) {
+			if (advisor instanceof PointcutAdvisor where
+					&& CacheCall.unmark(advisor.getAdvice()) instanceof CacheInterceptor original) {
 				EntityCaching own = this.caching.computeIfAbsent(original,
 						(key) -> new EntityCaching(key, this.type, this.beans));
-				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(where.getPointcut(), own.forId(id)));
+				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(where.getPointcut(),
+						CacheCall.markLike(advisor.getAdvice(), own.forId(id))));
 			}
 		}
 	}
@@ -82,13 +77,12 @@ final class EntityClass {
 		return wraps;
 	}
 
-	boolean hasCodeIn(Class<?> other) {
-		return other != Object.class && other.isAssignableFrom(this.type);
-	}
-
-	boolean isSingleton(Class<?> other) {
-		return !other.getName().startsWith("java.") && this.singletons.computeIfAbsent(other,
-				(key) -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, key, false, false).length > 0);
+	void warnOfWriteAfterRollback() {
+		if (!this.warned.getAndSet(true)) {
+			Loggers.ENTITIES.warn(
+					"An entity writes after its own rollback: {} begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit",
+					this.type.getName());
+		}
 	}
 
 }

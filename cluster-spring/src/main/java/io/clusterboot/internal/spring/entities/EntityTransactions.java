@@ -1,160 +1,116 @@
 package io.clusterboot.internal.spring.entities;
 
-import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Field;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.transactions.Transaction;
+import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
+import io.clusterboot.internal.spring.transactions.Transaction.Stage;
+import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.NativeDetector;
-import org.springframework.transaction.ConfigurableTransactionManager;
-import org.springframework.transaction.ReactiveTransaction;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds the rollbacks that concern a class of entities. It needs spring-tx. */
-final class EntityTransactions implements TransactionExecutionListener, TransactionSynchronization {
+/**
+ * Reports the rollbacks that concern one instance. A transaction is its own if it
+ * surrounds one of its methods, or has the name of one. One without a name is its own if
+ * the instance has a template, an operator or a manager in a field. It needs spring-tx.
+ */
+final class EntityTransactions implements TransactionObserver.Watcher, Transaction.Participant {
 
-	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+	private final EntityBean instance;
 
-	private final EntityClass entity;
+	private final EntityClass type;
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private boolean hasTemplate;
 
-	private volatile boolean hasOperator;
+	private boolean hasOperator;
 
-	EntityTransactions(EntityClass entity, BeanFactory beans) {
-		this.entity = entity;
-		beans.getBeanProvider(TransactionManager.class).forEach(this::listenTo);
+	private volatile long reactiveRollbacksBeforeTurn;
+
+	EntityTransactions(EntityBean instance, EntityClass type) {
+		this.instance = instance;
+		this.type = type;
+	}
+
+	static void observeManagers(BeanFactory beans) {
+		beans.getBeanProvider(TransactionManager.class).forEach(TransactionObserver::observe);
 	}
 
 	/** Reads the fields of an instance, whose managers may be no beans. */
 	void inspect(Object target) {
-		ReflectionUtils.doWithFields(this.entity.type, (field) -> onField(ReflectionUtils.getField(field, target)),
+		ReflectionUtils.doWithFields(this.type.type, (field) -> onField(ReflectionUtils.getField(field, target)),
 				Field::trySetAccessible);
 	}
 
 	private void onField(@Nullable Object value) {
-		listenTo((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
-		if (value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager) {
-			this.hasOperator = true;
+		TransactionObserver
+			.observe((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
+		this.hasTemplate |= value instanceof TransactionOperations || value instanceof PlatformTransactionManager;
+		this.hasOperator |= value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager;
+	}
+
+	void enter() {
+		if (this.hasOperator) {
+			this.reactiveRollbacksBeforeTurn = TransactionObserver.unnamedReactiveRollbacks();
+		}
+		TransactionObserver.watch(this);
+	}
+
+	void leave() {
+		TransactionObserver.watch(null);
+	}
+
+	/** No thread tells whose reactive rollback it was, so each one in a turn counts. */
+	boolean mayHaveRolledBack() {
+		return this.hasOperator && TransactionObserver.unnamedReactiveRollbacks() != this.reactiveRollbacksBeforeTurn;
+	}
+
+	/** Takes the current transaction for its own, with its savepoints. */
+	void join(@Nullable Transaction transaction) {
+		if (transaction != null) {
+			transaction.join(Stage.ENTITIES, this, () -> this);
 		}
 	}
 
-	private void listenTo(@Nullable Object candidate) {
-		if (candidate instanceof ConfigurableTransactionManager manager) {
-			// other threads iterate over the present listeners
-			synchronized (manager) {
-				var listeners = new LinkedHashSet<>(manager.getTransactionExecutionListeners());
-				if (listeners.add(this)) {
-					manager.setTransactionExecutionListeners(new CopyOnWriteArrayList<>(listeners));
-				}
+	private boolean isOwn(String name) {
+		return name.isEmpty() ? this.hasTemplate : name.startsWith(this.type.type.getName() + ".");
+	}
+
+	@Override
+	public void onBegin(String name, boolean readOnly) {
+		if (isOwn(name)) {
+			join(Transaction.ofThread());
+			// The attempt of an annotated retry gets other fields
+			if (name.isEmpty() && !readOnly && this.instance.continuesAfterRollback()) {
+				this.type.warnOfWriteAfterRollback();
 			}
 		}
 	}
 
 	@Override
-	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-		EntityBean instance = this.entity.current.get();
-		if (instance == null) {
-			return;
-		}
-		join();
-		if (instance.continuesAfterRollback() && !transaction.isReadOnly() && isInOwnCode()
-				&& !this.warned.getAndSet(true)) {
-			Loggers.ENTITIES.warn(
-					"An entity writes after its own rollback: {} begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit",
-					this.entity.type.getName());
-		}
-	}
-
-	/** Listeners miss manual savepoints, and the managers that are not known. */
-	void join() {
-		if (TransactionSynchronizationManager.isSynchronizationActive()
-				&& TransactionSynchronizationManager.isActualTransactionActive()) {
-			TransactionSynchronizationManager.registerSynchronization(this);
+	public void onRollback(String name) {
+		if (isOwn(name)) {
+			this.instance.onRollback();
 		}
 	}
 
 	@Override
-	public void savepointRollback(Object savepoint) {
-		onRollback();
+	public void onRollbackTo(Object savepoint) {
+		this.instance.onRollback();
 	}
 
 	@Override
-	public void afterCompletion(int status) {
-		if (status != STATUS_COMMITTED) {
-			onRollback();
+	public void afterCompletion(Outcome outcome) {
+		if (outcome != Outcome.COMMITTED) {
+			this.instance.onRollback();
 		}
-	}
-
-	@Override
-	public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-		if (failure != null) {
-			afterRollback(transaction, failure);
-		}
-	}
-
-	@Override
-	public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-		if (!(transaction instanceof ReactiveTransaction)) {
-			onRollback();
-		}
-		else if (this.hasOperator) {
-			this.entity.unattributedRollbacks.incrementAndGet();
-		}
-	}
-
-	private void onRollback() {
-		EntityBean instance = this.entity.current.get();
-		boolean inside = isInOwnCode();
-		if (inside && isInAnotherBean()) {
-			return;
-		}
-		if (instance != null) {
-			instance.onRollback();
-		}
-		else if (inside) {
-			this.entity.unattributedRollbacks.incrementAndGet();
-		}
-	}
-
-	private boolean isInOwnCode() {
-		return STACK.walk((frames) -> frames.anyMatch(this::isOwn));
-	}
-
-	private boolean isOwn(StackFrame frame) {
-		return this.entity.hasCodeIn(frame.getDeclaringClass());
-	}
-
-	/** Whether the entity has called a singleton that cannot call it back. */
-	private boolean isInAnotherBean() {
-		return STACK
-			.walk((frames) -> frames.takeWhile((frame) -> !isOwn(frame))
-				.filter((frame) -> this.entity.isSingleton(frame.getDeclaringClass()))
-				.reduce((inner, outer) -> outer))
-			// the frames of a native image have no parameters
-			.filter((called) -> !NativeDetector.inNativeImage()
-					&& called.getMethodType().parameterList().stream().noneMatch(this::isCallback))
-			.isPresent();
-	}
-
-	private boolean isCallback(Class<?> type) {
-		return this.entity.hasCodeIn(type) || (type.isInterface() && !type.isSealed()
-				&& Stream.of(Iterable.class, Map.class).noneMatch((data) -> data.isAssignableFrom(type)));
 	}
 
 }

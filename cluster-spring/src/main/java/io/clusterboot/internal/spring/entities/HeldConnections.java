@@ -2,19 +2,15 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.Set;
 
+import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /** Explains the failures of callers that may have exhausted a pool of connections. */
 final class HeldConnections {
-
-	private static final boolean TRANSACTIONS_PRESENT = ClassUtils.isPresent(
-			"org.springframework.transaction.support.TransactionSynchronizationManager",
-			HeldConnections.class.getClassLoader());
 
 	private static final Set<String> HOLDERS = Set.of("ConnectionHolder", "EntityManagerHolder", "SessionHolder");
 
@@ -28,7 +24,7 @@ final class HeldConnections {
 	}
 
 	static boolean onCurrentThread() {
-		return TRANSACTIONS_PRESENT && TransactionSynchronizationManager.getResourceMap()
+		return Transaction.SUPPORTED && TransactionSynchronizationManager.getResourceMap()
 			.values()
 			.stream()
 			.anyMatch((resource) -> HOLDERS.contains(resource.getClass().getSimpleName()));

@@ -2,31 +2,33 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
-import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
-import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.util.Assert;
 
 /** Reports the rollback of the reactive transaction around a method of an instance. */
-record ReactiveRollback(EntityBean instance) implements TransactionSynchronization {
+final class ReactiveRollback {
+
+	private ReactiveRollback() {
+	}
 
 	/**
 	 * A reactive retry only subscribes again, which skips the advice inside the
 	 * transaction.
 	 */
-	void refuseRetries(Advised proxy) {
+	static void refuseRetries(EntityBean instance, Advised proxy) {
 		MethodInterceptor guard = (call) -> {
 			Object result = call.proceed();
 			AtomicBoolean subscribed = new AtomicBoolean();
 			return (result instanceof Mono<?> mono) ? Mono.defer(() -> {
-				Assert.state(!subscribed.getAndSet(true) || this.instance.isSound(),
+				Assert.state(!subscribed.getAndSet(true) || instance.isSound(),
 						"A reactive call is not retried after a rollback, as it would see the changed fields. Retry at the caller");
 				return mono;
 			}) : result;
@@ -38,17 +40,11 @@ record ReactiveRollback(EntityBean instance) implements TransactionSynchronizati
 		}
 	}
 
-	@Nullable Object watch(@Nullable Object result) {
-		return (result instanceof Mono<?> mono) ? TransactionSynchronizationManager.forCurrentTransaction()
-			.filter((transaction) -> transaction.isSynchronizationActive() && transaction.isActualTransactionActive())
-			.doOnNext((transaction) -> transaction.registerSynchronization(this))
-			.onErrorComplete(NoTransactionException.class)
-			.then(mono) : result;
-	}
-
-	@Override
-	public Mono<Void> afterCompletion(int status) {
-		return (status != STATUS_COMMITTED) ? Mono.fromRunnable(this.instance::onRollback) : Mono.empty();
+	static @Nullable Object watch(EntityTransactions own, @Nullable Object result) {
+		return (result instanceof Mono<?> mono) ? Mono.deferContextual((context) -> {
+			own.join(ReactiveTransactions.of(context.getOrDefault(TransactionContext.class, null)));
+			return mono;
+		}) : result;
 	}
 
 }
