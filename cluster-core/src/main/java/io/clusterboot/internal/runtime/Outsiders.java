@@ -56,6 +56,9 @@ final class Outsiders {
 	/** More than the time between two renewals of a row. */
 	private static final long RENEWED_MS = 13_000;
 
+	/** Well within the 30 s for which a publisher retains its messages. */
+	private static final long RETAINED_MS = 20_000;
+
 	private final Map<NodeAddress, Outsider> outsiders = new TreeMap<>();
 
 	/** The addresses that lead to a node that advertises another one. */
@@ -85,6 +88,11 @@ final class Outsiders {
 	private long losses;
 
 	private boolean late;
+
+	/** Since when the nodes were outside whose first messages are on their way. */
+	private long awaitedSince;
+
+	private long awaitedUntil = Validity.NEVER;
 
 	Outsiders(Collection<NodeAddress> seeds) {
 		this.seeds = seeds;
@@ -218,13 +226,11 @@ final class Outsiders {
 			.filter((address) -> !this.inside.contains(address) && address.port() != 0)
 			.forEach((address) -> this.outsiders.putIfAbsent(address, new Outsider(Origin.LOST, now)));
 		named.stream().filter((address) -> !this.inside.contains(address)).forEach((address) -> track(address, now));
-		// Topics answer for the messages of a node only from its join on. After a quick
-		// join, the earlier ones still arrive in time.
-		this.losses += this.outsiders.entrySet()
-			.stream()
-			.filter((entry) -> this.inside.contains(entry.getKey()) && entry.getValue().unheard
-					&& now - entry.getValue().outsideSince >= this.quickJoinMs)
-			.count();
+		this.outsiders.forEach((address, node) -> {
+			if (this.inside.contains(address) && node.unheard) {
+				onJoined(node, now);
+			}
+		});
 		this.outsiders.keySet().removeAll(this.inside);
 		this.outsiders.forEach((address, node) -> {
 			Optional.ofNullable(this.rows.get(address))
@@ -244,6 +250,22 @@ final class Outsiders {
 		this.outsiders.entrySet()
 			.removeIf((entry) -> entry.getValue().verdict == Verdict.ENDED && !named.contains(entry.getKey())
 					&& now - entry.getValue().since > MERGE_MS);
+	}
+
+	/**
+	 * Topics answer for the messages of a node only from its join on. After a quick join,
+	 * the earlier ones still arrive in time. Those of a new node that was slower arrive
+	 * too, so it only counts as outside until then.
+	 */
+	private void onJoined(Outsider node, long now) {
+		long outsideMs = now - node.outsideSince;
+		if (outsideMs >= ((node.origin == Origin.NEW) ? Math.max(RETAINED_MS, this.quickJoinMs) : this.quickJoinMs)) {
+			this.losses++;
+		}
+		else if (outsideMs >= this.quickJoinMs) {
+			this.awaitedSince = Math.min(node.outsideSince, (now < this.awaitedUntil) ? this.awaitedSince : now);
+			this.awaitedUntil = now + this.quickJoinMs;
+		}
 	}
 
 	private Verdict judge(NodeAddress address, Outsider node, boolean named, boolean primary, long now) {
@@ -315,8 +337,7 @@ final class Outsiders {
 			.stream()
 			.filter((node) -> node.verdict != Verdict.ENDED)
 			.mapToLong((node) -> node.outsideSince)
-			.min()
-			.orElse(now);
+			.reduce((now < this.awaitedUntil) ? this.awaitedSince : now, Math::min);
 	}
 
 	/** Returns whether no address is tracked, so that time changes nothing. */

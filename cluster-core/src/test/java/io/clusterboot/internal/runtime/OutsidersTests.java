@@ -71,6 +71,17 @@ class OutsidersTests {
 	}
 
 	@Test
+	void aNodeThatTakesSecondsToJoinIsNoLossAndCountsUntilItsMessagesHaveArrived() {
+		row("a", 0);
+		pass(ALONE, 5000);
+		pass(TOGETHER, 0);
+		assertDoubt();
+		pass(TOGETHER, 1000);
+		assertWhole();
+		assertThat(this.outsiders.losses()).isZero();
+	}
+
+	@Test
 	void aMemberThatWasOnlyUnreachableIsNoLoss() {
 		pass(TOGETHER, 0);
 		pass(ALONE.toBuilder()
