@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * event loop together. Only {@link #wake} may be called outside that loop.
  */
 final class RestingTimer {
+
+	/** The loops of Netty 4.1 have no clock of their own. */
+	private static final boolean HAS_TICKER = Stream.of(EventLoop.class.getMethods())
+		.anyMatch((method) -> method.getName().equals("ticker"));
 
 	private final EventLoop loop;
 
@@ -52,7 +57,8 @@ final class RestingTimer {
 
 	/** Returns the time until the clock of a loop reaches a multiple of an interval. */
 	static long untilMultiple(EventLoop loop, long intervalMs) {
-		return intervalMs - Math.floorMod(TimeUnit.NANOSECONDS.toMillis(loop.ticker().nanoTime()), intervalMs);
+		long nanos = HAS_TICKER ? loop.ticker().nanoTime() : System.nanoTime();
+		return intervalMs - Math.floorMod(TimeUnit.NANOSECONDS.toMillis(nanos), intervalMs);
 	}
 
 	/** Starts to tick or to rest. */
