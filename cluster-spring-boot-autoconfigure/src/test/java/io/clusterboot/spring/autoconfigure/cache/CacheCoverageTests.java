@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
-import io.clusterboot.internal.spring.cache.ClusterCaches;
-import io.clusterboot.spring.autoconfigure.GenerationContexts;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.integration.CacheLoader;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
+import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
+import io.clusterboot.internal.spring.cache.ClusterCaches;
+import io.clusterboot.spring.autoconfigure.GenerationContexts;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -113,6 +114,22 @@ class CacheCoverageTests {
 	private ApplicationContextRunner decorated(boolean keeps) {
 		return with(ConcurrentMapCacheManager::new).withBean("outer", DecoratingManager.class,
 				new RuntimeBeanReference("local"), keeps);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void findsTheAnnotationsOfARepositoryThatIsOnlyAnInterface(CapturedOutput output) {
+		assertFails(with(ConcurrentMapCacheManager::new).withPropertyValues("clusterboot.cache.names=vets")
+			.withBean(Object.class, () -> ProxyFactory.getProxy(Vets.class, (MethodInterceptor) (call) -> "vet")),
+				COVERED);
+		assertThat(output).doesNotContain("may be misspelt");
+	}
+
+	interface Vets {
+
+		@Cacheable("vets")
+		String findAll();
+
 	}
 
 	@Test

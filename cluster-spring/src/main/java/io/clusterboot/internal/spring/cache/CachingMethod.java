@@ -1,9 +1,11 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.report.Inspection;
@@ -31,6 +33,11 @@ public record CachingMethod(Method method, CacheOperation operation) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
 			if (type != null) {
 				found.addAll(of(ClassUtils.getUserClass(type)));
+			}
+			// A repository of Spring Data has its annotations only on its interface
+			Class<?> exposed = beans.getType(name, false);
+			if (exposed != null && Proxy.isProxyClass(exposed) && (type == null || Inspection.isOfSpring(type))) {
+				Stream.of(exposed.getInterfaces()).forEach((declaring) -> found.addAll(of(declaring)));
 			}
 		}
 		return found;
