@@ -13,6 +13,9 @@ import java.util.concurrent.locks.Lock;
  */
 public final class Detour {
 
+	/** A few microseconds, in which a holder that runs has usually left the lock. */
+	private static final int SPINS = 200;
+
 	/** An input stays here until it has run, so that none overtakes it. */
 	private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
 
@@ -29,7 +32,13 @@ public final class Detour {
 
 	/** Takes the lock if it is free and no input waits. Otherwise call {@link #add}. */
 	public boolean tryLock() {
-		return this.inputs.isEmpty() && this.lock.tryLock();
+		for (int spin = 0; spin < SPINS && this.inputs.isEmpty(); spin++) {
+			if (this.lock.tryLock()) {
+				return true;
+			}
+			Thread.onSpinWait();
+		}
+		return false;
 	}
 
 	/** Queues an input that takes the lock itself, and handles its own failures. */

@@ -218,7 +218,8 @@ final class InboundPeer implements Conversation.Listener {
 		if (reply.kind() == Envelope.Kind.FAILURE) {
 			this.replies.force(new QueuedMessage(reply));
 		}
-		else if (!this.replies.send(new QueuedMessage(reply))) {
+		else if (!((this.admitted.get() > OutboundPeer.FEW_ASKS) ? this.replies.offer(new QueuedMessage(reply))
+				: this.replies.send(new QueuedMessage(reply)))) {
 			replaceByFailure(reply,
 					"the queue for answers is full, its limit is " + this.settings.queueBytes() + " bytes");
 		}

@@ -36,7 +36,7 @@ final class OutboundPeer implements Conversation.Listener {
 	private static final long LONGEST_PAUSE_MS = 1000;
 
 	/** With more open asks, further messages follow soon and can share a frame. */
-	private static final int FEW_ASKS = 4;
+	static final int FEW_ASKS = 4;
 
 	private final ConversationHello hello;
 

@@ -3,6 +3,7 @@ package io.clusterboot.internal.entities;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -38,8 +39,8 @@ final class EntityWire {
 			.setTicket(ticket.number())
 			.setPreviousTicket(ticket.previous())
 			.setStartWithinMs((int) startWithinMs)
-			.putAllContext(call.context())
 			.setDepth(call.chain().depth());
+		call.context().forEach(request::putContext);
 		for (byte[] argument : call.arguments().values()) {
 			request.addArguments((argument != null)
 					? EntityArgument.newBuilder().setValue(UnsafeByteOperations.unsafeWrap(argument)).build()
@@ -69,7 +70,7 @@ final class EntityWire {
 					.map((caller) -> new EntityKey(caller.getType(), caller.getId()))
 					.toList(), request.getDepth());
 		return new EntityCall(new EntityKey(request.getType(), request.getId()), request.getMethod(),
-				new Arguments(arguments), chain, request.getContextMap());
+				new Arguments(arguments), chain, (request.getContextCount() > 0) ? request.getContextMap() : Map.of());
 	}
 
 	static EntityResponse toWire(Reply reply) {

@@ -117,6 +117,9 @@ final class TurnRunner {
 		catch (Throwable ex) {
 			return reply(turn, call, null, ex);
 		}
+		if (result instanceof CompletableFuture<?> done && done.isDone() && !done.isCompletedExceptionally()) {
+			return reply(turn, call, done.join(), null);
+		}
 		return (result instanceof CompletionStage<?> stage) ? await(turn, call, stage, returned.getPlain())
 				: reply(turn, call, result, null);
 	}

@@ -97,6 +97,11 @@ class EntityCallTests {
 	}
 
 	@Test
+	void aStageThatIsNoFullFutureAnswers() {
+		assertThat(room().name()).succeedsWithin(TIMEOUT).isEqualTo(this.id);
+	}
+
+	@Test
 	void cycleFailsAtOnceInEachStyle() {
 		List<Function<List<String>, String>> styles = List.of(room()::walk, (path) -> room().walkLater(path).join(),
 				(path) -> room().walkReactively(path).block());
@@ -170,6 +175,8 @@ class EntityCallTests {
 		CompletionStage<Void> failLater(Fault fault)
 				throws IOException, RefusedException, IllegalArgumentException, Exception;
 
+		CompletionStage<String> name();
+
 		String walk(List<String> path);
 
 		CompletableFuture<String> walkLater(List<String> path);
@@ -214,6 +221,11 @@ class EntityCallTests {
 		@Override
 		public CompletionStage<Void> failLater(Fault fault) throws Exception {
 			return CompletableFuture.failedStage(fault.create());
+		}
+
+		@Override
+		public CompletionStage<String> name() {
+			return CompletableFuture.completedStage(this.id);
 		}
 
 		@Override

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.entities;
 
+import java.util.Map;
 import java.util.Set;
 
 import io.clusterboot.internal.spring.transactions.Transaction;
@@ -24,8 +25,9 @@ final class HeldConnections {
 	}
 
 	static boolean onCurrentThread() {
-		return Transaction.SUPPORTED && TransactionSynchronizationManager.getResourceMap()
-			.values()
+		Map<Object, Object> resources = Transaction.SUPPORTED ? TransactionSynchronizationManager.getResourceMap()
+				: Map.of();
+		return !resources.isEmpty() && resources.values()
 			.stream()
 			.anyMatch((resource) -> HOLDERS.contains(resource.getClass().getSimpleName()));
 	}

@@ -46,6 +46,9 @@ public final class JsonCodec implements Codecs.Lossy {
 
 	private final Map<Type, Function<Object, byte[]>> encoders = new ConcurrentHashMap<>();
 
+	/** Each has found its serializer, which the mapper would look up for each value. */
+	private final Map<Class<?>, ObjectWriter> writers = new ConcurrentHashMap<>();
+
 	private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	public JsonCodec(@Nullable JsonMapper applicationMapper) {
@@ -84,7 +87,10 @@ public final class JsonCodec implements Codecs.Lossy {
 
 	@Override
 	public byte[] encode(Object payload) {
-		return this.mapper.get().writeValueAsBytes(payload);
+		ObjectWriter writer = this.writers.get(payload.getClass());
+		return ((writer != null) ? writer
+				: this.writers.computeIfAbsent(payload.getClass(), this.mapper.get()::writerFor))
+			.writeValueAsBytes(payload);
 	}
 
 	@Override
