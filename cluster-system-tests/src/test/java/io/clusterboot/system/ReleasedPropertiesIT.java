@@ -1,6 +1,7 @@
 package io.clusterboot.system;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,18 @@ class ReleasedPropertiesIT {
 		assertThat(lost).extracting(Property::name).contains("clusterboot.seed-nodes");
 		lost.removeAll(properties(Build.PRESENT));
 		assertThat(lost).as("released properties that are removed or changed").isEmpty();
+	}
+
+	@Test
+	void theUpgradePageNamesEachPropertyThatARollbackMustRemove() throws IOException {
+		String removals = Files.readAllLines(Path.of("../docs/reference/upgrading.md"))
+			.stream()
+			.filter((line) -> line.startsWith("Before a rollback,"))
+			.collect(Collectors.joining());
+		List<String> added = new ArrayList<>(properties(Build.PRESENT).stream().map(Property::name).toList());
+		added.removeAll(properties(Build.RELEASED).stream().map(Property::name).toList());
+		assertThat(added).allSatisfy((name) -> assertThat(removals).containsAnyOf("`" + name + "`",
+				"`" + name.substring(0, name.lastIndexOf('.')) + ".*`"));
 	}
 
 	@Test

@@ -37,7 +37,7 @@ class PropertiesPageTests {
 
 			You can also set each property as an environment variable, for example `CLUSTERBOOT_QUORUM_MODE=witness`.
 			Durations need a unit, for example `30s`.
-			If a name or a value is invalid, the application does not start. The report names the property, its origin and the fix.
+			If a value is invalid or a name is probably misspelt, the application does not start. The report names the property, its origin and the fix. Any other unknown name only warns.
 			The properties of a router are in [Routers](routers.md#properties).
 			""";
 
@@ -100,6 +100,8 @@ class PropertiesPageTests {
 			case "clusterboot.jdbc" -> "[The witness](witness.md#tables)";
 			case "clusterboot.kubernetes" -> "[Kubernetes](kubernetes.md)";
 			case "clusterboot.cache" -> "[Caches](caches.md)";
+			case "clusterboot.events" -> "[Events](events.md#content)";
+			case "clusterboot.transactions" -> "[Events](events.md#reactive-transactions)";
 			case "clusterboot.hibernate" -> "[Hibernate](hibernate.md)";
 			case "clusterboot.bucket4j" -> "[Rate limits](rate-limits.md)";
 			case "clusterboot.replica-report" -> "[Replica report](replica-report.md)";
