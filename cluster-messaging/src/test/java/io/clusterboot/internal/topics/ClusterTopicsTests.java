@@ -191,7 +191,9 @@ class ClusterTopicsTests {
 			.tell(this.nodes.node(1).id(), InternalHandlers.TOPICS, new byte[] { 'B', 9 }, Map.of());
 		List.of("first", "java.lang.Runtime", "\u00ff is not UTF-8", "last").forEach(raw::publish);
 		TopicGapEvent gap = new TopicGapEvent("mixed", this.nodes.node(0).id());
-		assertThat(remote.take(4)).containsExactly("first", gap, gap, "last");
+		assertThat(remote.take(4)).as("a further gap waits for the end of a pause")
+			.containsExactlyInAnyOrder("first", gap, "last", gap)
+			.startsWith("first", gap);
 		assertThat(this.there.statistics().get(0))
 			.extracting(TopicStatistics::received, TopicStatistics::skipped, TopicStatistics::gaps,
 					TopicStatistics::failed)

@@ -174,15 +174,15 @@ class BucketsTests {
 	}
 
 	@Test
-	void aFullMemoryRefusesNewKeysUntilBucketsHaveRefilled() {
+	void aFullMemoryServesNewKeysAndKeepsTheUsedLimits() {
 		this.maxBytes = 4000;
 		forSeeds(1, (seed) -> {
 			emptyAll();
 			BucketProcess caller = this.buckets.any();
 			IntStream.range(0, 1000).forEach((i) -> caller.request("flood" + i));
 			this.cluster.runFor(100);
-			assertThat(caller.answers).contains(Status.FULL);
-			assertThat(caller.served).contains(Served.REFUSED).doesNotContain(Served.SUBSTITUTE);
+			assertThat(caller.answers).containsOnly(Status.DONE);
+			assertThat(caller.served).doesNotContain(Served.REFUSED, Served.SUBSTITUTE);
 			this.buckets.admitted.keySet().retainAll(KEYS);
 			emptyAll();
 			assertExact();

@@ -62,6 +62,7 @@ class ConfigurationMetadataTests {
 		collectAll(names, new TreeMap<>());
 		names.add("clusterboot.preferred-networks");
 		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
+		names.addAll(List.of("clusterboot.events.strict-content", "clusterboot.transactions.reactor-hook"));
 		// Used by conditions only.
 		names.addAll(List.of("clusterboot.standby", "clusterboot.readiness.ownership", "clusterboot.discovery.enabled",
 				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled", "clusterboot.hibernate.enabled"));

@@ -44,6 +44,8 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 
 	private final List<Boolean> left = new ArrayList<>();
 
+	private boolean full;
+
 	@BeforeEach
 	void meetAnotherHostWithBucketsInMemory() {
 		IntStream.range(0, KEYS).forEach((key) -> this.protocol.run("key" + key, new byte[0], this.sent::add));
@@ -143,10 +145,19 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 
 	@Test
 	void confirmedCopiesLeaveTheirRoomToNewKeys() {
-		Command large = new Command(7, Action.RUN, "new", new byte[2000]);
-		assertThat(this.protocol.onRequest(large).status()).isEqualTo(Status.FULL);
 		answer(Status.DONE);
-		assertThat(this.protocol.onRequest(large).status()).isEqualTo(Status.DONE);
+		assertThat(this.protocol.onRequest(large()).status()).isEqualTo(Status.DONE);
+		assertThat(this.full).isFalse();
+	}
+
+	@Test
+	void withoutConfirmedCopiesOthersMakeRoomAndThatIsReported() {
+		assertThat(this.protocol.onRequest(large()).status()).isEqualTo(Status.DONE);
+		assertThat(this.full).isTrue();
+	}
+
+	private static Command large() {
+		return new Command(7, Action.RUN, "new", new byte[2000]);
 	}
 
 	@Test
@@ -236,6 +247,7 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 
 	@Override
 	public void onFull() {
+		this.full = true;
 	}
 
 }

@@ -251,8 +251,12 @@ final class RandomProgram {
 		if (locks == null) {
 			Lock lock = this.localLocks.computeIfAbsent(name, (absent) -> new ReentrantLock());
 			lock.lock();
-			lock.unlock();
-			return true;
+			try {
+				return true;
+			}
+			finally {
+				lock.unlock();
+			}
 		}
 		try (ClusterLock lock = locks.tryAcquire(name, Duration.ofSeconds(5))) {
 			return lock != null;

@@ -18,7 +18,7 @@ public final class KeptValues implements Transaction.Participant {
 
 	static final int CAPACITY = 10_000;
 
-	private final Map<Object, Map<Object, SoftReference<Kept>>> byCache = new IdentityHashMap<>(2);
+	private final IdentityHashMap<Object, Map<Object, SoftReference<Kept>>> byCache = new IdentityHashMap<>(2);
 
 	/** Keeps a value as of a version. */
 	public synchronized void put(Object cache, Object key, @Nullable Object value, long version) {
