@@ -432,12 +432,13 @@ class TransactionLocksTests {
 
 	@Test
 	@Tag("slow")
-	void aBatchThatReachesTheLimitLearnsTheCause() {
-		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> inTransaction((status) -> {
+	void aBatchBeyondTheLimitOfItsMemberEndsAndWarnsOnce(CapturedOutput output) {
+		inTransaction((status) -> {
 			for (int item = 0; item < 30_000; item++) {
 				use("item-" + item);
 			}
-		})).withMessageContainingAll("limit of locks", "A transaction keeps closed locks");
+		});
+		assertThat(output).containsOnlyOnce("A transaction keeps 10000 locks").contains("'item-10000'");
 	}
 
 	@Test
