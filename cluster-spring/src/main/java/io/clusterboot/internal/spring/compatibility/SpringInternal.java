@@ -114,8 +114,14 @@ public enum SpringInternal {
 			return (method != null && type.isAssignableFrom(method.getReturnType()) && method.trySetAccessible())
 					? method : null;
 		}
-		Field field = ReflectionUtils.findField(owner, name);
-		return (field != null && type.isAssignableFrom(field.getType()) && field.trySetAccessible()) ? field : null;
+		try {
+			Field field = ReflectionUtils.findField(owner, name);
+			return (field != null && type.isAssignableFrom(field.getType()) && field.trySetAccessible()) ? field : null;
+		}
+		catch (IllegalStateException ex) {
+			Loggers.MEMBERSHIP.debug("{} needs a library that is absent: {}", className, String.valueOf(ex.getCause()));
+			return null;
+		}
 	}
 
 	/** Fails unless this version of Spring has it. */
