@@ -88,6 +88,12 @@
 					<artifactId>junit-jupiter</artifactId>
 					<scope>test</scope>
 				</dependency>
+				<dependency>
+					<!-- SpringInternalTests reads a field of Spring's support for it. -->
+					<groupId>org.quartz-scheduler</groupId>
+					<artifactId>quartz</artifactId>
+					<scope>test</scope>
+				</dependency>
 			</dependencies>
 		</profile>
 		<profile>
