@@ -11,10 +11,14 @@ import org.springframework.stereotype.Component;
 @Component
 class StandardCaching implements Feature {
 
+	/** It tries again if the whole cache was cleared, as it may be after a join. */
 	@Override
-	public String use(BeanFactory beans) {
-		beans.getBean(Prices.class).put("ACME", 1);
-		return "after a put of JSR-107: " + beans.getBean(CacheManager.class).getCache("prices").get("ACME");
+	public String use(BeanFactory beans) throws Exception {
+		Feature.await(() -> {
+			beans.getBean(Prices.class).put("ACME", 1);
+			return beans.getBean(CacheManager.class).getCache("prices").get("ACME") != null;
+		});
+		return "a put of JSR-107 is stored";
 	}
 
 	@Component
