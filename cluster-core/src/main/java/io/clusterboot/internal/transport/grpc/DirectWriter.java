@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -113,19 +112,25 @@ final class DirectWriter {
 		if (this.stopped) {
 			return;
 		}
-		ByteBuf prefix = Unpooled.buffer(PREFIX_BYTES).writeByte(0).writeInt(message.length);
 		int bytes = PREFIX_BYTES + message.length;
+		ByteBuf data = this.context.alloc().buffer(bytes).writeByte(0).writeInt(message.length).writeBytes(message);
 		this.waitingBytes.addAndGet(bytes);
 		// a failed write ends the stream, which gRPC reports
 		this.http2.encoder()
-			.writeData(this.context, this.stream.id(), Unpooled.wrappedBuffer(prefix, Unpooled.wrappedBuffer(message)),
-					0, false, this.context.newPromise())
+			.writeData(this.context, this.stream.id(), data, 0, false, this.context.newPromise())
 			.addListener((written) -> onWritten(bytes));
-		this.http2.flush(this.context);
-		if (this.waitingBytes.get() > 0) {
-			// without a window, the encoder has not touched the socket
-			this.socket.takeTurn();
+		// no sender may overtake it
+		this.socket.takeTurn();
+		if (!this.connection.flushing) {
+			this.connection.flushing = true;
+			this.context.executor().execute(this::flush);
 		}
+	}
+
+	/** Follows the tasks that wait, so that their frames share a call of the kernel. */
+	private void flush() {
+		this.connection.flushing = false;
+		this.http2.flush(this.context);
 	}
 
 	private void onWritten(int bytes) {
@@ -199,6 +204,9 @@ final class DirectWriter {
 
 		/** Guarded by the lock of the socket. */
 		private int allowance;
+
+		/** Whether a flush waits for the event loop. */
+		private boolean flushing;
 
 		private Connection(SocketStream first) {
 			this.windows = first.http2().encoder().flowController();

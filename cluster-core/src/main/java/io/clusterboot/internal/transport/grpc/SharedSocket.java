@@ -194,7 +194,9 @@ final class SharedSocket extends ChannelDuplexHandler {
 			Future<?> unused = context.write(message, promise);
 		}
 		finally {
-			endTurn();
+			// it waits for the flush, which decides again
+			this.idle = false;
+			this.lock.unlock();
 		}
 	}
 
