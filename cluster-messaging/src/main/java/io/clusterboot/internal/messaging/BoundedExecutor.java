@@ -53,7 +53,7 @@ public final class BoundedExecutor implements Executor {
 		int now = this.state.get();
 		while ((now & STARTING) == 0 && now / THREAD < this.concurrency && !this.waiting.isEmpty()) {
 			if (this.state.compareAndSet(now, now + THREAD + STARTING)) {
-				begin();
+				AfterFrame.run(this::begin);
 				return;
 			}
 			now = this.state.get();

@@ -16,6 +16,9 @@ final class Burst {
 	/** A message that follows a write within this time belongs to its burst. */
 	private static final long GAP_NS = 100_000;
 
+	/** The same after a large frame, whose work keeps threads from their processors. */
+	private static final long GAP_UNDER_LOAD_NS = 2_000_000;
+
 	/** As in the release of a lock and the request for the next one. */
 	private static final int DIRECT_WRITES = 2;
 
@@ -26,6 +29,8 @@ final class Burst {
 
 	private volatile int length;
 
+	private volatile long gapNs = GAP_NS;
+
 	Burst(LongSupplier clock) {
 		this.clock = clock;
 		this.lastWriteAt = clock.getAsLong();
@@ -33,7 +38,7 @@ final class Burst {
 
 	/** Counts a message, and returns whether its sender may write it. */
 	boolean allowsDirectWrite() {
-		int earlier = (this.clock.getAsLong() - this.lastWriteAt < GAP_NS) ? this.length : 0;
+		int earlier = (this.clock.getAsLong() - this.lastWriteAt < this.gapNs) ? this.length : 0;
 		this.length = Math.min(earlier + 1, DIRECT_WRITES);
 		return earlier < DIRECT_WRITES;
 	}
@@ -45,6 +50,7 @@ final class Burst {
 	 */
 	void onReceived(int messages) {
 		this.length = (messages == 1) ? 0 : DIRECT_WRITES;
+		this.gapNs = (messages > OutboundPeer.FEW_ASKS) ? GAP_UNDER_LOAD_NS : GAP_NS;
 		onWritten();
 	}
 

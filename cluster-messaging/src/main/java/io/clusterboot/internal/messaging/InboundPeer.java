@@ -136,11 +136,13 @@ final class InboundPeer implements Conversation.Listener {
 	private void deliver(List<Envelope> messages) {
 		Burst.OF_JVM.onReceived(messages.size());
 		this.counter.onReceived(messages);
-		long now = System.nanoTime();
-		int start = 0;
-		while (start < messages.size()) {
-			start = deliverRun(messages, start, now);
-		}
+		AfterFrame.deliver(() -> {
+			long now = System.nanoTime();
+			int start = 0;
+			while (start < messages.size()) {
+				start = deliverRun(messages, start, now);
+			}
+		});
 		this.reading.set(false);
 		onProgress();
 	}

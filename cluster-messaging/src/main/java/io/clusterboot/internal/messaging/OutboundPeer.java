@@ -286,7 +286,7 @@ final class OutboundPeer implements Conversation.Listener {
 		else {
 			Burst.OF_JVM.onReceived(replies.size());
 			this.counter.onReceived(replies);
-			replies.forEach(this.asks::onReply);
+			AfterFrame.deliver(() -> replies.forEach(this.asks::onReply));
 		}
 		Conversation open = conversation();
 		if (open != null) {

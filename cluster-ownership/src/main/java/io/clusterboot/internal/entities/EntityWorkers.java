@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.messaging.AfterFrame;
 import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.Detour;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,7 @@ final class EntityWorkers {
 		}
 		this.alarm.setFor(dueAt);
 		if (start) {
-			startThread();
+			AfterFrame.run(this::startThread);
 		}
 		for (Runnable action : afterwards) {
 			try {

@@ -63,6 +63,9 @@ record CallerContext(Set<String> keys) {
 
 	/** Returns the values that the current thread has. */
 	Map<String, Object> capture() {
+		if (this.keys.isEmpty()) {
+			return Map.of();
+		}
 		Map<String, Object> values = new HashMap<>();
 		this.keys.forEach((key) -> values.compute(key, (same, absent) -> accessor(key).getValue()));
 		return values;
@@ -70,6 +73,9 @@ record CallerContext(Set<String> keys) {
 
 	/** Writes the field {@code context} of {@code entities.proto}. */
 	Map<String, String> encode(Map<String, Object> values) {
+		if (this.keys.isEmpty()) {
+			return Map.of();
+		}
 		Map<String, String> context = new HashMap<>();
 		this.keys.forEach((key) -> context.put(key,
 				toParts(key, values.get(key)).map((part) -> escape(key, part)).collect(Collectors.joining(","))));
