@@ -109,12 +109,13 @@ class TransactionLocksTests {
 
 	@Test
 	@Tag("slow")
-	void oneTransactionLeavesMostLocksToOthers(CapturedOutput output) {
+	void aBatchBeyondTheLimitOfItsMemberLeavesMostLocksToOthersAndWarnsOnce(CapturedOutput output) {
 		inTransaction((status) -> {
-			IntStream.range(0, 10_010).forEach((customer) -> use("customer-" + customer));
+			IntStream.range(0, 30_000).forEach((customer) -> use("customer-" + customer));
 			assertThat(this.locks.held()).isEqualTo(10_000);
 		});
-		assertThat(output).containsOnlyOnce("further ones are free before its commit");
+		assertThat(output).containsOnlyOnce("A transaction keeps 10000 locks, so further ones are free")
+			.contains("'customer-10000'");
 	}
 
 	@ParameterizedTest
@@ -428,17 +429,6 @@ class TransactionLocksTests {
 			pool.getConnection().close();
 			assertThat(waiter.join()).hasMessageContaining("deadlock");
 		}
-	}
-
-	@Test
-	@Tag("slow")
-	void aBatchBeyondTheLimitOfItsMemberEndsAndWarnsOnce(CapturedOutput output) {
-		inTransaction((status) -> {
-			for (int item = 0; item < 30_000; item++) {
-				use("item-" + item);
-			}
-		});
-		assertThat(output).containsOnlyOnce("A transaction keeps 10000 locks").contains("'item-10000'");
 	}
 
 	@Test
