@@ -104,7 +104,7 @@ final class EntityHost {
 		}
 		int bytes = call.bytes(headers);
 		// the time counts from the arrival, also if the call takes a detour
-		ReceivedCall received = new ReceivedCall(sender, call, ticket, headers, hosted.type, method, bytes,
+		ReceivedCall received = new ReceivedCall(sender, call, ticket, headers, hosted.type, method, false, bytes,
 				EntityWorkers.now() + startWithinMs, onReply, this.workers.later);
 		this.workers.offer((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), received, now));
 	}
@@ -249,7 +249,7 @@ final class EntityHost {
 			Consumer<Reply> onReply = (reply) -> then.accept((reply instanceof Reply.Value)
 					? (EntityInstance) workers.call((now) -> this.state.instanceOf(entity.id())) : null);
 			workers.run((now) -> workers.mailboxes.onCall(this.state, entity.id(), ReceivedCall.wakeUp(self, this.type,
-					entity, "a deadline", now + EntityHost.this.timeout.toMillis(), onReply, workers.later), now));
+					entity, now + EntityHost.this.timeout.toMillis(), onReply, workers.later), now));
 		}
 
 		@Override

@@ -226,8 +226,8 @@ final class EntityWorkers {
 					instance.onDropped(timers);
 				}
 			});
-			this.mailboxes.onCall(turn.mailbox().hostedType(), instance.id(), ReceivedCall.wakeUp(call.sender(),
-					call.type(), call.content().entity(), "its timers", now + WAKE_UP_MS, onReply, this.later), now);
+			this.mailboxes.onCall(turn.mailbox().hostedType(), instance.id(), call.toWakeUp(now + WAKE_UP_MS, onReply),
+					now);
 		}
 	}
 

@@ -16,20 +16,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * A call at its host.
  *
- * @param target null if the call only activates the entity
+ * @param target null if no caller has caused it
+ * @param onlyActivates whether the target only provides the context
  * @param onReply receives the reply, outside the lock of the host
  * @param later leaves that lock
  */
 record ReceivedCall(NodeId sender, EntityCall content, Ticket ticket, Map<String, String> headers, EntityType type,
-		@Nullable EntityMethod target, int bytes, long deadline, Consumer<Reply> onReply,
+		@Nullable EntityMethod target, boolean onlyActivates, int bytes, long deadline, Consumer<Reply> onReply,
 		Executor later) implements Call {
 
-	/** Returns a call that only activates an entity. */
-	static ReceivedCall wakeUp(NodeId sender, EntityType type, EntityKey entity, String cause, long deadline,
-			Consumer<Reply> onReply, Executor later) {
-		EntityCall call = new EntityCall(entity, "a wake-up for " + cause, new Arguments(List.of()), CallChain.NONE);
-		return new ReceivedCall(sender, call, Ticket.NONE, Map.of(), type, null, call.bytes(Map.of()), deadline,
+	/** Returns a call that only activates an entity for a deadline. */
+	static ReceivedCall wakeUp(NodeId sender, EntityType type, EntityKey entity, long deadline, Consumer<Reply> onReply,
+			Executor later) {
+		EntityCall call = new EntityCall(entity, "a wake-up for a deadline", new Arguments(List.of()), CallChain.NONE);
+		return new ReceivedCall(sender, call, Ticket.NONE, Map.of(), type, null, true, call.bytes(Map.of()), deadline,
 				onReply, later);
+	}
+
+	/**
+	 * Returns a call that only activates the entity again, in the context of this one.
+	 */
+	ReceivedCall toWakeUp(long deadline, Consumer<Reply> onReply) {
+		EntityCall call = new EntityCall(this.content.entity(), "a wake-up for its timers", new Arguments(List.of()),
+				CallChain.NONE, context());
+		return new ReceivedCall(this.sender, call, Ticket.NONE, Map.of(), this.type, this.target, true,
+				call.bytes(Map.of()), deadline, onReply, this.later);
 	}
 
 	EntityMethod method() {

@@ -88,7 +88,7 @@ final class TurnRunner {
 	}
 
 	private Outcome call(Turn turn, EntityInstance instance, ReceivedCall call) {
-		if (call.target() == null) {
+		if (call.onlyActivates()) {
 			call.onReply().accept(new Reply.Value(null));
 			return SOUND;
 		}

@@ -185,6 +185,16 @@ class EntityContextPropagationTests {
 	}
 
 	@Test
+	void activationForDroppedTimersHasTheContextOfTheCallThatFailed() {
+		local(Reminder.class).withPropertyValues(KEYS).run((context) -> {
+			logIn("ann");
+			assertThatException().isThrownBy(context.getBean(ClusterEntities.class).get(Runnable.class, "a")::run);
+			await().until(() -> context.getBean(Journal.class).lines.size() == 2);
+			assertThat(context.getBean(Journal.class).lines).containsOnly("ann-co");
+		});
+	}
+
+	@Test
 	void weakAuthenticationStaysWeak() {
 		local(Office.class, Checks.class).withPropertyValues(KEYS).run((context) -> {
 			List<GrantedAuthority> admin = AuthorityUtils.createAuthorityList("ROLE_ADMIN");
@@ -367,6 +377,28 @@ class EntityContextPropagationTests {
 		public CompletableFuture<String> awaitCallback() {
 			await().until(() -> this.journal.lines.remove("callback"));
 			return CompletableFuture.completedFuture("");
+		}
+
+	}
+
+	@ClusterEntity(Runnable.class)
+	static class Reminder implements Runnable, EntityLifecycle {
+
+		private final Journal journal;
+
+		Reminder(Journal journal) {
+			this.journal = journal;
+		}
+
+		@Override
+		public void activate(EntityContext context) {
+			this.journal.lines.add(String.valueOf(TENANT.get()));
+			context.schedule(Duration.ofHours(1), this);
+		}
+
+		@Override
+		public void run() {
+			throw new IllegalStateException("broken");
 		}
 
 	}
