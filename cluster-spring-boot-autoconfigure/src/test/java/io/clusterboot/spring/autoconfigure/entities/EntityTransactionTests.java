@@ -44,6 +44,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
@@ -106,6 +107,14 @@ class EntityTransactionTests {
 	void templateOfAnotherBeanKeepsAnInstanceThatHasNone() {
 		Tally tally = this.entities.get(Tally.class, "trying");
 		assertThat(List.of(tally.addAndTryOut(), tally.addAndTryOut())).containsExactly(1, 2);
+	}
+
+	@Test
+	void nestedTransactionOfAnotherBeanKeepsTheInstance() {
+		Tally tally = this.entities.get(Tally.class, "nesting");
+		assertThat(List.of(tally.addAndNest(false), tally.addAndNest(true), tally.addAndNest(false)))
+			.as("a savepoint of its own still discards it")
+			.containsExactly(1, 2, 1);
 	}
 
 	@Test
@@ -318,6 +327,8 @@ class EntityTransactionTests {
 
 		int addAndTryOut();
 
+		int addAndNest(boolean ownSavepoint);
+
 		void refuse() throws IOException;
 
 		Mono<Integer> count(boolean fail) throws IOException;
@@ -354,6 +365,17 @@ class EntityTransactionTests {
 		@Override
 		public int addAndTryOut() {
 			this.stock.tryOut();
+			return ++this.count;
+		}
+
+		@Override
+		@Transactional(JDBC)
+		public int addAndNest(boolean ownSavepoint) {
+			assertThatThrownBy(this.stock::tryNested).hasMessage("duplicate");
+			if (ownSavepoint) {
+				TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
+				status.rollbackToSavepoint(status.createSavepoint());
+			}
 			return ++this.count;
 		}
 
@@ -412,6 +434,11 @@ class EntityTransactionTests {
 		@Transactional(JDBC)
 		void inTransaction(Runnable work) {
 			work.run();
+		}
+
+		@Transactional(transactionManager = JDBC, propagation = Propagation.NESTED)
+		void tryNested() {
+			throw new IllegalStateException("duplicate");
 		}
 
 		void tryOut() {

@@ -32,6 +32,9 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean hasOperator;
 
+	/** The thread of a rollback whose name follows, and decides. */
+	private volatile @Nullable Thread rollingBack;
+
 	private volatile long reactiveRollbacksBeforeTurn;
 
 	EntityTransactions(EntityBean instance, EntityClass type) {
@@ -95,7 +98,13 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	@Override
+	public void beforeRollback() {
+		this.rollingBack = Thread.currentThread();
+	}
+
+	@Override
 	public void onRollback(String name) {
+		this.rollingBack = null;
 		if (isOwn(name)) {
 			this.instance.onRollback();
 		}
@@ -103,7 +112,9 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	@Override
 	public void onRollbackTo(Object savepoint) {
-		this.instance.onRollback();
+		if (this.rollingBack != Thread.currentThread()) {
+			this.instance.onRollback();
+		}
 	}
 
 	@Override

@@ -112,6 +112,14 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	}
 
 	@Override
+	public void beforeRollback(TransactionExecution execution) {
+		Watcher watcher = WATCHER.get();
+		if (watcher != null && !(execution instanceof ReactiveTransaction)) {
+			watcher.beforeRollback();
+		}
+	}
+
+	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
 		COMPLETING.remove();
 		Watcher watcher = WATCHER.get();
@@ -129,6 +137,9 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	public interface Watcher {
 
 		void onBegin(String name, boolean readOnly);
+
+		/** Precedes {@link #onRollback}, and the savepoint of a nested transaction. */
+		void beforeRollback();
 
 		void onRollback(String name);
 
