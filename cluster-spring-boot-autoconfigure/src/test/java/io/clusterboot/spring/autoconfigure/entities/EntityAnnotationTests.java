@@ -105,6 +105,11 @@ class EntityAnnotationTests {
 	}
 
 	@Test
+	void idThatReadsDoesNotGetWhatAnotherHasPutUnderTheSameKey() {
+		assertThat(book("1").review(2024)).isNotEqualTo(book("2").rating(2024));
+	}
+
+	@Test
 	void keyWithTheIdFromAFieldStays() {
 		String sales = book("9").sales(9);
 		assertThat(book("9").sales(9)).isEqualTo(sales);
@@ -143,6 +148,10 @@ class EntityAnnotationTests {
 		String reader(String day);
 
 		String author(String book);
+
+		String rating(int year);
+
+		String review(int year);
 
 		String sales(int month);
 
@@ -186,6 +195,18 @@ class EntityAnnotationTests {
 		@Override
 		@Cacheable(cacheNames = "sales", key = "target.id + '/' + #p0")
 		public String sales(int month) {
+			return UUID.randomUUID().toString();
+		}
+
+		@Override
+		@Cacheable(cacheNames = "ratings", key = "target.shelf + '/' + #p0")
+		public String rating(int year) {
+			return UUID.randomUUID().toString();
+		}
+
+		@Override
+		@CachePut(cacheNames = "ratings", key = "target.shelf + '/' + #p0")
+		public String review(int year) {
 			return UUID.randomUUID().toString();
 		}
 

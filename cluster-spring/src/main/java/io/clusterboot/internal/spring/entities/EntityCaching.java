@@ -155,7 +155,7 @@ final class EntityCaching extends CacheInterceptor {
 			if (ids.size() >= MAX_KEYS) {
 				ids.clear();
 			}
-			return !EntityCaching.this.withoutId.contains(getMethod()) && (!(operation instanceof CacheableOperation)
+			return !EntityCaching.this.withoutId.contains(getMethod()) && (operation instanceof CacheEvictOperation
 					|| ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id));
 		}
 
