@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -9,6 +10,7 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.spring.autoconfigure.cache.Library.Book;
 import io.clusterboot.spring.autoconfigure.cache.Library.Genre;
+import io.clusterboot.testsupport.Patience;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -67,6 +69,24 @@ class HibernateCoverageTests {
 			.startsWith("- region:counts, region:default-query-results-region, region:genres, "
 					+ "region:shelves, region:tags. ")
 			.endsWith("`clusterboot.hibernate.enabled=true`");
+	}
+
+	@Test
+	@Tag("slow")
+	void queryInARegionThatIsNotListedEndsWithTheAgeLimit() {
+		SessionFactory factory = start(PLAIN, "clusterboot.cache.names=default-query-results-region",
+				"clusterboot.cache.max-staleness=2s", "clusterboot.cache.max-age=4s")
+			.getBean(SessionFactory.class);
+		Callable<Long> count = () -> factory
+			.fromSession((session) -> session.createSelectionQuery("select count(*) from Genre", Long.class)
+				.setCacheable(true)
+				.setCacheRegion("counts")
+				.getSingleResult());
+		// the clearing at the start could end the first one
+		for (long genres = 0; genres < 3; genres++) {
+			await().atMost(Patience.LIMIT).until(count, Long.valueOf(genres)::equals);
+			new JdbcTemplate(this.library.database).update("insert into Genre (id) values (?)", genres);
+		}
 	}
 
 	@Test

@@ -55,7 +55,9 @@ final class SharedRegionFactory extends JCacheRegionFactory {
 			.anyMatch((data) -> data.stream().anyMatch((one) -> one.getAccessType() == AccessType.TRANSACTIONAL))) {
 			this.obstacles.put(region.getRegionName(), "have the strategy TRANSACTIONAL instead of READ_WRITE");
 		}
-		return cover(region.getRegionName(), super.createDomainDataStorageAccess(region, context));
+		String name = region.getRegionName();
+		DomainDataStorageAccess storage = super.createDomainDataStorageAccess(region, context);
+		return (isLocal() && isWanted(name) && !this.obstacles.containsKey(name)) ? cover(name, storage) : storage;
 	}
 
 	@Override
@@ -94,12 +96,8 @@ final class SharedRegionFactory extends JCacheRegionFactory {
 	}
 
 	private DomainDataStorageAccess cover(String region, StorageAccess storage) {
-		JCacheAccessImpl plain = (JCacheAccessImpl) storage;
-		if (!isLocal() || !isWanted(region) || this.obstacles.containsKey(region)) {
-			return plain;
-		}
 		this.covered.add(region);
-		return new RegionStorage(region, plain.getUnderlyingCache(), this.coverage.caches());
+		return new RegionStorage(region, ((JCacheAccessImpl) storage).getUnderlyingCache(), this.coverage.caches());
 	}
 
 }
