@@ -186,8 +186,8 @@ class OrdinaryCachingCodeTests {
 	void keyOfAnotherVersionClearsAndAnAclCacheThatIsNoBeanWarns(CapturedOutput output) {
 		Consumer<AnnotationConfigApplicationContext> beans = (context) -> context
 			.registerBean(ConcurrentMapCacheManager.class);
-		ApplicationContext one = this.members.start(beans, "spring.application.version=1");
-		ApplicationContext two = this.members.start(beans, "spring.application.version=2");
+		ApplicationContext one = this.members.start(beans, "clusterboot.app-version=1");
+		ApplicationContext two = this.members.start(beans, "clusterboot.app-version=2");
 		cache(two, "prices").get(7L, () -> 1);
 		cache(one, "prices").evict("v2:7");
 		await().atMost(TIMEOUT).until(() -> cache(two, "prices").get(7L) == null);

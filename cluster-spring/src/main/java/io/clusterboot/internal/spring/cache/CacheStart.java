@@ -1,11 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
-import java.util.Map;
-
-import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.findings.Question;
-import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -17,7 +13,6 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
-import org.springframework.core.env.Environment;
 
 /**
  * Checks the caches, and connects them to the other members.
@@ -55,12 +50,8 @@ public final class CacheStart implements SmartInitializingSingleton, SmartApplic
 					"evictions travel as messages, which are not available. Remove "
 							+ "clusterboot.messaging.enabled=false, and any bean of your own of type ClusterTopics");
 		}
-		Cluster cluster = ClusterHolder.clusterIn(this.beans);
-		String version = this.beans.getBean(Environment.class).getProperty("spring.application.version");
-		if (version != null && cluster instanceof ClusterRuntime node) {
-			node.putInitialMetadata(Map.of(ClusterCaches.VERSION_KEY, Integer.toHexString(version.hashCode())));
-		}
-		this.caches.connect(topics, cluster, this.beans.getBeanProvider(Messenger.class).getIfUnique());
+		this.caches.connect(topics, ClusterHolder.clusterIn(this.beans),
+				this.beans.getBeanProvider(Messenger.class).getIfUnique());
 	}
 
 	@Override

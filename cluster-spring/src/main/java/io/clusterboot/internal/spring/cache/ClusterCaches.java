@@ -46,9 +46,6 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	static final String MAX_AGE_PROPERTY = "clusterboot.cache.max-age";
 
-	/** The key in the metadata of a member with a hash of the application's version. */
-	static final String VERSION_KEY = "clusterboot.cache.version";
-
 	private static final String TOPIC = "clusterboot.caches";
 
 	private static final long WARM_UP_WAIT_S = 10;
@@ -200,12 +197,9 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 		return state != null && self != null
 				&& state.members()
 					.stream()
-					.anyMatch((other) -> agree(self, other, ReplicaWatch.APPLICATION_KEY)
-							&& other.metadata().containsKey(VERSION_KEY) && !agree(self, other, VERSION_KEY));
-	}
-
-	private static boolean agree(Member one, Member other, String key) {
-		return Objects.equals(one.metadata().get(key), other.metadata().get(key));
+					.anyMatch((other) -> !other.appVersion().equals(self.appVersion())
+							&& Objects.equals(other.metadata().get(ReplicaWatch.APPLICATION_KEY),
+									self.metadata().get(ReplicaWatch.APPLICATION_KEY)));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // until it is ready, reads clear

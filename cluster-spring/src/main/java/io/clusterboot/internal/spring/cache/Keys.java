@@ -59,7 +59,7 @@ final class Keys {
 		if (differ && !this.reportedFormats.getAndSet(true)) {
 			Loggers.MESSAGING
 				.info("Another member has other key expressions for a cache: '{}'. While replicas differ in "
-						+ "spring.application.version, its evictions clear the cache.", Printable.of(this.cache));
+						+ "clusterboot.app-version, its evictions clear the cache.", Printable.of(this.cache));
 		}
 		return differ;
 	}
