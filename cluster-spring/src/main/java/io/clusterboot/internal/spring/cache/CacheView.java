@@ -125,7 +125,7 @@ final class CacheView implements Cache {
 					: Origin.unknown(this.createdAt, this.shared.local()));
 		}
 		else if (ofAcls != null || (call != null && call.equals(missed.call()))) {
-			this.shared.load(this.target, key, value, missed.origin());
+			this.shared.loads().put(this.target, key, value, missed.origin());
 		}
 		else {
 			loadOrWrite(key, value, missed.origin());

@@ -61,10 +61,11 @@ final class Loads {
 		if (!origin.uncommitted() && this.cache.storeIfUnchanged(key, origin, store)) {
 			return true;
 		}
-		KeptValues scope = (origin.uncommitted() && this.cache.isUnchanged(key, origin.since())) ? this.uncommitted
-				: origin.scope();
-		if (scope != null) {
-			scope.put(target, key, value, origin.missedAt());
+		if (origin.uncommitted() && this.cache.isUnchanged(key, origin.since())) {
+			this.uncommitted.put(target, key, value, origin.missedAt());
+		}
+		else {
+			origin.scopes().forEach((scope) -> scope.values().put(target, key, value, scope.version()));
 		}
 		return false;
 	}
@@ -138,7 +139,7 @@ final class Loads {
 			value = (this.ended.get() != endedBefore) ? entry.target().get(entry.key()) : null;
 			if (value == null) {
 				value = new SimpleValueWrapper(call(entry.key(), loader));
-				this.shared.load(entry.target(), entry.key(), value.get(), load.origin());
+				put(entry.target(), entry.key(), value.get(), load.origin());
 			}
 			return value.get();
 		}
@@ -185,7 +186,7 @@ final class Loads {
 			CompletableFuture<?> loaded = (present != null) ? present.thenApply(Loads::unwrap)
 					: loader.get().whenComplete((value, failure) -> {
 						if (failure == null && (value != null || allowsNull(entry.target()))) {
-							this.shared.load(entry.target(), entry.key(), value, load.origin());
+							put(entry.target(), entry.key(), value, load.origin());
 						}
 					});
 			loaded.whenComplete((value, failure) -> {

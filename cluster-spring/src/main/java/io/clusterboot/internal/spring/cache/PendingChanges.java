@@ -78,7 +78,7 @@ final class PendingChanges implements Transaction.Participant {
 	/** It is unknown which changes and loads have followed the savepoint. */
 	@Override
 	public void onRollbackTo(Object savepoint) {
-		this.changes.replaceAll((key, completion) -> (committed) -> this.cache.completeEviction(key));
+		this.changes.replaceAll((key, completion) -> (committed) -> completion.run(false));
 		evictLoaded();
 	}
 

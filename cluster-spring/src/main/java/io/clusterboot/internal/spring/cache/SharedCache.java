@@ -87,13 +87,8 @@ final class SharedCache {
 		return Origin.after(Versions.current(), this.local);
 	}
 
-	/** Stores a value that is known to be loaded. */
-	void load(Cache target, Object key, @Nullable Object value, Origin origin) {
-		this.comparisons.onLoad(key);
-		this.loads.put(target, key, value, origin);
-	}
-
 	void put(Cache target, Object key, @Nullable Object value, Origin origin) {
+		Runnable send = prepareSending(key);
 		change(key, () -> this.local.replace(target, key, value, origin, false), (committed) -> {
 			try {
 				if (!committed || !this.local.replace(target, key, value, origin, true)) {
@@ -101,13 +96,21 @@ final class SharedCache {
 				}
 			}
 			finally {
-				send(key);
+				send.run();
 			}
 		});
 	}
 
 	void evict(Object key) {
-		change(key, () -> this.local.drop(key), (committed) -> completeEviction(key));
+		Runnable send = prepareSending(key);
+		change(key, () -> this.local.drop(key), (committed) -> {
+			try {
+				invalidate((version) -> this.local.evict(key, version));
+			}
+			finally {
+				send.run();
+			}
+		});
 	}
 
 	void clear() {
@@ -129,15 +132,6 @@ final class SharedCache {
 		}
 	}
 
-	void completeEviction(Object key) {
-		try {
-			invalidate((version) -> this.local.evict(key, version));
-		}
-		finally {
-			send(key);
-		}
-	}
-
 	void completeClearing() {
 		try {
 			invalidate(this.local::clear);
@@ -147,12 +141,16 @@ final class SharedCache {
 		}
 	}
 
-	private void send(Object key) {
-		this.others.send(new Invalidation(this.name, this.keys.encode(key)));
+	/** Encodes a key at once, as the application may change it before the commit. */
+	private Runnable prepareSending(Object key) {
+		Invalidation invalidation = new Invalidation(this.name, this.keys.encode(key));
 		String formats = (key instanceof String) ? this.keys.formats() : "";
-		if (!formats.isEmpty()) {
-			this.others.send(new KeyFormats(this.name, formats));
-		}
+		return () -> {
+			this.others.send(invalidation);
+			if (!formats.isEmpty()) {
+				this.others.send(new KeyFormats(this.name, formats));
+			}
+		};
 	}
 
 	/** Follows a put that may be a load or a write. */
@@ -248,7 +246,7 @@ final class SharedCache {
 		/** Returns whether a change of this thread can race with other members. */
 		boolean canRace();
 
-		/** Returns whether a replica has another {@code spring.application.version}. */
+		/** Returns whether a replica has another version of the application. */
 		boolean versionsDiffer();
 
 		/** Notes that a cache holds the ACLs of Spring Security. */

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -124,7 +125,7 @@ class SharedCacheTests {
 	}
 
 	@Test
-	void valuesThatAlwaysDifferAreSoonLeftAlone() {
+	void valuesThatAlwaysDifferCostEachMemberOneLoadForEachBound() {
 		AtomicInteger tokens = new AtomicInteger();
 		for (int second = 0; second < 30 * BOUND.toSeconds(); second++) {
 			for (Replica replica : List.of(this.one, this.two)) {
@@ -134,7 +135,28 @@ class SharedCacheTests {
 			}
 			pass(Duration.ofSeconds(1));
 		}
-		assertThat(tokens).hasValueBetween(3, 6);
+		assertThat(tokens).hasValueLessThanOrEqualTo(2 * 30);
+	}
+
+	@Test
+	void eachOfManyWritesAfterAMissReachesAMemberThatAlsoWrites() {
+		for (int price = 0; price < 10; price += 2) {
+			this.one.missAndPut("a", price);
+			pass(BOUND);
+			this.two.missAndPut("a", price + 1);
+			pass(BOUND);
+		}
+	}
+
+	@Test
+	void evictionKeepsItsKeyIfTheTransactionReusesTheList() {
+		this.two.load(List.of(1L), "old");
+		new TransactionTemplate(new Database()).executeWithoutResult((status) -> {
+			List<Long> batch = new ArrayList<>(List.of(1L));
+			this.one.cache().evict(batch);
+			batch.clear();
+		});
+		assertThat(this.two.read(List.of(1L))).isNull();
 	}
 
 	@Test
@@ -268,12 +290,36 @@ class SharedCacheTests {
 	}
 
 	@Test
-	void loadCountsFromTheStartOfItsWebRequest() throws Exception {
+	void valueFromAnOldSnapshotDoesNotServeTheNextTransactionOfItsRequest() throws Exception {
+		Database database = new Database();
+		TransactionObserver.observe(database);
+		AtomicInteger loads = new AtomicInteger();
+		Runnable read = () -> this.two.cache().get("a", loads::incrementAndGet);
+		inRequest(() -> {
+			new TransactionTemplate(database).executeWithoutResult((status) -> {
+				CompletableFuture.runAsync(() -> this.one.cache().evict("a")).join();
+				read.run();
+				read.run();
+			});
+			assertThat(loads).hasValue(1);
+			for (int step = 0; step < 10; step++) {
+				new TransactionTemplate(database).executeWithoutResult((status) -> read.run());
+			}
+			assertThat(loads).hasValue(2);
+		});
+	}
+
+	private static void inRequest(Runnable work) throws Exception {
 		ServletContext servlets = mock();
 		WebRequests.Servlets.observe(servlets);
 		ArgumentCaptor<Filter> filter = ArgumentCaptor.captor();
 		verify(servlets).addFilter(anyString(), filter.capture());
-		filter.getValue().doFilter(null, null, (request, response) -> {
+		filter.getValue().doFilter(null, null, (request, response) -> work.run());
+	}
+
+	@Test
+	void loadCountsFromTheStartOfItsWebRequest() throws Exception {
+		inRequest(() -> {
 			this.one.cache().evict("a");
 			pass(BOUND.multipliedBy(2));
 			this.one.load("a", "new");
