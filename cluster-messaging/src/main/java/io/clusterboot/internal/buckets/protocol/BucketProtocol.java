@@ -277,7 +277,10 @@ public final class BucketProtocol {
 	}
 
 	private boolean store(String key, Copy copy, boolean exists) {
-		while (!this.copies.put(key, copy, exists)) {
+		// After a hand-over the limit may be exceeded, and a new key frees only its own
+		// room
+		long bytesWithRoom = this.copies.bytes() - Copies.sizeOf(key, copy);
+		while (!this.copies.put(key, copy, exists || this.copies.bytes() <= bytesWithRoom)) {
 			this.output.onFull();
 			if (!this.copies.dropFullest(copy, this.rules)) {
 				return false;

@@ -101,7 +101,7 @@ final class Copies {
 		}
 	}
 
-	private static int sizeOf(String key, @Nullable Copy copy) {
+	static int sizeOf(String key, @Nullable Copy copy) {
 		return (copy != null) ? OVERHEAD_BYTES + 2 * key.length() + copy.state().length : 0;
 	}
 

@@ -156,6 +156,18 @@ class BucketProtocolTests implements BucketProtocol.Output, BucketRules {
 		assertThat(this.full).isTrue();
 	}
 
+	@Test
+	void aNewKeyTakesOnlyItsOwnRoomFromBucketsThatWereHandedOver() {
+		see(this.self);
+		for (int key = 0; key < KEYS; key++) {
+			this.protocol.onRequest(new HandOver(key, Map.of("moved" + key, new Copy(new byte[0], Long.MAX_VALUE))));
+		}
+		assertThat(this.protocol.bytes()).isGreaterThan(MAX_BYTES * 3 / 2);
+		assertThat(this.protocol.onRequest(new Command(7, Action.RUN, "new", new byte[0])).status())
+			.isEqualTo(Status.DONE);
+		assertThat(this.protocol.buckets()).isEqualTo(2 * KEYS);
+	}
+
 	private static Command large() {
 		return new Command(7, Action.RUN, "new", new byte[2000]);
 	}
