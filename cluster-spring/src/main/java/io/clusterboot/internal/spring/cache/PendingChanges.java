@@ -28,6 +28,9 @@ final class PendingChanges implements Transaction.Participant {
 	/** The last one of each key. */
 	private final Map<Object, Completion> changes = new LinkedHashMap<>();
 
+	/** The same for the keys whose change a rollback to a savepoint may have undone. */
+	private final Map<Object, Completion> doubtful = new LinkedHashMap<>();
+
 	private final List<Runnable> comparisons = new ArrayList<>();
 
 	/** The keys of loads, which may have read a change that is never committed. */
@@ -48,11 +51,13 @@ final class PendingChanges implements Transaction.Participant {
 	/** Adds the change of a key, or of all keys for null. */
 	void add(@Nullable Object key, Completion completion) {
 		reserve();
-		if (key == null || this.changes.size() >= CAPACITY) {
+		if (key == null || this.changes.size() + this.doubtful.size() >= CAPACITY) {
 			this.clears = true;
 			this.changes.clear();
+			this.doubtful.clear();
 		}
 		else {
+			this.doubtful.remove(key);
 			this.changes.put(key, completion);
 		}
 	}
@@ -78,7 +83,8 @@ final class PendingChanges implements Transaction.Participant {
 	/** It is unknown which changes and loads have followed the savepoint. */
 	@Override
 	public void onRollbackTo(Object savepoint) {
-		this.changes.replaceAll((key, completion) -> (committed) -> completion.run(false));
+		this.doubtful.putAll(this.changes);
+		this.changes.clear();
 		evictLoaded();
 	}
 
@@ -89,6 +95,7 @@ final class PendingChanges implements Transaction.Participant {
 		if (this.clears) {
 			steps.add(this.cache::completeClearing);
 		}
+		this.doubtful.values().forEach((completion) -> steps.add(() -> completion.run(false)));
 		this.changes.values().forEach((completion) -> steps.add(() -> completion.run(committed)));
 		steps.addAll(this.comparisons);
 		if (!committed) {

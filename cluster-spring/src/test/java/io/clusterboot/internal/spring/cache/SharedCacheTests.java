@@ -222,6 +222,21 @@ class SharedCacheTests {
 	}
 
 	@Test
+	void manyRollbacksToSavepointsLoseNoEvictionAndOnlyTheEarlierPuts() {
+		this.two.load("a", "old");
+		new TransactionTemplate(new Database()).executeWithoutResult((status) -> {
+			this.one.cache().put("a", "undone");
+			for (int row = 0; row < 100_000; row++) {
+				TransactionSynchronizationManager.getSynchronizations()
+					.forEach((each) -> each.savepointRollback("row"));
+			}
+			this.one.cache().put("b", "committed");
+		});
+		assertThat(List.of(this.one, this.two)).map((replica) -> replica.read("a")).containsOnlyNulls();
+		assertThat(this.one.read("b")).isEqualTo("committed");
+	}
+
+	@Test
 	void rollbackOfAReadOnlyTransactionKeepsItsLoads() {
 		TransactionTemplate readOnly = new TransactionTemplate(new Database());
 		readOnly.setReadOnly(true);
