@@ -17,6 +17,7 @@ import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
 import io.clusterboot.internal.spring.entities.UnhostedEntityCheck;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
@@ -110,8 +111,11 @@ public final class ClusterEntitiesAutoConfiguration {
 		}
 
 		@Bean
-		StageLifecycle clusterEntityLifecycle(ShutdownSequence shutdown, ContextEnd end, EntityNode node) {
-			return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, end, node::start);
+		StageLifecycle clusterEntityLifecycle(ShutdownSequence shutdown, ContextEnd end, EntityNode node,
+				ConfigurableListableBeanFactory beans) {
+			// A passivation may hand its work to an executor
+			return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, end, node::start).delayedBy(
+					(callback) -> node.hosts() ? new ApplicationExecutors(beans).afterNewTasks(callback) : callback);
 		}
 
 	}

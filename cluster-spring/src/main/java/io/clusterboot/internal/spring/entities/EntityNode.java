@@ -65,7 +65,7 @@ public final class EntityNode implements AutoCloseable {
 		return !this.started && Thread.currentThread().getId() == this.starter;
 	}
 
-	synchronized boolean hosts() {
+	public synchronized boolean hosts() {
 		return this.started && !this.types.isEmpty();
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
 import io.clusterboot.internal.spring.ownership.Singletons;
@@ -81,6 +82,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 		}
 		EntityRuntime runtime = this.node.runtime();
 		Duration limit = this.timeout.get();
+		Runnable next = new ApplicationExecutors(this.context.getBeanFactory()).afterNewTasks(callback);
 		runtime.drain(Duration.ZERO)
 			.copy()
 			.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
@@ -88,7 +90,7 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 				if (failure != null) {
 					runtime.abort(limit);
 				}
-				callback.run();
+				next.run();
 			});
 	}
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,28 @@ public final class ApplicationExecutors {
 				return;
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+		}
+	}
+
+	/**
+	 * Delays the callback of a lifecycle until the executors that are idle now are idle
+	 * again. Spring limits the time of the phase.
+	 */
+	public Runnable afterNewTasks(Runnable callback) {
+		List<Object> idle = this.singletons.stream().filter((bean) -> !isBusy(bean)).toList();
+		return () -> whenIdle(idle, System.nanoTime(), callback);
+	}
+
+	private static void whenIdle(List<Object> executors, long began, Runnable callback) {
+		long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+		if (executors.stream()
+			.anyMatch((executor) -> isBusy(executor)
+					&& (executor instanceof ExecutorConfigurationSupport || waitedMs < waitMs(executor)))) {
+			CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run)
+				.execute(() -> whenIdle(executors, began, callback));
+		}
+		else {
+			callback.run();
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.membership;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.assembly.ShutdownStage;
@@ -26,6 +27,8 @@ public final class StageLifecycle implements SmartLifecycle {
 
 	private final Runnable onStart;
 
+	private UnaryOperator<Runnable> delay = UnaryOperator.identity();
+
 	private volatile boolean running;
 
 	public StageLifecycle(ShutdownSequence shutdown, ShutdownStage stage, ContextEnd end) {
@@ -38,6 +41,12 @@ public final class StageLifecycle implements SmartLifecycle {
 		this.stage = stage;
 		this.end = end;
 		this.onStart = onStart;
+	}
+
+	/** Sets what takes Spring's callback before the stage, and may delay it. */
+	public StageLifecycle delayedBy(UnaryOperator<Runnable> delay) {
+		this.delay = delay;
+		return this;
 	}
 
 	@Override
@@ -59,7 +68,8 @@ public final class StageLifecycle implements SmartLifecycle {
 			return;
 		}
 		this.running = false;
-		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> callback.run());
+		Runnable next = this.delay.apply(callback);
+		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> next.run());
 		if (this.stage == ShutdownStage.LOCKS) {
 			ended.join();
 		}
