@@ -12,12 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberUpEvent;
+import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.spring.usage.ClusterUse;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterRouterFactory;
@@ -27,7 +29,9 @@ import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.ClusterTopics;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +50,8 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -113,6 +119,32 @@ class GoodGuestTests {
 		assertReason(this.application.withUserConfiguration(Handler.class), "listens");
 		assertReason(this.application.withUserConfiguration(Reminders.class), "has jobs");
 		assertReason(this.application.withBean("importer", Importer.class), "'importer' uses it");
+	}
+
+	@Test
+	void lessObviousUseIsAReasonToRunButADeclaredEventIsNone() {
+		assertReason(this.application.withUserConfiguration(Client.class).withBean("ticker", Ticker.class),
+				"'ticker' uses it");
+		assertReason(this.application.withBean("throttle", Throttle.class), "'throttle' uses it");
+		assertReason(this.application.withUserConfiguration(ShedLocked.class), "has jobs");
+		assertReason(this.application.withBean(PlainWatcher.class), "listens");
+		this.application.run((context) -> {
+			context.publishEvent(new Imported());
+			assertThat(context.getBean(ClusterUse.class).reasonToRun()).isEmpty();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void taskThatAnEntityStartsAtTheShutdownCanFinish(boolean member) {
+		FutureTask<Void> saving = new FutureTask<>(() -> CompletableFuture.runAsync(() -> {
+		}, CompletableFuture.delayedExecutor(1500, TimeUnit.MILLISECONDS)).get());
+		this.application.withPropertyValues("clusterboot.enabled=" + member)
+			.withBean("saving", FutureTask.class, () -> saving)
+			.withBean(ThreadPoolTaskExecutor.class)
+			.withUserConfiguration(Draft.class)
+			.run((context) -> context.getBean(ClusterEntities.class).get(Runnable.class, "a").run());
+		assertThat(saving).succeedsWithin(Patience.LIMIT);
 	}
 
 	private static void assertReason(ApplicationContextRunner application, String expected) {
@@ -205,6 +237,48 @@ class GoodGuestTests {
 	}
 
 	record Importer(ClusterLocks locks) {
+	}
+
+	record Ticker(Quotes quotes) {
+	}
+
+	record Throttle(ProxyManager<String> buckets) {
+	}
+
+	@EnableSchedulerLock(defaultLockAtMostFor = "1m")
+	static class ShedLocked {
+
+	}
+
+	static class PlainWatcher implements ApplicationListener<PayloadApplicationEvent<MemberUpEvent>> {
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<MemberUpEvent> event) {
+		}
+
+	}
+
+	@ClusterEntity(Runnable.class)
+	static class Draft implements Runnable, EntityLifecycle {
+
+		private final ThreadPoolTaskExecutor pool;
+
+		private final FutureTask<?> saving;
+
+		Draft(ThreadPoolTaskExecutor pool, FutureTask<?> saving) {
+			this.pool = pool;
+			this.saving = saving;
+		}
+
+		@Override
+		public void run() {
+		}
+
+		@Override
+		public void passivate() {
+			this.pool.execute(this.saving);
+		}
+
 	}
 
 	@ClusterExchange

@@ -63,6 +63,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	/** Whether the types that listeners receive are known. */
 	private volatile boolean started;
 
+	private volatile boolean hasListeners;
+
 	/**
 	 * Creates the connection.
 	 * @param context the context of the cluster
@@ -102,12 +104,20 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			Channel channel = channelFor(type);
 			channel.types.add(type);
 			channel.unknown.declare(type);
+			if (declared.stream().anyMatch((signature) -> signature.accepts(type))) {
+				this.hasListeners = true;
+			}
 		}
 		declared.stream()
 			.filter((signature) -> signature.needsTransaction() && types.stream().anyMatch(signature::accepts))
 			.map(ListenerSignature::listener)
 			.distinct()
 			.forEach(ClusterWideEvents::warnOfTransaction);
+	}
+
+	/** Returns whether a listener receives events of other members. */
+	public boolean hasListeners() {
+		return this.hasListeners;
 	}
 
 	private static void warnOfTransaction(String listener) {

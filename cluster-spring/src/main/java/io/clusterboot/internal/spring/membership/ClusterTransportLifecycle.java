@@ -97,6 +97,10 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 				}
 				Thread.sleep(Long.MAX_VALUE);
 			}
+			else if (isLastThread()) {
+				Loggers.MEMBERSHIP.info("The JVM ends, because no bean uses the cluster. "
+						+ "To keep it running, set spring.main.keep-alive=true");
+			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

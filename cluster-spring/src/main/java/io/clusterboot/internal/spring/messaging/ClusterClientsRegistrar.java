@@ -27,7 +27,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class ClusterClientsRegistrar implements ImportBeanDefinitionRegistrar {
 
-	static final String BEAN_NAME_PREFIX = "clusterClient.";
+	public static final String BEAN_NAME_PREFIX = "clusterClient.";
 
 	private final ResourceLoader resourceLoader;
 

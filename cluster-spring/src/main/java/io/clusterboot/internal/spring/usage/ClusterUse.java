@@ -2,14 +2,18 @@ package io.clusterboot.internal.spring.usage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.spring.entities.HostedEntities;
+import io.clusterboot.internal.spring.events.ClusterWideEvents;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
+import io.clusterboot.internal.spring.messaging.ClusterClientsRegistrar;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.TopicStatistics;
@@ -24,6 +28,7 @@ import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.topics.ClusterTopics;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
 
 /** Finds out whether an application uses its cluster. It creates no bean. */
 public final class ClusterUse {
@@ -31,6 +36,13 @@ public final class ClusterUse {
 	private static final List<Class<?>> API = List.of(Cluster.class, ClusterLocks.class, Ownership.class,
 			ClusterTopics.class, ClusterTemplate.class, ClusterEntities.class, ClusterRouterFactory.class,
 			ClusterRouter.class, Messenger.class);
+
+	/** The beans with the types of other libraries, which may be absent. */
+	private static final Set<String> ADAPTERS = Set.of("clusterLockProvider", "clusterLockRegistry",
+			"clusterProxyManager", "clusterAsyncProxyManager");
+
+	/** A node subscribes to these whether or not the application listens. */
+	private static final Set<String> OWN_TOPICS = Set.of("clusterboot.caches", "clusterboot.events");
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -47,12 +59,15 @@ public final class ClusterUse {
 	/** Returns why the process must run on without a thread of its own. */
 	public Optional<String> reasonToRun() {
 		if (any(OwnershipServices.class, (services) -> services.ownership().hasClaims())
-				|| any(Singletons.class, (singletons) -> !singletons.isEmpty()) || hostsEntities()) {
+				|| any(Singletons.class, (singletons) -> !singletons.isEmpty()) || hostsEntities()
+				|| hasShedLockJobs()) {
 			return Optional.of("the application has jobs, singletons or entities");
 		}
 		if (any(DefaultMessenger.class, DefaultMessenger::servesApplication)
-				|| any(ClusterEventListenerFactory.class, ClusterEventListenerFactory::hasListeners) || topics()
-					.anyMatch((topic) -> topic.subscribers() > 0 && !topic.name().equals("clusterboot.caches"))) {
+				|| any(ClusterEventListenerFactory.class, ClusterEventListenerFactory::hasListeners)
+				|| namesOf(ApplicationListener.class).anyMatch(this::listensToMembership)
+				|| any(ClusterWideEvents.class, ClusterWideEvents::hasListeners)
+				|| topics().anyMatch((topic) -> topic.subscribers() > 0 && !OWN_TOPICS.contains(topic.name()))) {
 			return Optional.of("the application listens to other members");
 		}
 		if (!this.settings.roles().isEmpty() || this.settings.seedNodes().contains(this.cluster.self().address())) {
@@ -63,7 +78,7 @@ public final class ClusterUse {
 
 	/** Returns whether a running task may take a lock, call an entity or publish. */
 	public boolean isOpenToTasks() {
-		return topics().findAny().isPresent() || findUser().isPresent() || hostsEntities()
+		return topics().findAny().isPresent() || findUser().isPresent() || hostsEntities() || hasShedLockJobs()
 				|| any(OwnershipServices.class, (services) -> services.locks().attempts() > 0);
 	}
 
@@ -71,13 +86,29 @@ public final class ClusterUse {
 		return any(HostedEntities.class, (hosted) -> true);
 	}
 
+	/** {@code @EnableSchedulerLock} looks its provider up, so it is no dependent bean. */
+	private boolean hasShedLockJobs() {
+		return this.beans.containsLocalBean("clusterLockProvider") && Stream.of(this.beans.getBeanDefinitionNames())
+			.anyMatch((name) -> name.startsWith("net.javacrumbs.shedlock.spring."));
+	}
+
+	private boolean listensToMembership(String name) {
+		return this.beans.containsBeanDefinition(name) && !isOfLibrary(name)
+				&& ClusterEvent.class.isAssignableFrom(this.beans.getMergedBeanDefinition(name)
+					.getResolvableType()
+					.as(ApplicationListener.class)
+					.getGeneric(0, 0)
+					.toClass());
+	}
+
 	private Stream<TopicStatistics> topics() {
 		return existing(TopicsHolder.class).flatMap((holder) -> holder.topics().statistics().stream());
 	}
 
 	private Optional<String> findUser() {
-		return Stream
-			.concat(API.stream().flatMap(this::namesOf), Stream.of("clusterLockProvider", "clusterLockRegistry"))
+		Stream<String> named = Stream.of(this.beans.getBeanDefinitionNames())
+			.filter((name) -> ADAPTERS.contains(name) || name.startsWith(ClusterClientsRegistrar.BEAN_NAME_PREFIX));
+		return Stream.concat(API.stream().flatMap(this::namesOf), named)
 			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
 			.filter((dependent) -> !isOfLibrary(dependent))
 			.findFirst();
@@ -85,7 +116,8 @@ public final class ClusterUse {
 
 	private boolean isOfLibrary(String name) {
 		Object bean = this.beans.getSingleton(name);
-		return name.startsWith("cluster") && bean != null && bean.getClass().getName().startsWith("io.clusterboot.");
+		return ADAPTERS.contains(name) || (name.startsWith("cluster") && bean != null
+				&& bean.getClass().getName().startsWith("io.clusterboot."));
 	}
 
 	private <T> boolean any(Class<T> type, Predicate<T> condition) {
