@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +9,8 @@ import java.util.function.Consumer;
 import javax.cache.configuration.MutableConfiguration;
 
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
+import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
+import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -24,6 +27,9 @@ import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.util.ReflectionTestUtils;
+
+import static org.awaitility.Awaitility.await;
 
 /**
  * Members of one cluster in this JVM that share the cache {@code prices}. One of them can
@@ -64,7 +70,18 @@ final class CacheMembers implements AutoCloseable {
 		this.members.add(member);
 		this.network.refresh(member);
 		member.getBean(DefaultClusterTopics.class).ready().orTimeout(Patience.SECONDS, TimeUnit.SECONDS).join();
+		member.getBeansOfType(CacheManagerPostProcessor.class)
+			.values()
+			.forEach((processor) -> awaitClearing(processor.caches()));
 		return member;
+	}
+
+	/** Another thread clears at the start, and only Spring Boot would wait for that. */
+	private static void awaitClearing(ClusterCaches caches) {
+		await().pollInterval(Duration.ofMillis(1))
+			.atMost(Patience.LIMIT)
+			.until(() -> ReflectionTestUtils.getField(caches, "topic") == null
+					|| Boolean.TRUE.equals(ReflectionTestUtils.getField(caches, "subscribed")));
 	}
 
 	void cutOff(ApplicationContext member) {
