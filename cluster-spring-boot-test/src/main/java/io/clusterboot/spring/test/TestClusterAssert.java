@@ -60,9 +60,11 @@ public final class TestClusterAssert extends AbstractAssert<TestClusterAssert, T
 		return this;
 	}
 
+	/** It has no loads, which change at any time and need no agreement. */
 	static List<Object> view(ClusterState state) {
 		NodeId leader = state.leader();
-		return List.of(String.valueOf(state.clusterId()), String.valueOf(leader), state.members());
+		return List.of(String.valueOf(state.clusterId()), String.valueOf(leader),
+				state.members().stream().map((member) -> member.toBuilder().load(null).build()).toList());
 	}
 
 	/**
