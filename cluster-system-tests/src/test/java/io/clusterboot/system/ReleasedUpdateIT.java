@@ -290,8 +290,7 @@ class ReleasedUpdateIT {
 	}
 
 	private void checkCronJob(Kind kind, int second, Instant ended) {
-		// In a cluster that has just formed, the first run may be over a period late
-		List<Work> runs = this.shop.done(kind).stream().skip(1).toList();
+		List<Work> runs = this.shop.done(kind);
 		RunsByDueTime byDueTime = new RunsByDueTime(PERIOD);
 		runs.forEach((run) -> byDueTime.add(run.start().minusSeconds(second), kind + " of " + run.build()));
 		long latest = runs.stream()
