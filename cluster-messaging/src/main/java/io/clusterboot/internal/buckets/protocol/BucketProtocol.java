@@ -277,8 +277,7 @@ public final class BucketProtocol {
 	}
 
 	private boolean store(String key, Copy copy, boolean exists) {
-		// After a hand-over the limit may be exceeded, and a new key frees only its own
-		// room
+		// A hand-over may exceed the limit, so a new key frees only its own size
 		long bytesWithRoom = this.copies.bytes() - Copies.sizeOf(key, copy);
 		while (!this.copies.put(key, copy, exists || this.copies.bytes() <= bytesWithRoom)) {
 			this.output.onFull();

@@ -32,7 +32,7 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean hasOperator;
 
-	/** The thread of a rollback whose name follows, and decides. */
+	/** Set during an observed rollback, which {@link #onRollback} judges by its name. */
 	private volatile @Nullable Thread rollingBack;
 
 	private volatile long reactiveRollbacksBeforeTurn;

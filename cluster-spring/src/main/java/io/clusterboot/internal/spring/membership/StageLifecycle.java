@@ -43,7 +43,7 @@ public final class StageLifecycle implements SmartLifecycle {
 		this.onStart = onStart;
 	}
 
-	/** Sets what takes Spring's callback before the stage, and may delay it. */
+	/** Sets a wrapper for Spring's callback, which may delay the end of the phase. */
 	public StageLifecycle delayedBy(UnaryOperator<Runnable> delay) {
 		this.delay = delay;
 		return this;
