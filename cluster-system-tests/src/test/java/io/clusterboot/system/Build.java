@@ -18,7 +18,7 @@ enum Build {
 
 	RELEASED("target/released/" + release()), PRESENT(".");
 
-	private static final String APPLICATION = ".ci/released-application";
+	private static final String APPLICATION = "cluster-system-tests/released-application";
 
 	private static final Pattern MANAGED = Pattern
 		.compile("<dependency>\\s*<groupId>io\\.clusterboot</groupId>\\s*<artifactId>(.+)</artifactId>");

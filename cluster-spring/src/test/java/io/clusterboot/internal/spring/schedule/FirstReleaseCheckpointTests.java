@@ -14,7 +14,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 /**
  * Opens the checkpoints that a node of commit 439da3da has saved for the jobs of
- * {@code .ci/released-application}. They are format version 1, so they never change.
+ * {@code cluster-system-tests/released-application}. They are format version 1, so they
+ * never change.
  */
 class FirstReleaseCheckpointTests {
 

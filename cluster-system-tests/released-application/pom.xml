@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- An application that was written for the release. ../released builds it with the release and with the present build. -->
+	<!-- An application that was written for the release. .ci/released builds it with the release and with the present build. -->
 	<parent>
 		<groupId>io.clusterboot</groupId>
 		<artifactId>cluster-parent</artifactId>
