@@ -147,7 +147,19 @@ public final class ApplicationStartCommand extends BenchmarkCommand {
 			.filter((other) -> other.size() >= PairedRatio.MIN_ROUNDS)
 			.ifPresent((other) -> line.put("addedBySecret", Mean.of(differences(other, own))));
 		variant.baseline().map(values::get).ifPresent((other) -> line.put("toBaseline", PairedRatio.of(own, other)));
+		if (plain != null) {
+			variant.baseline()
+				.map(values::get)
+				.ifPresent((other) -> line.put("addedToBaseline", ratioOfAdded(plain, own, other)));
+		}
 		return line;
+	}
+
+	/** Divides the sums, as the difference in a single round may be 0 or less. */
+	static double ratioOfAdded(List<Long> plain, List<Long> own, List<Long> baseline) {
+		double added = differences(plain, own).stream().mapToLong(Long::longValue).sum();
+		double addedByBaseline = differences(plain, baseline).stream().mapToLong(Long::longValue).sum();
+		return Math.round(1000 * added / addedByBaseline) / 1000.0;
 	}
 
 	private static List<Long> differences(List<Long> plain, List<Long> others) {

@@ -56,6 +56,12 @@ class ApplicationStartCommandTests {
 	}
 
 	@Test
+	void comparesWhatTwoBuildsAddToThePlainApplication() {
+		assertThat(ApplicationStartCommand.ratioOfAdded(List.of(100L, 200L), List.of(95L, 235L), List.of(120L, 240L)))
+			.isEqualTo(0.5);
+	}
+
+	@Test
 	void startsTheVariantsOfABaselineFromItsOwnJar(@TempDir Path build, @TempDir Path other) throws IOException {
 		Files.createFile(build.resolve("application-start-plain.jar"));
 		Path own = Files.createFile(build.resolve("application-start-starter.jar"));
@@ -83,13 +89,14 @@ class ApplicationStartCommandTests {
 
 	@Test
 	void readsBothReports() {
-		JsonNode start = JsonMapper.shared().readTree("{\"startMillis\":1,\"cpuMillis\":2,\"mainCpuMillis\":3}");
+		JsonNode start = JsonMapper.shared()
+			.readTree("{\"startMillis\":1,\"cpuMillis\":2,\"mainCpuMillis\":3,\"beans\":8}");
 		JsonNode memoryUsage = JsonMapper.shared()
 			.readTree("{\"heapKib\":4,\"classesAndCodeKib\":5,\"classes\":6,\"threads\":7}");
 		ApplicationStart read = ApplicationStart.of(Variant.plain, start, memoryUsage);
-		assertThat(read).isEqualTo(new ApplicationStart(Variant.plain, 1, 2, 3, 4, 5, 6, 7));
+		assertThat(read).isEqualTo(new ApplicationStart(Variant.plain, 1, 2, 3, 8, 4, 5, 6, 7));
 		assertThat(ApplicationStart.MEASURES.values()).extracting((measure) -> measure.applyAsLong(read))
-			.containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L);
+			.containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
 	}
 
 }

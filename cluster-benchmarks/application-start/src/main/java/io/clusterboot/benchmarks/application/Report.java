@@ -23,14 +23,15 @@ final class Report {
 	/**
 	 * Reports the elapsed time since the start of the JVM, the processor time of all
 	 * threads, and that of the current thread, which other processes affect least.
+	 * @param beans the number of bean definitions
 	 * @return the JSON
 	 */
-	static String ofStart() {
+	static String ofStart(int beans) {
 		long started = ManagementFactory.getRuntimeMXBean().getStartTime();
 		long millis = System.currentTimeMillis() - started;
 		long cpuMillis = TimeUnit.NANOSECONDS.toMillis(system().getProcessCpuTime());
 		long mainMillis = TimeUnit.NANOSECONDS.toMillis(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-		return "{\"startMillis\":%d,\"cpuMillis\":%d,\"mainCpuMillis\":%d}".formatted(millis, cpuMillis, mainMillis);
+		return "{\"startMillis\":%d,\"cpuMillis\":%d,\"mainCpuMillis\":%d,\"beans\":%d}".formatted(millis, cpuMillis, mainMillis, beans);
 	}
 
 	/**

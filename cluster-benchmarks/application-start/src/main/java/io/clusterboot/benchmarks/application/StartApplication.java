@@ -23,7 +23,7 @@ public class StartApplication {
 	 */
 	public static void main(String[] args) throws IOException {
 		try (ConfigurableApplicationContext context = SpringApplication.run(StartApplication.class, args)) {
-			System.out.println(Report.ofStart());
+			System.out.println(Report.ofStart(context.getBeanDefinitionCount()));
 			BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 			while (requests.readLine() != null) {
 				System.out.println(Report.ofMemoryUsage());
