@@ -10,8 +10,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.topics.DefaultClusterTopics;
-import io.clusterboot.topics.ClusterTopics;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 
@@ -23,15 +21,16 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
-import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.publishing.QuorumWarnings;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.QuorumWarnings;
 import io.clusterboot.internal.secret.Secrets;
 import io.clusterboot.internal.secret.SharedSecret;
+import io.clusterboot.internal.sharing.Question;
+import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.internal.transport.grpc.TlsMaterial;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -41,6 +40,7 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
+import io.clusterboot.topics.ClusterTopics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ public final class ClusterNode implements AutoCloseable {
 		Question.CACHE.answer(this.messenger, (name) -> List.of());
 		this.topics = new DefaultClusterTopics(this.cluster, this.messenger, codecs, from.messaging.maxPayloadBytes(),
 				this.executor, () -> !transport.conversations().isEventLoopThread(), () -> null);
-		this.shutdown.add(ShutdownStage.TOPICS, this.topics::finish);
+		this.shutdown.node().onShutdown(ShutdownStage.TOPICS, this.topics::finish);
 		this.ownershipServices = new OwnershipServices(this.cluster, this.messenger, from.messaging.maxPayloadBytes(),
 				this.shutdown, (event) -> {
 				});

@@ -10,7 +10,8 @@ import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.QuorumSettings;
 import io.clusterboot.standalone.ClusterNode;
@@ -38,15 +39,15 @@ class FormerLeaderTests {
 				.withThrowableThat()
 				.withMessageContaining("the former leader's lease ends in");
 			TestNodes.await("both know of one candidate", () -> {
-				KeyDelay one = KeyDelay.of(first.cluster());
-				KeyDelay other = KeyDelay.of(second.cluster());
+				KeyDelay one = ClusterRuntime.of(first.cluster()).map(ClusterRuntime::keyDelay).orElse(null);
+				KeyDelay other = ClusterRuntime.of(second.cluster()).map(ClusterRuntime::keyDelay).orElse(null);
 				return one != null && other != null && one.source().equals(other.source());
 			});
 			assertRefused(first, "the former leader's lease ends in 4");
 			assertRefused(second, "the former leader's lease ends in 4");
 			this.left = Duration.ZERO;
-			TestNodes.await("the leader waits",
-					() -> second.cluster().state().leader() != null && KeyDelay.of(second.cluster()) != null);
+			TestNodes.await("the leader waits", () -> second.cluster().state().leader() != null
+					&& ClusterRuntime.of(second.cluster()).map(ClusterRuntime::keyDelay).orElse(null) != null);
 			assertRefused(second, "the leases of former owners end in");
 			assertThat(patient).isNotDone();
 		}

@@ -8,7 +8,7 @@ import java.util.Map;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.internal.protocol.Output;
-import io.clusterboot.internal.runtime.StateDifference;
+import io.clusterboot.internal.publishing.StateDifference;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;

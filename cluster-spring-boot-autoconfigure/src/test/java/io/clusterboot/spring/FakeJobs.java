@@ -11,12 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobStatus;
-import io.clusterboot.internal.spring.jobs.JobStatus.State;
-import io.clusterboot.internal.spring.jobs.RunReport;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.jobs.JobStatus.State;
+import io.clusterboot.internal.jobs.RunReport;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
 
 /** {@link ClusterJobs} that a test sets. */
 public final class FakeJobs implements ClusterJobs {

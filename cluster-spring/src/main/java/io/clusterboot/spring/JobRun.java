@@ -3,7 +3,7 @@ package io.clusterboot.spring;
 import java.time.Instant;
 import java.util.Optional;
 
-import io.clusterboot.internal.spring.run.CurrentRun;
+import io.clusterboot.internal.jobs.CurrentRun;
 
 /**
  * The present run of a scheduled method with {@link OnOneMember @OnOneMember}.

@@ -30,7 +30,7 @@ public final class Loggers {
 	private Loggers() {
 	}
 
-	private static Logger named(String name) {
+	static Logger named(String name) {
 		return new PrintableLogger(LoggerFactory.getLogger(name));
 	}
 

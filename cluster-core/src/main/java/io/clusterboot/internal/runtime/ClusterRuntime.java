@@ -29,6 +29,13 @@ import io.clusterboot.NotMemberException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Callability;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.UncallableMember;
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.history.History;
+import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
@@ -36,6 +43,12 @@ import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.publishing.StatePublisher;
+import io.clusterboot.internal.splits.ContactPointLookup;
+import io.clusterboot.internal.splits.ContactPointRegistry;
+import io.clusterboot.internal.splits.DatabaseGate;
+import io.clusterboot.internal.splits.LateWrites;
+import io.clusterboot.internal.splits.SplitWatch;
 import io.clusterboot.internal.transport.MemberLookup;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.Transport;
@@ -49,7 +62,7 @@ import org.slf4j.Logger;
  * the listeners of the application. One thread drives the node, another one calls the
  * listeners.
  */
-public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseable {
+public final class ClusterRuntime implements Cluster, NodeServices.Provider, MemberLookup, AutoCloseable {
 
 	/** How long {@link #close} waits for listeners. */
 	private static final long LISTENERS_TIMEOUT_MS = 2000;
@@ -59,13 +72,13 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	/** How much later than expected the answer to a heartbeat may arrive. */
 	private static final long CONFIRMATION_DELAY_MS = 500;
 
-	final Problems problems = new Problems();
+	private final NodeServices services = new NodeServices(new Watchdog());
 
-	final Watchdog watchdog = new Watchdog();
+	private final Watchdog watchdog = this.services.watchdog();
 
-	final SplitWatch split;
+	private final SplitWatch split;
 
-	final LateWrites lateWrites;
+	private final LateWrites lateWrites;
 
 	private final DatabaseGate gate;
 
@@ -173,13 +186,31 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 				this::tryToPutMetadata, this.loop::offer, this.gate, this.split, this::now);
 		this.publisher.subscribe(this.split::onEvent);
 		this.publisher.subscribe(this.contactPoints::onEvent);
-		this.lateWrites = new LateWrites(this, transport, this.publisher, settings.onRemoved());
+		this.lateWrites = new LateWrites(this, this.split, transport, this.publisher, settings.onRemoved());
 		this.publisher.subscribe(this.lateWrites::onEvent);
-		this.problems.add(this.split::problems);
-		this.problems.add(this.gate::problems);
-		this.problems.add(this.watchdog::problems);
+		this.services.problems().add(this.split::problems);
+		this.services.problems().add(this.gate::problems);
+		this.services.problems().add(this.watchdog::problems);
 		onTerminated((termination) -> {
 		});
+	}
+
+	/** Returns the runtime of a node; empty for an application's own {@link Cluster}. */
+	public static Optional<ClusterRuntime> of(Cluster cluster) {
+		return (cluster instanceof ClusterRuntime runtime) ? Optional.of(runtime) : Optional.empty();
+	}
+
+	@Override
+	public NodeServices services() {
+		return this.services;
+	}
+
+	public SplitWatch splits() {
+		return this.split;
+	}
+
+	public LateWrites lateWrites() {
+		return this.lateWrites;
 	}
 
 	/**
@@ -351,6 +382,11 @@ public final class ClusterRuntime implements Cluster, MemberLookup, AutoCloseabl
 	@Override
 	public List<InetAddress> lookUp(NodeAddress address) throws UnknownHostException {
 		return this.transport.lookup().lookUp(address);
+	}
+
+	/** Returns the members that this node cannot call, sorted by id. */
+	public static List<UncallableMember> uncallableFrom(Cluster cluster) {
+		return of(cluster).map((node) -> node.callability.reported()).orElse(List.of());
 	}
 
 	/** Returns what this node knows about failed connections for messages. */

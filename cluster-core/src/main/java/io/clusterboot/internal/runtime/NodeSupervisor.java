@@ -25,6 +25,7 @@ import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.publishing.StatePublisher;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.settings.OnRemoved;

@@ -29,6 +29,8 @@ import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
@@ -406,7 +408,7 @@ class ClusterRuntimeTests {
 		assertThat(end.cause()).isEqualTo(Output.Cause.FAILED);
 		assertThat(end.message()).contains("internal error");
 		BlockingQueue<Problem> problems = new LinkedBlockingQueue<>();
-		this.runtime.watchdog.configure(WatchdogSettings.DEFAULT, problems::addAll);
+		this.runtime.services().watchdog().configure(WatchdogSettings.DEFAULT, problems::addAll);
 		assertThat(problems.take().type()).isEqualTo(Problem.Type.DEAD_THREAD);
 		event(MembershipEndedEvent.class);
 		assertThat(this.transport.closed).isTrue();

@@ -23,13 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A listener that rebuilds the members from events alone, and checks that each event is
  * valid after the previous ones.
  */
-final class EventReplay {
+public final class EventReplay {
 
 	private final Map<NodeId, MemberStatus> statuses = new HashMap<>();
 
 	private final Set<NodeId> unreachable = new TreeSet<>();
 
-	void apply(ClusterEvent event) {
+	public void apply(ClusterEvent event) {
 		if (event instanceof MemberRemovedEvent removed) {
 			assertThat(this.statuses.remove(removed.member().id())).isEqualTo(removed.previousStatus());
 			assertThat(removed.member().status()).isEqualTo(removed.previousStatus());
@@ -48,19 +48,19 @@ final class EventReplay {
 		}
 	}
 
-	Map<NodeId, MemberStatus> statuses() {
+	public Map<NodeId, MemberStatus> statuses() {
 		return this.statuses;
 	}
 
-	Set<NodeId> unreachable() {
+	public Set<NodeId> unreachable() {
 		return this.unreachable;
 	}
 
-	static Map<NodeId, MemberStatus> of(ClusterState state) {
+	public static Map<NodeId, MemberStatus> of(ClusterState state) {
 		return state.members().stream().collect(Collectors.toMap(Member::id, Member::status));
 	}
 
-	static Set<NodeId> unreachable(ClusterState state) {
+	public static Set<NodeId> unreachable(ClusterState state) {
 		return state.unreachable().stream().map(Unreachability::member).collect(Collectors.toCollection(TreeSet::new));
 	}
 

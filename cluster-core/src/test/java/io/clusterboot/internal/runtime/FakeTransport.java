@@ -12,7 +12,7 @@ import io.clusterboot.internal.transport.Transport;
 /**
  * A transport that records the outputs that it has to perform.
  */
-final class FakeTransport implements Transport {
+public final class FakeTransport implements Transport {
 
 	static final int PORT = 4711;
 

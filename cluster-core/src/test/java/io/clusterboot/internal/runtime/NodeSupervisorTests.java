@@ -9,6 +9,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.publishing.StatePublisher;
 import io.clusterboot.settings.ClusterSettings;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;

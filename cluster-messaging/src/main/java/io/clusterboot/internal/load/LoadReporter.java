@@ -3,7 +3,6 @@ package io.clusterboot.internal.load;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -14,10 +13,10 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLoad;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.runtime.VitalTimer;
-import io.clusterboot.internal.runtime.Watchdog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -40,7 +39,7 @@ public final class LoadReporter implements AutoCloseable {
 
 	private @Nullable LoadSampler sampler;
 
-	private final VitalTimer timer = new VitalTimer("cluster-load");
+	private final Timer timer;
 
 	private NodeId self;
 
@@ -62,7 +61,7 @@ public final class LoadReporter implements AutoCloseable {
 		this.cluster = cluster;
 		this.self = cluster.self();
 		this.newSampler = newSampler;
-		this.timer.reportTo(Watchdog.of(cluster));
+		this.timer = NodeServices.of(cluster).newTimer();
 	}
 
 	private static LoadSampler measured(DoubleSupplier queueDelay) {
@@ -91,11 +90,11 @@ public final class LoadReporter implements AutoCloseable {
 	}
 
 	private void schedule(long millis) {
-		Future<?> unused = this.timer.schedule(() -> {
+		this.timer.after(millis, () -> {
 			sample();
 			boolean idle = !runOtherReport() && this.sampler != null && this.sampler.isIdle();
 			schedule(idle ? IDLE_PERIOD_MILLIS : PERIOD_MILLIS);
-		}, millis, TimeUnit.MILLISECONDS);
+		});
 	}
 
 	private boolean runOtherReport() {
@@ -154,7 +153,7 @@ public final class LoadReporter implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.timer.shutdownNow();
+		this.timer.close();
 	}
 
 }

@@ -2,9 +2,10 @@ package io.clusterboot.internal.messaging;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
+
+import io.clusterboot.internal.feature.Timer;
 
 /**
  * Keeps an event loop from waiting for a lock. In a busy process, the holder may get no
@@ -23,11 +24,11 @@ public final class Detour {
 
 	private final Lock lock;
 
-	private final ExecutorService executor;
+	private final Timer timer;
 
-	public Detour(Lock lock, ExecutorService executor) {
+	public Detour(Lock lock, Timer timer) {
 		this.lock = lock;
-		this.executor = executor;
+		this.timer = timer;
 	}
 
 	/** Takes the lock if it is free and no input waits. Otherwise call {@link #add}. */
@@ -44,13 +45,13 @@ public final class Detour {
 	/** Queues an input that takes the lock itself, and handles its own failures. */
 	public void add(Runnable input) {
 		this.inputs.add(input);
-		this.executor.execute(this::drain);
-		if (this.executor.isShutdown()) {
+		this.timer.execute(this::drain);
+		if (this.timer.isClosed()) {
 			drain();
 		}
 	}
 
-	/** Runs the inputs that wait. Call it after the executor was shut down. */
+	/** Runs the inputs that wait. Call it after the timer was closed. */
 	public void drain() {
 		// an input may add another one, which this loop then runs
 		while (!this.inputs.isEmpty() && this.draining.compareAndSet(false, true)) {

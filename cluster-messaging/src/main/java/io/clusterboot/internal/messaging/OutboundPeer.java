@@ -1,12 +1,11 @@
 package io.clusterboot.internal.messaging;
 
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
@@ -44,7 +43,7 @@ final class OutboundPeer implements Conversation.Listener {
 
 	private final Conversations conversations;
 
-	private final ScheduledExecutorService timer;
+	private final Timer timer;
 
 	private final DeadLetters deadLetters;
 
@@ -84,8 +83,8 @@ final class OutboundPeer implements Conversation.Listener {
 
 	private boolean ended;
 
-	OutboundPeer(ConversationHello hello, MessagingSettings settings, Conversations conversations,
-			ScheduledExecutorService timer, DeadLetters deadLetters, TrafficCounter counter) {
+	OutboundPeer(ConversationHello hello, MessagingSettings settings, Conversations conversations, Timer timer,
+			DeadLetters deadLetters, TrafficCounter counter) {
 		this.hello = hello;
 		this.settings = settings;
 		this.conversations = conversations;
@@ -241,7 +240,7 @@ final class OutboundPeer implements Conversation.Listener {
 			}
 			this.conversation = dialled;
 			dialled.setReachable(!this.unreachable);
-			this.timer.schedule(() -> onSlow(dialled), REPLACEABLE_WAIT_MS, TimeUnit.MILLISECONDS);
+			this.timer.after(REPLACEABLE_WAIT_MS, () -> onSlow(dialled));
 		}
 	}
 
@@ -333,7 +332,7 @@ final class OutboundPeer implements Conversation.Listener {
 		else if (refused) {
 			returnReplaceable();
 		}
-		this.timer.schedule(this::dialAgain, pauseMs, TimeUnit.MILLISECONDS);
+		this.timer.after(pauseMs, this::dialAgain);
 		endIfFinished();
 	}
 

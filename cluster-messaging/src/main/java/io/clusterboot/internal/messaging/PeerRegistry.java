@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -15,9 +14,9 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.runtime.OncePerState;
-import io.clusterboot.internal.runtime.VitalTimer;
-import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.messaging.MessageTraffic;
@@ -43,7 +42,7 @@ final class PeerRegistry {
 
 	private static final long DRAIN_POLL_INTERVAL_MS = 10;
 
-	private final VitalTimer timer = new VitalTimer("cluster-messages");
+	private final Timer timer;
 
 	private final Map<NodeId, OutboundPeer> outbound = new ConcurrentHashMap<>();
 
@@ -79,10 +78,9 @@ final class PeerRegistry {
 		this.conversations = conversations;
 		this.settings = settings;
 		this.deadLetters = deadLetters;
+		this.timer = NodeServices.of(cluster).newTimer();
 		this.exits = new ExitClassifier(cluster.state());
 		this.acceptor = new StreamAcceptor(cluster, settings, handlers, this.counters, this.timer);
-		this.timer.setRemoveOnCancelPolicy(true);
-		this.timer.reportTo(Watchdog.of(cluster));
 		conversations.serve(this.acceptor);
 		this.subscription = cluster.subscribe(new OncePerState(this::onState));
 	}
@@ -176,10 +174,10 @@ final class PeerRegistry {
 		if ((over.reason() == Reason.STOPPED) ? thisNodeLeft : this.exits.hasLeft(peer.id())) {
 			this.finishing.add(peer);
 			peer.finish(over);
-			this.timer.schedule(() -> {
+			this.timer.after(finishTimeoutMs, () -> {
 				peer.end(over);
 				this.finishing.remove(peer);
-			}, finishTimeoutMs, TimeUnit.MILLISECONDS);
+			});
 		}
 		else {
 			peer.end(over);
@@ -206,14 +204,18 @@ final class PeerRegistry {
 	 */
 	CompletableFuture<Boolean> drain(BooleanSupplier idle, Duration timeout) {
 		CompletableFuture<Boolean> drained = new CompletableFuture<>();
-		Future<?> polling = this.timer.scheduleWithFixedDelay(() -> {
-			if (idle.getAsBoolean() && this.finishing.stream().allMatch(OutboundPeer::hasEnded)
-					&& this.acceptor.isDrained()) {
-				drained.complete(true);
-			}
-		}, 0, DRAIN_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-		return drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-			.whenComplete((inTime, failure) -> polling.cancel(false));
+		this.timer.execute(() -> poll(idle, drained));
+		return drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	private void poll(BooleanSupplier idle, CompletableFuture<Boolean> drained) {
+		if (idle.getAsBoolean() && this.finishing.stream().allMatch(OutboundPeer::hasEnded)
+				&& this.acceptor.isDrained()) {
+			drained.complete(true);
+		}
+		else if (!drained.isDone()) {
+			this.timer.after(DRAIN_POLL_INTERVAL_MS, () -> poll(idle, drained));
+		}
 	}
 
 	void close() {
@@ -226,7 +228,7 @@ final class PeerRegistry {
 		this.internal.values().forEach((peer) -> peer.end(over));
 		this.internal.clear();
 		this.acceptor.close("this node stopped");
-		this.timer.shutdownNow();
+		this.timer.close();
 	}
 
 }

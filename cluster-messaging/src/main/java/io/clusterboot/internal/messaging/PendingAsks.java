@@ -3,12 +3,13 @@ package io.clusterboot.internal.messaging;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -35,7 +36,7 @@ final class PendingAsks {
 
 	private final Alarm alarm;
 
-	PendingAsks(NodeId peer, int limit, ScheduledExecutorService timer) {
+	PendingAsks(NodeId peer, int limit, Timer timer) {
 		this.peer = peer;
 		this.timeoutDetail = timeoutDetail(peer, null);
 		this.open = Shares.ofQueue(limit);

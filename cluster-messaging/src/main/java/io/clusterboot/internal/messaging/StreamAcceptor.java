@@ -5,13 +5,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.messaging.MessagingSettings;
@@ -52,7 +52,7 @@ final class StreamAcceptor implements Conversations.Acceptor {
 
 	private final TrafficCounters counters;
 
-	private final ScheduledExecutorService timer;
+	private final Timer timer;
 
 	private volatile @Nullable ClusterState lastMembership;
 
@@ -60,7 +60,7 @@ final class StreamAcceptor implements Conversations.Acceptor {
 	private volatile long leftAt;
 
 	StreamAcceptor(Cluster cluster, MessagingSettings settings, Handlers handlers, TrafficCounters counters,
-			ScheduledExecutorService timer) {
+			Timer timer) {
 		this.cluster = cluster;
 		this.settings = settings;
 		this.handlers = handlers;
@@ -145,7 +145,7 @@ final class StreamAcceptor implements Conversations.Acceptor {
 			}
 			if (peer.hello.to().equals(state().self()) && exits.hasLeft(peer.id())) {
 				this.finishing.add(peer);
-				this.timer.schedule(() -> end(peer), PeerRegistry.FINISH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+				this.timer.after(PeerRegistry.FINISH_TIMEOUT_MS, () -> end(peer));
 			}
 			else {
 				end(peer);
@@ -157,10 +157,9 @@ final class StreamAcceptor implements Conversations.Acceptor {
 	void onLeft(ClusterState last) {
 		this.leftAt = System.nanoTime();
 		this.lastMembership = last;
-		this.timer.schedule(() -> this.peers.stream().filter(InboundPeer::isInternal).forEach(this::end),
-				InternalHandlers.FINISH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-		this.timer.schedule(() -> close("this node left the cluster"), PeerRegistry.FINISH_TIMEOUT_MS,
-				TimeUnit.MILLISECONDS);
+		this.timer.after(InternalHandlers.FINISH_TIMEOUT_MS,
+				() -> this.peers.stream().filter(InboundPeer::isInternal).forEach(this::end));
+		this.timer.after(PeerRegistry.FINISH_TIMEOUT_MS, () -> close("this node left the cluster"));
 	}
 
 	/**

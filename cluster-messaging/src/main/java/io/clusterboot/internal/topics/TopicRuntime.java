@@ -21,14 +21,14 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.Detour;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.VitalTimer;
-import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.internal.topics.protocol.TopicFrame;
 import io.clusterboot.internal.topics.protocol.TopicLimits;
@@ -62,11 +62,11 @@ final class TopicRuntime {
 	/** Signalled when a publisher may no longer have to wait. */
 	private final Condition progress = this.lock.newCondition();
 
-	private final VitalTimer timer = new VitalTimer("cluster-topics");
+	private final Timer timer;
 
-	private final Alarm alarm = new Alarm(this.timer, () -> guarded(this::tick));
+	private final Alarm alarm;
 
-	private final Detour detour = new Detour(this.lock, this.timer);
+	private final Detour detour;
 
 	private final Map<String, Inbox<?>> inboxes = new HashMap<>();
 
@@ -93,6 +93,9 @@ final class TopicRuntime {
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.mayWait = mayWait;
+		this.timer = NodeServices.of(cluster).newTimer();
+		this.alarm = new Alarm(this.timer, () -> guarded(this::tick));
+		this.detour = new Detour(this.lock, this.timer);
 		this.maxMessageBytes = Math.min(batchBytes, limits.logBytes());
 		long process = new SecureRandom().nextLong();
 		if (cluster instanceof ClusterRuntime node) {
@@ -104,11 +107,10 @@ final class TopicRuntime {
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
 		this.events = cluster.subscribe(this::onEvent);
-		this.timer.reportTo(Watchdog.of(cluster));
 	}
 
 	private static long now() {
-		return Alarm.now();
+		return Timer.now();
 	}
 
 	/** Runs an input of an event loop, which must not wait for the lock. */
@@ -298,7 +300,7 @@ final class TopicRuntime {
 		this.events.close();
 		run((now) -> {
 			this.protocol.finish(now);
-			this.timer.shutdownNow();
+			this.timer.close();
 		});
 		this.detour.drain();
 		this.finished.complete(null);
@@ -333,8 +335,8 @@ final class TopicRuntime {
 
 	/** Leaves the lock for what may run code of others. */
 	private void later(long delayMs, Runnable task) {
-		if (!this.timer.isShutdown()) {
-			Future<?> unused = this.timer.schedule(() -> guarded(task), delayMs, TimeUnit.MILLISECONDS);
+		if (!this.timer.isClosed()) {
+			this.timer.after(delayMs, () -> guarded(task));
 		}
 	}
 

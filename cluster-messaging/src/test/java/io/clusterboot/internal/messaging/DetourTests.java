@@ -6,7 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.StampedLock;
 
-import io.clusterboot.internal.runtime.VitalTimer;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.health.Watchdog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +19,7 @@ class DetourTests {
 	/** Not reentrant, so that the test can stand for another holder. */
 	private final Lock lock = new StampedLock().asWriteLock();
 
-	private final VitalTimer timer = new VitalTimer("detour");
+	private final Timer timer = new NodeServices(new Watchdog()).newTimer();
 
 	private final Detour detour = new Detour(this.lock, this.timer);
 
@@ -25,7 +27,7 @@ class DetourTests {
 
 	@AfterEach
 	void stop() {
-		this.timer.shutdownNow();
+		this.timer.close();
 	}
 
 	@Test
@@ -51,7 +53,7 @@ class DetourTests {
 
 	@Test
 	void anInputAfterTheShutdownIsNotLost() {
-		this.timer.shutdownNow();
+		this.timer.close();
 		this.detour.add(() -> this.inputs.add("late"));
 		assertThat(this.inputs).containsExactly("late");
 	}

@@ -10,7 +10,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.ownership.ProcessWatch;
-import io.clusterboot.internal.runtime.OncePerState;
+import io.clusterboot.internal.publishing.OncePerState;
 
 /**
  * Lets a leader that shuts down together with other members leave after them. Otherwise

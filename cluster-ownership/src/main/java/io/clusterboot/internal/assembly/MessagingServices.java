@@ -7,12 +7,13 @@ import java.util.concurrent.TimeoutException;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberLoad;
-import io.clusterboot.internal.findings.ProblemSharing;
-import io.clusterboot.internal.history.HistorySharing;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.load.LoadReporter;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.sharing.HistorySharing;
+import io.clusterboot.internal.sharing.ProblemSharing;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +39,15 @@ public final class MessagingServices implements AutoCloseable {
 		this.history = (cluster instanceof ClusterRuntime runtime) ? new HistorySharing(runtime, messenger) : null;
 		this.load = new LoadReporter(cluster, messenger::queueDelayMicros);
 		this.load.start();
-		this.problems = new ProblemSharing(cluster, Problems.of(cluster), messenger);
+		this.problems = new ProblemSharing(cluster, NodeServices.of(cluster).problems(), messenger);
 		this.load.alsoRun(this.problems::tick);
 		Duration timeout = shutdown.timeout();
-		shutdown.add(ShutdownStage.MESSAGES, () -> finishMessages(messenger, timeout),
-				(failure) -> Loggers.MESSAGING.warn(
-						"Not all messages were handled within {} ms after leaving the cluster "
-								+ "(clusterboot.shutdown-timeout). Stopping without waiting for the others",
-						timeout.toMillis(), (failure instanceof TimeoutException) ? null : failure));
+		shutdown.node()
+			.onShutdown(ShutdownStage.MESSAGES, () -> finishMessages(messenger, timeout),
+					(failure) -> Loggers.MESSAGING.warn(
+							"Not all messages were handled within {} ms after leaving the cluster "
+									+ "(clusterboot.shutdown-timeout). Stopping without waiting for the others",
+							timeout.toMillis(), (failure instanceof TimeoutException) ? null : failure));
 	}
 
 	private static CompletableFuture<Void> finishMessages(Messenger messenger, Duration timeout) {

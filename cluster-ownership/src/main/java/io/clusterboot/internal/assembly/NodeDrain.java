@@ -3,9 +3,9 @@ package io.clusterboot.internal.assembly;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.HistoryEntryType;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;

@@ -8,13 +8,13 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.HistoryEntryType;
-import io.clusterboot.internal.runtime.OncePerState;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
@@ -46,7 +46,7 @@ final class NodeStandby implements AutoCloseable {
 		this.handler = messenger
 			.handle(HandlerRegistration.of(DefaultOwnership.STANDBY_HANDLER, this::onRequest, String.class));
 		this.subscription = cluster.subscribe(new OncePerState((seen) -> onState(cluster.state())));
-		Problems.of(cluster).add(() -> this.problems);
+		NodeServices.of(cluster).problems().add(() -> this.problems);
 	}
 
 	private CompletableFuture<Void> onRequest(IncomingMessage request) {

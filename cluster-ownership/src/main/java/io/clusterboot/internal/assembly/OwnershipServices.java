@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
@@ -57,11 +58,11 @@ public final class OwnershipServices implements AutoCloseable {
 		this.runtime = new OwnershipRuntime(cluster, messenger, new Capacity(maxPayloadBytes));
 		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
 		this.locks = new DefaultClusterLocks(this.runtime);
-		shutdown.add(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
+		shutdown.node().onShutdown(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
 			warnNotEnded();
 			this.ownership.interrupt();
 		});
-		shutdown.add(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded());
+		shutdown.node().onShutdown(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded());
 		shutdown.giveLocksTheTimeForWorkIf(this.runtime::hasOtherWorkingThread);
 		// after a leave command, the application continues without its cluster
 		this.runtime.whenLeaving(shutdown::handOver);
@@ -99,8 +100,9 @@ public final class OwnershipServices implements AutoCloseable {
 				observer);
 		Duration timeout = this.shutdown.timeout();
 		// the other half remains for the last calls and the passivation
-		this.shutdown.add(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
-				(failure) -> entities.abort(timeout));
+		this.shutdown.node()
+			.onShutdown(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
+					(failure) -> entities.abort(timeout));
 		return entities;
 	}
 

@@ -2,32 +2,30 @@ package io.clusterboot.internal.assembly;
 
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStep;
 import io.clusterboot.internal.logging.Loggers;
 
 /**
  * The steps with which a node goes out of service, by {@link ShutdownStage}. A shutdown,
- * a drain and a leave command all take these steps. The steps of one stage run at the
- * same time. A step may be started several times, because a drained node also shuts down.
- * Safe for use by many threads.
+ * a drain and a leave command all take these steps. Safe for use by many threads.
  */
 public final class ShutdownSequence {
 
-	private final List<Step> steps = new CopyOnWriteArrayList<>();
-
 	private final Cluster cluster;
+
+	private final NodeServices node;
 
 	private final Duration timeout;
 
@@ -41,15 +39,16 @@ public final class ShutdownSequence {
 	private volatile long stageLimitMs;
 
 	public ShutdownSequence(Cluster cluster, Duration timeout) {
-		this(cluster, timeout, () -> timeout);
+		this(cluster, NodeServices.of(cluster), timeout, () -> timeout);
 	}
 
 	/** Creates a sequence with a time for each stage, and one for running work. */
-	public ShutdownSequence(Cluster cluster, Duration timeout, Supplier<Duration> workTimeout) {
+	public ShutdownSequence(Cluster cluster, NodeServices node, Duration timeout, Supplier<Duration> workTimeout) {
 		this.cluster = cluster;
+		this.node = node;
 		this.workTimeout = workTimeout;
 		this.timeout = timeout;
-		add(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
+		node.onShutdown(ShutdownStage.MEMBERSHIP, cluster::leave, this::onLeaveFailed);
 	}
 
 	private void onLeaveFailed(Throwable failure) {
@@ -62,6 +61,11 @@ public final class ShutdownSequence {
 		else {
 			Loggers.MEMBERSHIP.warn("Could not leave the cluster. Stopping without a confirmation", failure);
 		}
+	}
+
+	/** Returns the node whose steps this sequence takes. */
+	public NodeServices node() {
+		return this.node;
 	}
 
 	Duration timeout() {
@@ -80,26 +84,6 @@ public final class ShutdownSequence {
 	/** Other locks may stay open until beans are destroyed, which must not be late. */
 	void giveLocksTheTimeForWorkIf(BooleanSupplier threadsHoldLocks) {
 		this.threadsHoldLocks = threadsHoldLocks;
-	}
-
-	/** Adds a step whose failure is only logged. */
-	public void add(ShutdownStage stage, Supplier<CompletableFuture<Void>> action) {
-		add(stage, action, ShutdownSequence::warnFailed);
-	}
-
-	private static void warnFailed(Throwable failure) {
-		Loggers.MEMBERSHIP.warn("Could not take this node out of service in order. Stop its process", failure);
-	}
-
-	/**
-	 * Adds a step.
-	 * @param stage the stage of the step
-	 * @param action starts the step, and returns its end
-	 * @param onFailure called if a shutdown continues without the step, with a
-	 * {@link TimeoutException} if the step takes too long
-	 */
-	public void add(ShutdownStage stage, Supplier<CompletableFuture<Void>> action, Consumer<Throwable> onFailure) {
-		this.steps.add(new Step(stage, action, onFailure));
 	}
 
 	/**
@@ -157,35 +141,18 @@ public final class ShutdownSequence {
 	private void run(Set<ShutdownStage> stages) {
 		CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
 		for (ShutdownStage stage : stages) {
-			done = done.thenCompose((previous) -> runSteps(stage, Step::start));
+			done = done.thenCompose((previous) -> runSteps(stage, ShutdownStep::start));
 		}
 		done.exceptionally((failure) -> {
-			warnFailed(failure);
+			ShutdownStep.warnFailed(failure);
 			return null;
 		});
 	}
 
-	private CompletableFuture<Void> runSteps(ShutdownStage stage, Function<Step, CompletableFuture<Void>> runner) {
-		return CompletableFuture.allOf(this.steps.stream()
-			.filter((step) -> step.stage() == stage)
-			.map(runner)
-			.toArray(CompletableFuture[]::new));
-	}
-
-	private record Step(ShutdownStage stage, Supplier<CompletableFuture<Void>> action, Consumer<Throwable> onFailure) {
-
-		/**
-		 * Returns a copy, so that a timeout does not complete the future of the action.
-		 */
-		CompletableFuture<Void> start() {
-			try {
-				return this.action.get().copy();
-			}
-			catch (RuntimeException ex) {
-				return CompletableFuture.failedFuture(ex);
-			}
-		}
-
+	private CompletableFuture<Void> runSteps(ShutdownStage stage,
+			Function<ShutdownStep, CompletableFuture<Void>> runner) {
+		return CompletableFuture
+			.allOf(this.node.shutdownSteps(stage).stream().map(runner).toArray(CompletableFuture[]::new));
 	}
 
 }

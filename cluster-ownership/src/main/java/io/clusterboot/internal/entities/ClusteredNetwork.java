@@ -23,7 +23,9 @@ import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityRequest;
 import io.clusterboot.internal.entities.v1.EntityResponse;
-import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.AdmittedAnswer;
@@ -31,9 +33,7 @@ import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -95,7 +95,8 @@ final class ClusteredNetwork implements EntityNetwork {
 	public boolean isCutOff() {
 		ClusterState state = this.cluster.state();
 		return state.leader() == null && delay() == null && this.absence.outlastsFailover(EntityWorkers.now())
-				&& (!state.unreachable().isEmpty() || Problems.of(this.cluster)
+				&& (!state.unreachable().isEmpty() || NodeServices.of(this.cluster)
+					.problems()
 					.current()
 					.stream()
 					.anyMatch((problem) -> problem.type() == Problem.Type.SPLIT));
@@ -154,7 +155,7 @@ final class ClusteredNetwork implements EntityNetwork {
 					.of(SHARDS_HANDLER, (message) -> onShardMessage(host, message), EntityAnnouncement.class,
 							EntityReport.class)
 					.runningOnEventLoop());
-		Problems.of(this.cluster).add(host::problems);
+		NodeServices.of(this.cluster).problems().add(host::problems);
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = this.cluster.subscribe((event) -> {
 			if (!(event instanceof LoadChangedEvent)) {

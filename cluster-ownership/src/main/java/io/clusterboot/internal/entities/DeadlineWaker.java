@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.runtime.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 

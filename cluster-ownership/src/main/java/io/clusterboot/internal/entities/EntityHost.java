@@ -22,14 +22,15 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
-import io.clusterboot.internal.findings.Finding;
-import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.messaging.Alarm;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.VitalTimer;
-import io.clusterboot.internal.runtime.Watchdog;
+import io.clusterboot.internal.sharing.Finding;
+import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +38,17 @@ import org.slf4j.event.Level;
 
 /**
  * Hosts entities: passes calls to their mailboxes, and drives the {@link Placement} of
- * each type on the thread {@code cluster-entities}, which runs no code of the
- * application.
+ * each type on the thread {@code cluster-timer}, which runs no code of the application.
  */
 final class EntityHost {
 
 	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
 
-	private final VitalTimer timer = new VitalTimer("cluster-entities");
+	private final Timer timer;
 
 	private final Map<String, Hosted> types = new LinkedHashMap<>();
 
-	private final Alarm alarm = new Alarm(this.timer, this::tick);
+	private final Alarm alarm;
 
 	private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -63,19 +63,19 @@ final class EntityHost {
 	private final Watchdog watchdog;
 
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer, Watchdog watchdog) {
-		this.watchdog = watchdog;
+			@Nullable MessageObserver observer, NodeServices node) {
+		this.timer = node.newTimer();
+		this.alarm = new Alarm(this.timer, this::tick);
+		this.watchdog = node.watchdog();
 		this.network = network;
 		this.executor = executor;
 		this.timeout = settings.timeout();
-		this.timer.setRemoveOnCancelPolicy(true);
 		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), this.timer, executor,
 				new TurnRunner(observer), watchdog::onWork);
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
 
 	void start() {
-		this.timer.reportTo(this.watchdog);
 		this.watchdog.watchWork(() -> runningTurns().stream());
 		this.watchdog.start();
 		wake();
@@ -187,7 +187,7 @@ final class EntityHost {
 	}
 
 	void close() {
-		this.timer.shutdownNow();
+		this.timer.close();
 		abort();
 		this.workers.detour.drain();
 	}

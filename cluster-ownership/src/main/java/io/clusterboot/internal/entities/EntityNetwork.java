@@ -10,7 +10,7 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
-import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.health.KeyDelay;
 import org.jspecify.annotations.Nullable;
 
 /** What entities need of their cluster, or of its absence. */

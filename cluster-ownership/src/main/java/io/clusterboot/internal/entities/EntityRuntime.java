@@ -15,11 +15,11 @@ import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.v1.EntityReport;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageObserver;
@@ -43,7 +43,7 @@ public final class EntityRuntime implements AutoCloseable {
 
 	private final EntityCaller caller;
 
-	private final Watchdog watchdog;
+	private final NodeServices node;
 
 	private volatile @Nullable EntityHost host;
 
@@ -52,8 +52,8 @@ public final class EntityRuntime implements AutoCloseable {
 	private boolean stopping;
 
 	private EntityRuntime(EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer, Watchdog watchdog) {
-		this.watchdog = watchdog;
+			@Nullable MessageObserver observer, NodeServices node) {
+		this.node = node;
 		this.network = network;
 		this.settings = settings;
 		this.executor = executor;
@@ -68,14 +68,14 @@ public final class EntityRuntime implements AutoCloseable {
 	public static EntityRuntime clustered(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
 			EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
 		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership), settings, executor, observer,
-				Watchdog.of(cluster));
+				cluster.services());
 	}
 
 	/** Creates the entities of an application without a cluster, which hosts them all. */
 	public static EntityRuntime local(EntitySettings settings, Executor executor, @Nullable MessageObserver observer,
-			Watchdog watchdog, BooleanSupplier started) {
+			NodeServices node, BooleanSupplier started) {
 		return new EntityRuntime(new LocalNetwork(BoundedExecutor.forCallbacks(executor), started), settings, executor,
-				observer, watchdog);
+				observer, node);
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class EntityRuntime implements AutoCloseable {
 		}
 		if (!types.isEmpty() && !this.stopping) {
 			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer,
-					this.watchdog);
+					this.node);
 			this.stopServing = this.network.serve(host);
 			this.host = host;
 			host.start();

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -15,8 +14,9 @@ import java.util.function.Supplier;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.messaging.AfterFrame;
-import io.clusterboot.internal.messaging.Alarm;
 import io.clusterboot.internal.messaging.Detour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -36,7 +36,7 @@ final class EntityWorkers {
 
 	final Mailboxes mailboxes;
 
-	final ScheduledExecutorService timer;
+	final Timer timer;
 
 	/**
 	 * Takes actions under the lock, and runs them in order when the thread has left it.
@@ -61,8 +61,7 @@ final class EntityWorkers {
 	/** Set under the lock, and cleared also by the thread that fails to start one. */
 	private volatile boolean starting;
 
-	EntityWorkers(Mailboxes mailboxes, ScheduledExecutorService timer, Executor executor, TurnRunner runner,
-			Runnable onTurn) {
+	EntityWorkers(Mailboxes mailboxes, Timer timer, Executor executor, TurnRunner runner, Runnable onTurn) {
 		this.onTurn = onTurn;
 		this.mailboxes = mailboxes;
 		this.timer = timer;
@@ -84,7 +83,7 @@ final class EntityWorkers {
 
 	/** Returns the monotonic time in ms. */
 	static long now() {
-		return Alarm.now();
+		return Timer.now();
 	}
 
 	/** Passes an input to the state machines. */
@@ -184,7 +183,7 @@ final class EntityWorkers {
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			this.starting = false;
 			this.alarm.setFor(now() + RETRY_MS);
-			this.runner.log.log(this.timer.isShutdown() ? Level.DEBUG : Level.WARN, "thread",
+			this.runner.log.log(this.timer.isClosed() ? Level.DEBUG : Level.WARN, "thread",
 					"No thread is available for entities: " + ex);
 		}
 	}

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.clusterboot.internal.entities.protocol.Turn;
-import io.clusterboot.internal.runtime.WatchdogSettings;
-import io.clusterboot.internal.runtime.WatchedWork;
+import io.clusterboot.internal.health.WatchdogSettings;
+import io.clusterboot.internal.health.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.clusterboot.internal.ownership;
 import io.clusterboot.ClusterState;
 import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.health.KeyDelay;
 import org.jspecify.annotations.Nullable;
 
 /**

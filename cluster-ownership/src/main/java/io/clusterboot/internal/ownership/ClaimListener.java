@@ -1,7 +1,7 @@
 package io.clusterboot.internal.ownership;
 
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.WatchedWork;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.election.KeyTerm;
-import io.clusterboot.internal.runtime.KeyDelay;
+import io.clusterboot.internal.health.KeyDelay;
 import org.jspecify.annotations.Nullable;
 
 /**

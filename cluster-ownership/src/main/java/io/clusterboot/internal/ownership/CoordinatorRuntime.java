@@ -12,6 +12,8 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
@@ -19,7 +21,6 @@ import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipOwners;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 

@@ -8,10 +8,11 @@ import java.util.function.Consumer;
 
 import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.Member;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.OwnershipDelay;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;

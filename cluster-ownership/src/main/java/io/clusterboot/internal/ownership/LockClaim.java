@@ -7,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.ownership.LockTimeout.Verdict;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /** A lock that this process waits for or holds. */

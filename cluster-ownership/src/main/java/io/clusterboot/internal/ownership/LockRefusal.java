@@ -3,7 +3,7 @@ package io.clusterboot.internal.ownership;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.runtime.KeyWait;
+import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;
 import org.slf4j.event.Level;

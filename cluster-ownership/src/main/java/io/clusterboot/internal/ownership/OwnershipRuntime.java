@@ -22,6 +22,11 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.WatchedWork;
+import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
@@ -29,13 +34,9 @@ import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
+import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.HistoryEntryType;
-import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.internal.runtime.LeaseClock;
-import io.clusterboot.internal.runtime.OncePerState;
-import io.clusterboot.internal.runtime.Watchdog;
-import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
@@ -85,6 +86,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final Outbox outbox;
 
+	private final Timer timer;
+
 	private final Alarm alarm;
 
 	private final CoordinatorRuntime coordinator;
@@ -117,7 +120,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
-		this.alarm = new Alarm(cluster::now, this::tick, Watchdog.of(cluster));
+		this.timer = cluster.services().newTimerWithThread("cluster-ownership");
+		this.alarm = new Alarm(this.timer, cluster::now, this::tick);
 		this.outbox = new Outbox(messenger, this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
@@ -208,7 +212,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	/** Claims a key with the last checkpoint that this process has recorded for it. */
 	long claim(ClaimKind kind, String key, Checkpoint inherited, ClaimListener listener) {
-		Watchdog.of(this.cluster).watchWork(this.running);
+		this.cluster.services().watchdog().watchWork(this.running);
 		return inSession((now) -> {
 			if (this.finished) {
 				listener.onStopped();
@@ -326,7 +330,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	/** A {@link ClaimListener} has begun {@linkplain ClaimListener#work work}. */
 	void onWork() {
-		Watchdog.of(this.cluster).onWork();
+		this.cluster.services().watchdog().onWork();
 	}
 
 	/** Returns the leader and why the last dial to it failed; empty if it did not. */
@@ -414,7 +418,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.handler.run();
 		this.downs.close();
 		this.delays.close();
-		this.alarm.close();
+		this.timer.close();
 		run((now) -> {
 			this.finished = true;
 			this.listeners.values().forEach(ClaimListener::onStopped);

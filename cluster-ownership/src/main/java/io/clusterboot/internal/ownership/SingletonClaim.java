@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.runtime.WatchedWork;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
 import io.clusterboot.ownership.OwnershipGrantedEvent;

@@ -2,8 +2,8 @@ package io.clusterboot.internal.ownership;
 
 import java.time.Duration;
 
-import io.clusterboot.internal.runtime.WatchdogSettings;
-import io.clusterboot.internal.runtime.WatchedWork;
+import io.clusterboot.internal.health.WatchdogSettings;
+import io.clusterboot.internal.health.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /** The times of a lock that this process holds. */

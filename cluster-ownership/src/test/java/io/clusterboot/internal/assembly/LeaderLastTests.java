@@ -17,6 +17,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.PrimaryGainedEvent;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;

@@ -11,14 +11,17 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
-import static io.clusterboot.internal.assembly.ShutdownStage.LOCKS;
-import static io.clusterboot.internal.assembly.ShutdownStage.MEMBERSHIP;
-import static io.clusterboot.internal.assembly.ShutdownStage.MESSAGES;
-import static io.clusterboot.internal.assembly.ShutdownStage.TRAFFIC;
-import static io.clusterboot.internal.assembly.ShutdownStage.WORK;
+import static io.clusterboot.internal.feature.ShutdownStage.LOCKS;
+import static io.clusterboot.internal.feature.ShutdownStage.MEMBERSHIP;
+import static io.clusterboot.internal.feature.ShutdownStage.MESSAGES;
+import static io.clusterboot.internal.feature.ShutdownStage.TRAFFIC;
+import static io.clusterboot.internal.feature.ShutdownStage.WORK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -58,7 +61,7 @@ class ShutdownSequenceTests {
 	void stageWaitsForAllItsStepsEvenIfOneFails() {
 		ShutdownSequence sequence = sequence(Duration.ofHours(1));
 		IllegalStateException failure = new IllegalStateException("broken");
-		sequence.add(WORK, () -> CompletableFuture.failedFuture(failure), this.failures::add);
+		sequence.node().onShutdown(WORK, () -> CompletableFuture.failedFuture(failure), this.failures::add);
 		CompletableFuture<Void> stopped = sequence.stop(WORK);
 		assertThat(stopped).isNotDone();
 		this.work.complete(null);
@@ -76,8 +79,8 @@ class ShutdownSequenceTests {
 	@Test
 	void onlyWorkAndLocksGetTheTimeForWork() {
 		ShutdownSequence sequence = sequence(Duration.ofMillis(1), Duration.ofHours(1));
-		sequence.add(LOCKS, CompletableFuture::new, this.failures::add);
-		sequence.add(MESSAGES, CompletableFuture::new, this.failures::add);
+		sequence.node().onShutdown(LOCKS, CompletableFuture::new, this.failures::add);
+		sequence.node().onShutdown(MESSAGES, CompletableFuture::new, this.failures::add);
 		CompletableFuture<Void> locks = sequence.stop(LOCKS);
 		assertThat(sequence.stop(MESSAGES)).succeedsWithin(Patience.LIMIT);
 		assertThat(locks).isNotDone();
@@ -101,9 +104,10 @@ class ShutdownSequenceTests {
 				(proxy, method, arguments) -> method.getName().equals("state")
 						? ClusterState.outside("test", new NodeId(new NodeAddress("host", 1), 1), 0, List.of())
 						: start(MEMBERSHIP));
-		ShutdownSequence sequence = new ShutdownSequence(cluster, timeout, () -> workTimeout);
+		ShutdownSequence sequence = new ShutdownSequence(cluster, new NodeServices(new Watchdog()), timeout,
+				() -> workTimeout);
 		for (ShutdownStage stage : List.of(MESSAGES, LOCKS, WORK, TRAFFIC)) {
-			sequence.add(stage, () -> start(stage), this.failures::add);
+			sequence.node().onShutdown(stage, () -> start(stage), this.failures::add);
 		}
 		return sequence;
 	}

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 
 /**
  * The table {@code clusterboot_node} as one process uses it, with the times of

@@ -15,7 +15,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.runtime.StateDifference;
+import io.clusterboot.internal.publishing.StateDifference;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;
 import org.jspecify.annotations.Nullable;

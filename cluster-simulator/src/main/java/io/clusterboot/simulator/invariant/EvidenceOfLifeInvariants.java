@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.node.ProtocolState;
 import io.clusterboot.internal.protocol.Output;
-import io.clusterboot.internal.runtime.Problem;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulatedStore;

@@ -7,7 +7,7 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Output;
-import io.clusterboot.internal.runtime.StateDifference;
+import io.clusterboot.internal.publishing.StateDifference;
 import io.clusterboot.internal.state.MemberRecord;
 import io.clusterboot.internal.state.ObservationRow;
 import io.clusterboot.internal.state.Tables;

@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import io.clusterboot.ClusterState;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.buckets.protocol.BucketFrame;
-import io.clusterboot.internal.buckets.protocol.BucketFrame.Status;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
-import io.clusterboot.internal.buckets.protocol.BucketRules;
+import io.clusterboot.internal.bucket4j.protocol.BucketFrame;
+import io.clusterboot.internal.bucket4j.protocol.BucketFrame.Status;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.bucket4j.protocol.BucketRules;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;

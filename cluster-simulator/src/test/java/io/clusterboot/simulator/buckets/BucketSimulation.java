@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.buckets.protocol.BucketFrame;
+import io.clusterboot.internal.bucket4j.protocol.BucketFrame;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import io.clusterboot.simulator.cluster.SimulationListener;

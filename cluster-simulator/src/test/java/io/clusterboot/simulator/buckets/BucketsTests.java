@@ -5,8 +5,8 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.buckets.protocol.BucketFrame.Status;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.bucket4j.protocol.BucketFrame.Status;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.runtime.StateDifference;
+import io.clusterboot.internal.publishing.StateDifference;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.internal.topics.protocol.TopicFrame;
 import io.clusterboot.internal.topics.protocol.TopicOutput;

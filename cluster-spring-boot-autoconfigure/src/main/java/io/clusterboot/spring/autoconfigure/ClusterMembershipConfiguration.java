@@ -15,15 +15,10 @@ import io.clusterboot.NodeId;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
-import io.clusterboot.internal.runtime.SplitWatch;
-import io.clusterboot.internal.spring.address.IsolationWarnings;
-import io.clusterboot.internal.spring.address.LocalMachine;
-import io.clusterboot.internal.spring.address.OwnAddress;
-import io.clusterboot.internal.spring.address.SeedNameWatch;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
@@ -36,6 +31,10 @@ import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.membership.StandbyProperty;
 import io.clusterboot.internal.spring.membership.TaskWait;
+import io.clusterboot.internal.spring.membership.address.IsolationWarnings;
+import io.clusterboot.internal.spring.membership.address.LocalMachine;
+import io.clusterboot.internal.spring.membership.address.OwnAddress;
+import io.clusterboot.internal.spring.membership.address.SeedNameWatch;
 import io.clusterboot.internal.spring.usage.ClusterUse;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
@@ -162,7 +161,8 @@ class ClusterMembershipConfiguration {
 	@ConditionalOnMissingBean(value = ApplicationAvailability.class, search = SearchStrategy.CURRENT)
 	ReadinessGate applicationAvailability(ObjectProvider<ClusterHolder> node) {
 		ReadinessGate gate = new ReadinessGate();
-		gate.add(() -> SplitWatch.of(node.getObject().cluster()).notReadyBecause());
+		gate.add(() -> ClusterRuntime.of(node.getObject().cluster())
+			.flatMap((runtime) -> runtime.splits().notReadyBecause()));
 		return gate;
 	}
 
@@ -204,7 +204,8 @@ class ClusterMembershipConfiguration {
 			.reduce(binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
 				.orElseGet(() -> Duration.ofSeconds(30)), BinaryOperator.maxBy(Duration::compareTo));
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		return new ShutdownSequence(node.cluster(), timeout, () -> set ? timeout : timeOfPlainTask(configured, beans));
+		return new ShutdownSequence(node.cluster(), node.services(), timeout,
+				() -> set ? timeout : timeOfPlainTask(configured, beans));
 	}
 
 	/** The application may configure its executors in code. A hand-over gets 1 s. */

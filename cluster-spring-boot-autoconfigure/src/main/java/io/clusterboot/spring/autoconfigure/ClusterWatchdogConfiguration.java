@@ -1,7 +1,8 @@
 package io.clusterboot.spring.autoconfigure;
 
-import io.clusterboot.internal.runtime.Watchdog;
-import io.clusterboot.internal.runtime.WatchdogSettings;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.LivenessReporter;
 
@@ -26,7 +27,7 @@ public final class ClusterWatchdogConfiguration {
 			.values()
 			.stream()
 			.findFirst()
-			.map((node) -> Watchdog.of(node.cluster()))
+			.map((node) -> NodeServices.of(node.cluster()).watchdog())
 			.orElseGet(Watchdog::new);
 		watchdog.configure(new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(),
 				properties.maxHoldTime(), properties.maxCallTime(), properties.gracePeriod()),

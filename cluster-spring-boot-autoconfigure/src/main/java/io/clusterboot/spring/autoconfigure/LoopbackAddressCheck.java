@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 
-import io.clusterboot.internal.spring.address.OwnAddress;
+import io.clusterboot.internal.spring.membership.address.OwnAddress;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.net.InetAddress;
 import java.util.List;
 
-import io.clusterboot.internal.spring.address.OwnAddress;
+import io.clusterboot.internal.spring.membership.address.OwnAddress;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.ContextEnd;

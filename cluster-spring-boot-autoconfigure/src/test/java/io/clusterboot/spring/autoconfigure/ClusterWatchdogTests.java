@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.VitalTimer;
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobProblem;
+import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.internal.runtime.VitalTimer;
-import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobProblem;
-import io.clusterboot.internal.spring.jobs.JobStatus;
 import io.clusterboot.internal.spring.membership.LivenessReporter;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import io.clusterboot.ownership.AsyncClusterLock;
@@ -306,7 +306,7 @@ class ClusterWatchdogTests {
 	}
 
 	private static String problems(ApplicationContext context) {
-		return Problems.of(context.getBean(Cluster.class)).current().toString();
+		return NodeServices.of(context.getBean(Cluster.class)).problems().current().toString();
 	}
 
 	private static void awaitLiveness(ApplicationContext context, LivenessState state) {

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.clusterboot.internal.spring.address.FakeMachine;
+import io.clusterboot.internal.spring.membership.address.FakeMachine;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.FakeCluster;

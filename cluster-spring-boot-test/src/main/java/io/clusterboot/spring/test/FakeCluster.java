@@ -25,7 +25,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.Unreachability;
-import io.clusterboot.internal.runtime.StateDifference;
+import io.clusterboot.internal.publishing.StateDifference;
 import org.jspecify.annotations.Nullable;
 
 /**

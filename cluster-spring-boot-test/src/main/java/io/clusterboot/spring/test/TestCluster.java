@@ -21,7 +21,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.assembly.OwnershipServices;
-import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.bucket4j.Buckets;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.ActiveEntities;
 import io.clusterboot.internal.topics.DefaultClusterTopics;

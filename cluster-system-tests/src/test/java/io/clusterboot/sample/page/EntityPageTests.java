@@ -9,10 +9,10 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route.FulfillOptions;
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.sample.SampleApplication;
@@ -110,7 +110,8 @@ class EntityPageTests {
 
 	private static void saysFirstWhatIsWrong(Page page, ApplicationContext host) {
 		assertThat(page.locator("#verdict")).hasText("Nothing is wrong");
-		Problems.of(host.getBean(Cluster.class))
+		NodeServices.of(host.getBean(Cluster.class))
+			.problems()
 			.add(() -> List.of(new Problem(Problem.Type.SLOW_WORK, "Work is slow: job '<b>x'")));
 		assertThat(page.locator("#verdict[data-state=failed]")).hasText("Something is wrong: slow work");
 		assertThat(page.locator("#problems li")).hasText(address(host) + " Work is slow: job '<b>x'");

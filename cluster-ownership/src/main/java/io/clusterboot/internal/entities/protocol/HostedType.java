@@ -3,7 +3,7 @@ package io.clusterboot.internal.entities.protocol;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.sharing.Finding;
 import org.jspecify.annotations.Nullable;
 
 /** The shards and the instances of one type at this host. */

@@ -23,9 +23,9 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.KeyWait;
-import io.clusterboot.internal.runtime.UncallableMember;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.UncallableMember;
+import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 

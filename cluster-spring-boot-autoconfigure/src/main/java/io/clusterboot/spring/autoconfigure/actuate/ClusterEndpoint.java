@@ -23,17 +23,16 @@ import io.clusterboot.NodeId;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
 import io.clusterboot.internal.assembly.MessagingServices;
-import io.clusterboot.internal.findings.Finding;
-import io.clusterboot.internal.findings.ProblemSharing;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobCommandException;
+import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.ownership.LockStatus;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.internal.runtime.UncallableMember;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobCommandException;
-import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.sharing.Finding;
+import io.clusterboot.internal.sharing.ProblemSharing;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.messaging.Messenger;
@@ -140,14 +139,14 @@ public class ClusterEndpoint {
 	 */
 	@ReadOperation
 	public ClusterDescriptor cluster() {
-		return ClusterDescriptor.of(this.cluster.state(), owners(), UncallableMember.of(this.cluster), problems(),
-				KeyDelay.of(this.cluster), this::sanitize);
+		return ClusterDescriptor.of(this.cluster.state(), owners(), ClusterRuntime.uncallableFrom(this.cluster),
+				problems(), ClusterRuntime.of(this.cluster).map(ClusterRuntime::keyDelay).orElse(null), this::sanitize);
 	}
 
 	private List<ProblemDescriptor> problems() {
 		ClusterState state = this.cluster.state();
 		Map<NodeId, List<Finding>> reports = new LinkedHashMap<>();
-		reports.put(state.self(), ProblemSharing.describe(Problems.of(this.cluster)));
+		reports.put(state.self(), ProblemSharing.describe(NodeServices.of(this.cluster).problems()));
 		ProblemSharing sharing = this.sharing;
 		if (sharing != null) {
 			state.members().forEach((member) -> reports.computeIfAbsent(member.id(), sharing::reportedBy));
@@ -263,7 +262,7 @@ public class ClusterEndpoint {
 
 	ExplanationDescriptor why(String address) {
 		return ExplanationDescriptor.of(require(address), this.cluster.state(), this.cluster.history(),
-				UncallableMember.of(this.cluster));
+				ClusterRuntime.uncallableFrom(this.cluster));
 	}
 
 	TrafficDescriptor traffic() {

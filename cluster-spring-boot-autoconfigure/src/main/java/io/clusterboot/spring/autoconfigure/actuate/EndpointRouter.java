@@ -3,7 +3,7 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import io.clusterboot.NoSuchMemberException;
 import io.clusterboot.NotMemberException;
 import io.clusterboot.NotPrimaryException;
-import io.clusterboot.internal.spring.jobs.JobCommandException;
+import io.clusterboot.internal.jobs.JobCommandException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointWebExtension.Problem;
 import org.jspecify.annotations.Nullable;

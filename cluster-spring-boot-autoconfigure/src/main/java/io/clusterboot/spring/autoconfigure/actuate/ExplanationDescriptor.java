@@ -15,9 +15,9 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
 import io.clusterboot.Voter;
-import io.clusterboot.internal.runtime.HistoryEntryType;
-import io.clusterboot.internal.runtime.KeyWait;
-import io.clusterboot.internal.runtime.UncallableMember;
+import io.clusterboot.internal.health.UncallableMember;
+import io.clusterboot.internal.history.HistoryEntryType;
+import io.clusterboot.internal.publishing.KeyWait;
 import io.clusterboot.internal.transport.HostLookup;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.spring.jobs.JobProblem;
-import io.clusterboot.internal.spring.jobs.JobStatus;
-import io.clusterboot.internal.spring.jobs.RunReport;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.JobProblem;
+import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.jobs.RunReport;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.EntityKey;
 import io.clusterboot.internal.entities.protocol.Hosts;
-import io.clusterboot.internal.findings.Question;
 import io.clusterboot.internal.ownership.LockStatus;
+import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.ownership.OwnedKey;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * The state of one cache, lock or entity, for serialization to JSON. Tools rely on the

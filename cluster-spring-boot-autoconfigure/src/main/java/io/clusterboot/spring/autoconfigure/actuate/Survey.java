@@ -14,7 +14,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.protocol.Hosts;
-import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.autoconfigure.actuate.EntityHostDescriptor.Answered;

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Locale;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
-import io.clusterboot.internal.buckets.Buckets;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.bucket4j.Buckets;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
@@ -96,15 +97,13 @@ public final class ClusterBucket4jAutoConfiguration {
 		@Lazy(false)
 		Buckets clusterBuckets(ClusterBucket4jProperties properties, Environment environment,
 				ObjectProvider<ClusterHolder> cluster, ObjectProvider<Messenger> messenger,
-				ObjectProvider<ClusterMessagingProperties> messaging, ObjectProvider<ShutdownSequence> shutdown,
-				MessageThreads closedLater) {
+				ObjectProvider<ClusterMessagingProperties> messaging, MessageThreads closedLater) {
 			long maxBytes = properties.maxSize().toBytes();
 			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofMegabytes(512).toBytes()) {
 				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 512MB");
 			}
 			ClusterHolder holder = cluster.getIfAvailable();
-			ClusterRuntime node = (holder != null && holder.cluster() instanceof ClusterRuntime runtime) ? runtime
-					: null;
+			ClusterRuntime node = (holder != null) ? ClusterRuntime.of(holder.cluster()).orElse(null) : null;
 			ClusterMessagingProperties limits = messaging.getIfAvailable();
 			if (node != null && (limits == null || limits.maxPayloadSize().toBytes() < Buckets.MIN_PAYLOAD_BYTES
 					|| limits.maxOutstandingAsks() < BucketProtocol.MAX_WAITING)) {
@@ -112,10 +111,11 @@ public final class ClusterBucket4jAutoConfiguration {
 						+ "clusterboot.messaging.max-payload-size of at least 256KB, and max-outstanding-asks of at least 10000");
 			}
 			Buckets buckets = new Buckets(environment.getProperty("spring.application.name", ""), maxBytes,
-					new Bucket4jRules(System::currentTimeMillis));
+					new Bucket4jRules(System::currentTimeMillis),
+					(node != null) ? node.services() : new NodeServices(new Watchdog()));
 			if (node != null) {
 				buckets.share(node, messenger.getObject());
-				shutdown.getObject().add(ShutdownStage.ENTITIES, buckets::leave);
+				node.services().onShutdown(ShutdownStage.ENTITIES, buckets::leave);
 			}
 			return buckets;
 		}

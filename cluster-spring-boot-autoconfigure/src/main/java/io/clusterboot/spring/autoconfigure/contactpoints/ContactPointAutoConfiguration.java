@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.spring.membership.DefaultQuorumMode;
 import io.clusterboot.internal.stores.dns.DnsContactPoints;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;

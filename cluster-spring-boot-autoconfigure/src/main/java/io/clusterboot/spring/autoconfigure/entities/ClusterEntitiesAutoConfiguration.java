@@ -6,11 +6,12 @@ import java.util.Set;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
-import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
 import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
@@ -130,7 +131,8 @@ public final class ClusterEntitiesAutoConfiguration {
 			EntitySettings settings = properties.settings();
 			return new EntityNode((role) -> true, properties.context(), (started) -> {
 				LocalEntityLifecycle.requireNoCluster(context);
-				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(), watchdog, started);
+				return EntityRuntime.local(settings, threads.executor(), observer.getIfAvailable(),
+						new NodeServices(watchdog), started);
 			});
 		}
 

@@ -8,12 +8,12 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.runtime.KeyDelay;
-import io.clusterboot.internal.runtime.KeyWait;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.internal.runtime.SplitWatch;
-import io.clusterboot.internal.runtime.UncallableMember;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.KeyDelay;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.health.UncallableMember;
+import io.clusterboot.internal.publishing.KeyWait;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -49,9 +49,15 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		ClusterState state = this.cluster.state();
 		Optional<MemberStatus> status = state.selfMember().map(Member::status);
 		boolean member = status.filter(this::isMember).isPresent();
-		Optional<String> objection = this.served ? Optional.empty() : SplitWatch.of(this.cluster).notReadyBecause();
-		List<String> problems = Problems.of(this.cluster).current().stream().map(Problem::message).toList();
-		List<UncallableMember> uncallable = UncallableMember.of(this.cluster);
+		Optional<String> objection = this.served ? Optional.empty()
+				: ClusterRuntime.of(this.cluster).flatMap((runtime) -> runtime.splits().notReadyBecause());
+		List<String> problems = NodeServices.of(this.cluster)
+			.problems()
+			.current()
+			.stream()
+			.map(Problem::message)
+			.toList();
+		List<UncallableMember> uncallable = ClusterRuntime.uncallableFrom(this.cluster);
 		if (member && objection.isEmpty()) {
 			this.served = true;
 			builder.status((problems.isEmpty() && uncallable.isEmpty() && !state.keysWait()) ? Status.UP : DEGRADED);
@@ -60,7 +66,7 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 			builder.outOfService();
 		}
 		builder.withDetail("problems", problems);
-		KeyDelay delay = KeyDelay.of(this.cluster);
+		KeyDelay delay = ClusterRuntime.of(this.cluster).map(ClusterRuntime::keyDelay).orElse(null);
 		builder.withDetail("primary", state.isPrimary());
 		if (member && objection.isPresent()) {
 			builder.withDetail("reason", objection.get());

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.stores.jdbc.Connections;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.internal.stores.jdbc.TableRefusedException;

@@ -4,7 +4,7 @@ import java.util.Map;
 
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;

@@ -3,7 +3,7 @@ package io.clusterboot.spring.autoconfigure.messaging;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.MessagingServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.spring.membership.ClusterHolder;

@@ -12,11 +12,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobProblem;
+import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobProblem;
-import io.clusterboot.internal.spring.jobs.JobStatus;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;

@@ -1,7 +1,7 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;

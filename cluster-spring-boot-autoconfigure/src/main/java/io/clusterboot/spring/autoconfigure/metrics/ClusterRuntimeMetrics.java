@@ -11,12 +11,11 @@ import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.findings.Finding;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.OncePerState;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.internal.runtime.UncallableMember;
+import io.clusterboot.internal.sharing.Finding;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.micrometer.core.instrument.Counter;
@@ -62,12 +61,13 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 		this.cluster.subscribe(meters::onEvent);
 		this.cluster.subscribe(new OncePerState(meters::describe));
 		this.cluster.addMonitor(meters);
-		Gauge.builder("clusterboot.uncallable", this.cluster, (cluster) -> UncallableMember.of(cluster).size())
+		Gauge
+			.builder("clusterboot.uncallable", this.cluster, (cluster) -> ClusterRuntime.uncallableFrom(cluster).size())
 			.description("Reachable members to which this node cannot connect for messages")
 			.register(registry);
 		for (Problem.Type type : Problem.Type.values()) {
 			Gauge
-				.builder("clusterboot.problems", Problems.of(this.cluster),
+				.builder("clusterboot.problems", NodeServices.of(this.cluster).problems(),
 						(all) -> all.current().stream().filter((problem) -> problem.type() == type).count())
 				.description("Problems of this node")
 				.tag("type", Finding.nameOf(type))

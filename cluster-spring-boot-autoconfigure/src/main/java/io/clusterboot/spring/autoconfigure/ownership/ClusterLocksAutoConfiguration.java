@@ -3,8 +3,8 @@ package io.clusterboot.spring.autoconfigure.ownership;
 import java.time.Duration;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
-import io.clusterboot.internal.spring.locks.ApplicationStartListener;
-import io.clusterboot.internal.spring.locks.TransactionLocks;
+import io.clusterboot.internal.spring.ownership.ApplicationStartListener;
+import io.clusterboot.internal.spring.ownership.TransactionLocks;
 import io.clusterboot.internal.stores.jdbc.SnapshotWarning;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

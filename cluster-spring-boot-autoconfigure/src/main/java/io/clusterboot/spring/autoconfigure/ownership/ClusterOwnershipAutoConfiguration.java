@@ -2,11 +2,11 @@ package io.clusterboot.spring.autoconfigure.ownership;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
@@ -69,7 +69,7 @@ public final class ClusterOwnershipAutoConfiguration {
 			Singletons singletons, ShutdownSequence shutdown, Environment environment) {
 		DefaultClusterJobs jobs = new DefaultClusterJobs(node.runtime(), messenger, services.ownership(), singletons,
 				environment.getProperty("spring.application.name", ""));
-		shutdown.add(ShutdownStage.LOCKS, jobs::flush);
+		shutdown.node().onShutdown(ShutdownStage.LOCKS, jobs::flush);
 		return jobs;
 	}
 

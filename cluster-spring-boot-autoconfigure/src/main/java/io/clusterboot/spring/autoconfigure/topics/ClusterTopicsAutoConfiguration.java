@@ -1,7 +1,7 @@
 package io.clusterboot.spring.autoconfigure.topics;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ContextEnd;
@@ -41,7 +41,7 @@ public final class ClusterTopicsAutoConfiguration {
 				Math.toIntExact(properties.maxPayloadSize().toBytes()), threads.executor(),
 				() -> !transport.conversations().isEventLoopThread() && !NonBlockingThreads.includeCurrent(),
 				observer::getIfAvailable);
-		shutdown.add(ShutdownStage.TOPICS, topics::finish);
+		shutdown.node().onShutdown(ShutdownStage.TOPICS, topics::finish);
 		return new TopicsHolder(topics);
 	}
 

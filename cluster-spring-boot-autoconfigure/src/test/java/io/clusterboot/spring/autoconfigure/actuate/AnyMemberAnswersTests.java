@@ -9,7 +9,24 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
+import io.clusterboot.Cluster;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.entities.protocol.Shards;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.metrics.ClusterMetricsAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -17,6 +34,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -26,26 +46,6 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
-import io.clusterboot.Cluster;
-import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.entities.protocol.Shards;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.ownership.ClusterLock;
-import io.clusterboot.ownership.ClusterLocks;
-import io.clusterboot.spring.ClusterEntities;
-import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.metrics.ClusterMetricsAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -84,7 +84,7 @@ class AnyMemberAnswersTests {
 		List<Problem> problems = new CopyOnWriteArrayList<>(
 				Collections.nCopies(1000, new Problem(Problem.Type.SLOW_WORK, "x".repeat(5000))));
 		problems.add(new Problem(Problem.Type.STUCK_WORK, "a\tb\nc"));
-		Problems.of(worker.getBean(Cluster.class)).add(() -> problems);
+		NodeServices.of(worker.getBean(Cluster.class)).problems().add(() -> problems);
 		await().untilAsserted(() -> assertThat(read("").path("problems")).hasSize(10));
 		assertThat(read("").at("/problems/0")).hasToString("""
 				{"type":"stuck-work","member":"%s","message":"a\\\\tb\\\\nc"}""".formatted(address(worker)));
@@ -102,7 +102,7 @@ class AnyMemberAnswersTests {
 		await().untilAsserted(() -> assertThat(states("caches/eu~2Fprices")).containsExactly("coherent"));
 		assertThat(read("caches/eu~2Fprices").path("ok").asBoolean()).isTrue();
 		List<Problem> problems = new CopyOnWriteArrayList<>(List.of(new Problem(Problem.Type.SPLIT, "c:1 is outside")));
-		Problems.of(worker.getBean(Cluster.class)).add(() -> problems);
+		NodeServices.of(worker.getBean(Cluster.class)).problems().add(() -> problems);
 		JsonNode split = read("caches/eu~2Fprices");
 		problems.clear();
 		assertThat(split.toString()).contains("\"ok\":false", "is not coherent", "behind", "c:1 is outside");

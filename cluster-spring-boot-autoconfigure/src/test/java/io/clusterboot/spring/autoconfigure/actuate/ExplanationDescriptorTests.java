@@ -9,7 +9,7 @@ import io.clusterboot.HistoryEntry;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
-import io.clusterboot.internal.runtime.UncallableMember;
+import io.clusterboot.internal.health.UncallableMember;
 import io.clusterboot.spring.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

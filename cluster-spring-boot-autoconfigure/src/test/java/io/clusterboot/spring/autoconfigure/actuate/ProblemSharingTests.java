@@ -6,19 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.clusterboot.ClusterState;
-import org.junit.jupiter.api.Test;
-import org.mockito.ArgumentCaptor;
-
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.findings.Finding;
-import io.clusterboot.internal.findings.ProblemSharing;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.health.Problems;
+import io.clusterboot.internal.sharing.Finding;
+import io.clusterboot.internal.sharing.ProblemSharing;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.FakeCluster;
+import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;

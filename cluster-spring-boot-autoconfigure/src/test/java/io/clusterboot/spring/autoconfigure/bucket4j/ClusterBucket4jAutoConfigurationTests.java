@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.bucket4j.Buckets;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
 import io.clusterboot.spring.PatientDefaults;
@@ -119,7 +121,8 @@ class ClusterBucket4jAutoConfigurationTests {
 
 	@Test
 	void aBatchOfManyCallersRunsInItsOrder() {
-		BucketProxies proxies = new BucketProxies(new Buckets("shop", 1 << 20, new Bucket4jRules(() -> 0)),
+		BucketProxies proxies = new BucketProxies(
+				new Buckets("shop", 1 << 20, new Bucket4jRules(() -> 0), new NodeServices(new Watchdog())),
 				Runnable::run);
 		List<RemoteCommand<?>> commands = Collections.nCopies(5000,
 				new CreateInitialStateAndExecuteCommand<>(limit(3000), TryConsumeCommand.create(1)));

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.buckets.Buckets;
-import io.clusterboot.internal.buckets.protocol.BucketProtocol.Served;
+import io.clusterboot.internal.bucket4j.Buckets;
+import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

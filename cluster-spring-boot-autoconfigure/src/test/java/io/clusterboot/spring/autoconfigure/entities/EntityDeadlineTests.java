@@ -18,7 +18,8 @@ import io.clusterboot.entities.EntityDeadlines;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.entities.EntityTimer;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
@@ -121,7 +122,7 @@ class EntityDeadlineTests {
 		CompletableFuture<List<String>> answer = new CompletableFuture<>();
 		this.table.query = (time) -> answer.join();
 		member().withPropertyValues("clusterboot.entities.timeout=300ms").run((context) -> {
-			Problems problems = Problems.of(context.getBean(Cluster.class));
+			Problems problems = NodeServices.of(context.getBean(Cluster.class)).problems();
 			await().untilAsserted(
 					() -> assertThat(problems.current().toString()).contains("UNREAD_DEADLINES", "more than 300 ms"));
 			answer.completeExceptionally(new AssertionError("no such table"));

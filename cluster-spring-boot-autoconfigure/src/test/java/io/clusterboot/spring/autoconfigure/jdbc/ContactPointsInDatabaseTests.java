@@ -16,9 +16,10 @@ import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.InMemoryLeaseStore;
-import io.clusterboot.internal.runtime.Problems;
-import io.clusterboot.internal.runtime.SplitWatch;
+import io.clusterboot.internal.splits.SplitWatch;
 import io.clusterboot.internal.spring.membership.ReadinessGate;
 import io.clusterboot.internal.stores.jdbc.JdbcContactPoints;
 import io.clusterboot.settings.ClusterSettings;
@@ -163,7 +164,7 @@ class ContactPointsInDatabaseTests {
 				Cache cache = context.getBean(CacheManager.class).getCache("prices");
 				assertThat(cache.get("tea", () -> "old")).isEqualTo("old");
 				insertRowOutside();
-				SplitWatch split = SplitWatch.of(context.getBean(Cluster.class));
+				SplitWatch split = context.getBean(ClusterRuntime.class).splits();
 				await().until(() -> split.outsiderAge().toSeconds() >= 2);
 				this.jdbc.update("DELETE FROM clusterboot_node WHERE node_id = 'outside'");
 				await().until(() -> split.losses() == 1);
@@ -181,9 +182,9 @@ class ContactPointsInDatabaseTests {
 						() -> new DriverManagerDataSource(this.url + "-other;DB_CLOSE_DELAY=-1", "sa", ""))
 				.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:1," + address(seed))
 				.run((other) -> {
-					await().untilAsserted(() -> assertThat(List.of(seed, other))
-						.allSatisfy((side) -> assertThat(Problems.of(side.getBean(Cluster.class)).current().toString())
-							.contains("uses another database")));
+					await().untilAsserted(() -> assertThat(List.of(seed, other)).allSatisfy((side) -> assertThat(
+							NodeServices.of(side.getBean(Cluster.class)).problems().current().toString())
+						.contains("uses another database")));
 					assertThat(other.getBean(Cluster.class).state().members()).isEmpty();
 				}));
 	}

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.ClusterTemplate;

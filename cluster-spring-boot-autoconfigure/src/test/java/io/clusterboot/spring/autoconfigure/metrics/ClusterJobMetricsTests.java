@@ -3,9 +3,9 @@ package io.clusterboot.spring.autoconfigure.metrics;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.clusterboot.internal.spring.jobs.JobStatus;
-import io.clusterboot.internal.spring.jobs.JobStatus.State;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.jobs.JobStatus.State;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
 import io.clusterboot.spring.FakeCluster;
 import io.clusterboot.spring.FakeJobs;
 import io.micrometer.core.instrument.Gauge;

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.runtime.ClusterRuntime;
-import io.clusterboot.internal.runtime.KeyDelay;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.ownership.LockNotAcquiredException.Reason;

@@ -11,10 +11,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobStatus;
-import io.clusterboot.internal.spring.jobs.RunReport;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.jobs.RunReport;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobCommand;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobCommand;
 import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.spring.OnOneMember;

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.Voter;
-import io.clusterboot.internal.spring.jobs.ClusterJobs;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobStatus;
+import io.clusterboot.internal.jobs.ClusterJobs;
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import org.awaitility.core.ConditionFactory;

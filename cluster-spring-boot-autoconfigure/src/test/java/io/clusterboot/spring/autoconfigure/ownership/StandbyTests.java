@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import io.clusterboot.Cluster;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
@@ -152,7 +152,7 @@ class StandbyTests {
 	}
 
 	private static Stream<Problem.Type> problems(ApplicationContext member) {
-		return Problems.of(cluster(member)).current().stream().map(Problem::type);
+		return NodeServices.of(cluster(member)).problems().current().stream().map(Problem::type);
 	}
 
 	private static Cluster cluster(ApplicationContext member) {

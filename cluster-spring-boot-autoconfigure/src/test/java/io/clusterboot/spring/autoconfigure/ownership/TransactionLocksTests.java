@@ -13,15 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.LockClaim;
 import io.clusterboot.internal.ownership.LockName;
-import io.clusterboot.internal.runtime.WatchdogSettings;
 import io.clusterboot.internal.spring.integration.ClusterLockRegistry;
-import io.clusterboot.internal.spring.locks.TransactionLocks;
+import io.clusterboot.internal.spring.ownership.TransactionLocks;
 import io.clusterboot.internal.spring.shedlock.ClusterLockProvider;
 import io.clusterboot.ownership.ClusterLock;
-import io.clusterboot.ownership.LockNotAcquiredException;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.testsupport.Patience;

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.assembly.ShutdownStage;
-import io.clusterboot.internal.runtime.LateWrites;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.splits.LateWrites;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -212,7 +213,7 @@ class TasksAtShutdownTests {
 	}
 
 	private static LateWrites lateWritesOf(ApplicationContext member) {
-		return LateWrites.of(member.getBean(Cluster.class)).orElseThrow();
+		return ClusterRuntime.of(member.getBean(Cluster.class)).map(ClusterRuntime::lateWrites).orElseThrow();
 	}
 
 	/** Reports that the shutdown has reached a phase. */

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.clusterboot.internal.buckets.protocol.BucketRules;
+import io.clusterboot.internal.bucket4j.protocol.BucketRules;
 import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.MutableBucketEntry;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.buckets.Buckets;
+import io.clusterboot.internal.bucket4j.Buckets;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;

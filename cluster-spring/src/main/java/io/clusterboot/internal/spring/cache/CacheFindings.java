@@ -5,9 +5,9 @@ import java.util.List;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
-import io.clusterboot.internal.findings.Finding;
-import io.clusterboot.internal.runtime.Problem;
-import io.clusterboot.internal.runtime.Problems;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.sharing.Finding;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -46,7 +46,7 @@ record CacheFindings(ClusterCaches caches, BeanFactory beans) {
 		ClusterState state = cluster.state();
 		List<String> causes = new ArrayList<>();
 		state.unreachable().forEach((report) -> causes.add(report.member().address() + " is unreachable"));
-		for (Problem problem : Problems.of(cluster).current()) {
+		for (Problem problem : NodeServices.of(cluster).problems().current()) {
 			if (problem.type() == Problem.Type.SPLIT) {
 				causes.add(problem.message());
 			}

@@ -1,7 +1,7 @@
 package io.clusterboot.internal.spring.cache;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.findings.Question;
+import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;

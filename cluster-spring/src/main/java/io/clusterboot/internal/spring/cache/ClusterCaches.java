@@ -21,8 +21,9 @@ import io.clusterboot.Member;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.runtime.LateWrites;
-import io.clusterboot.internal.runtime.SplitWatch;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.splits.LateWrites;
+import io.clusterboot.internal.splits.SplitWatch;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -204,11 +205,13 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	@SuppressWarnings("FutureReturnValueIgnored") // until it is ready, reads clear
 	void connect(DefaultClusterTopics topics, Cluster cluster, @Nullable Messenger messenger) {
-		SplitWatch split = SplitWatch.of(cluster);
+		SplitWatch split = ClusterRuntime.of(cluster)
+			.map(ClusterRuntime::splits)
+			.orElseGet(() -> new SplitWatch(List.of(), cluster::state, () -> 0));
 		this.cluster = cluster;
 		this.split = split;
 		this.members = (messenger != null) ? new UnlistedOnMembers(cluster, messenger) : null;
-		this.lateWrites = LateWrites.of(cluster);
+		this.lateWrites = ClusterRuntime.of(cluster).map(ClusterRuntime::lateWrites);
 		this.lateWrites.ifPresent((writes) -> writes.onFirstNotice(this::clearAll));
 		split.detectWithin(this.maxStaleness);
 		DefaultTopic<CacheMessage> topic = topics.toOthers(TOPIC, CacheMessage.FORMAT);

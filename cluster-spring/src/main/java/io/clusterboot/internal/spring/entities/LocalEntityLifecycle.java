@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.assembly.ShutdownStage;
 import io.clusterboot.internal.entities.EntityRuntime;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;

@@ -12,11 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.clusterboot.internal.jobs.CurrentRun;
+import io.clusterboot.internal.jobs.JobNames;
+import io.clusterboot.internal.jobs.JobReports;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.Tenure;
+import io.clusterboot.internal.jobs.Timetable;
+import io.clusterboot.internal.jobs.WaitingJobs;
+import io.clusterboot.internal.jobs.WatchedRun;
+import io.clusterboot.internal.jobs.schedule.OncePolicy;
+import io.clusterboot.internal.jobs.schedule.Schedule;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
-import io.clusterboot.internal.spring.run.CurrentRun;
-import io.clusterboot.internal.spring.schedule.OncePolicy;
-import io.clusterboot.internal.spring.schedule.Schedule;
 import io.clusterboot.spring.JobRun;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +43,9 @@ final class Job {
 	private final String bean;
 
 	private final List<Timetable> timetables = new ArrayList<>();
+
+	/** The call of each timetable, at the same index. */
+	private final List<ScheduledCall> calls;
 
 	private final TaskScheduler scheduler;
 
@@ -75,9 +84,11 @@ final class Job {
 		this.names = names;
 		this.scheduler = scheduler;
 		this.reports = reports;
+		this.calls = calls;
 		for (ScheduledCall call : calls) {
 			Clock clock = call.clock(scheduler);
-			this.timetables.add(new Timetable(call, clock, appeared.apply(clock), this.method, this.bean, repeats));
+			this.timetables.add(new Timetable(call.policy().apply(clock.getZone()), call.maxRunTime(), clock,
+					appeared.apply(clock), this.method, this.bean, repeats));
 		}
 	}
 
@@ -183,10 +194,10 @@ final class Job {
 	}
 
 	/** Returns the run that lacks only a thread of its scheduler; null for none. */
-	synchronized @Nullable Wait waiting() {
+	synchronized WaitingJobs.@Nullable Wait waiting() {
 		boolean waits = this.timer != null && this.timer.getDelay(TimeUnit.MILLISECONDS) <= 0 && this.tenure != null
 				&& this.tenure.isValid() && (this.requested != null || !isPaused(this.tenure));
-		return waits ? new Wait(this.names, this.timetables.get(0).call().qualifier(), this.timerNumber) : null;
+		return waits ? new WaitingJobs.Wait(this.names, this.calls.get(0).qualifier(), this.timerNumber) : null;
 	}
 
 	/** Returns the ms until its timer is due; {@link Long#MAX_VALUE} without one. */
@@ -221,7 +232,7 @@ final class Job {
 		long number = this.timerNumber;
 		Instant time = (this.postponed != null) ? next.timetable().now().plus(RETRY) : next.time();
 		try {
-			this.timer = next.timetable().call().schedule(this.scheduler, () -> onTimer(number), time);
+			this.timer = callOf(next.timetable()).schedule(this.scheduler, () -> onTimer(number), time);
 		}
 		catch (TaskRejectedException ex) {
 			// An application that stops shuts its scheduler down before its singletons.
@@ -354,7 +365,7 @@ final class Job {
 		Throwable failure = null;
 		Runnable unwatch = this.reports.watch(watched);
 		try {
-			CurrentRun.runWith(run, run.timetable.call().task());
+			CurrentRun.runWith(run, callOf(run.timetable).task());
 		}
 		catch (Throwable ex) {
 			failure = ex;
@@ -402,7 +413,8 @@ final class Job {
 		run.ended.complete(null);
 	}
 
-	record Wait(JobNames names, String scheduler, long timerNumber) {
+	private ScheduledCall callOf(Timetable timetable) {
+		return this.calls.get(this.timetables.indexOf(timetable));
 	}
 
 	private record Due(Timetable timetable, Instant time, boolean manual) {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.internal.spring.run.CurrentRun;
+import io.clusterboot.internal.jobs.CurrentRun;
 import io.clusterboot.spring.JobRun;
 import io.micrometer.observation.Observation;
 import org.reactivestreams.Publisher;

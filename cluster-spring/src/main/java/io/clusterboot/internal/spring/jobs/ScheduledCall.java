@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-import io.clusterboot.internal.spring.schedule.SchedulePolicy;
+import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.SchedulingAwareRunnable;

@@ -14,11 +14,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
-import io.clusterboot.internal.spring.schedule.NextOwner;
-import io.clusterboot.internal.spring.schedule.Pause;
-import io.clusterboot.internal.spring.schedule.RunLedger;
-import io.clusterboot.internal.spring.schedule.Schedule;
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobCommandException;
+import io.clusterboot.internal.jobs.JobCommandException.Reason;
+import io.clusterboot.internal.jobs.JobNames;
+import io.clusterboot.internal.jobs.JobReports;
+import io.clusterboot.internal.jobs.Tenure;
+import io.clusterboot.internal.jobs.WaitingJobs;
+import io.clusterboot.internal.jobs.schedule.NextOwner;
+import io.clusterboot.internal.jobs.schedule.Pause;
+import io.clusterboot.internal.jobs.schedule.RunLedger;
+import io.clusterboot.internal.jobs.schedule.Schedule;
 import io.clusterboot.ownership.KeyClaim;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +34,7 @@ import org.springframework.scheduling.TaskScheduler;
  * The jobs of one singleton, which share a checkpoint. Beans may add and cancel jobs at
  * any time.
  */
-public final class SingletonJobs {
+public final class SingletonJobs implements WaitingJobs {
 
 	private final String name;
 
@@ -77,18 +83,18 @@ public final class SingletonJobs {
 		return this.definitions.isEmpty() || this.scheduler != null;
 	}
 
-	/** Returns the runs that lack a thread; null unless this member is the owner. */
-	synchronized @Nullable List<Job.Wait> waits() {
+	@Override
+	public synchronized @Nullable List<Wait> waits() {
 		return (this.claim != null) ? this.started.stream().map(Job::waiting).filter(Objects::nonNull).toList() : null;
 	}
 
-	/** Returns the ms until the next timer is due; {@link Long#MAX_VALUE} without one. */
-	synchronized long timerDelayMs() {
+	@Override
+	public synchronized long timerDelayMs() {
 		return this.started.stream().mapToLong(Job::timerDelayMs).min().orElse(Long.MAX_VALUE);
 	}
 
-	/** A move would stop a bean, wait for a run, and drop one that was requested. */
-	synchronized boolean isMovable() {
+	@Override
+	public synchronized boolean isMovable() {
 		return this.withoutBeans.getAsBoolean() && this.started.stream().noneMatch(Job::isBusy);
 	}
 

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.membership;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -10,8 +11,13 @@ import org.springframework.beans.factory.BeanFactory;
  * {@link Cluster} with a mock, on which they could not run.
  *
  * @param cluster the node, or the application's own bean
+ * @param services what the node does for its features
  */
-public record ClusterHolder(Cluster cluster) {
+public record ClusterHolder(Cluster cluster, NodeServices services) {
+
+	public ClusterHolder(Cluster cluster) {
+		this(cluster, NodeServices.of(cluster));
+	}
 
 	/**
 	 * Returns the cluster of a context, which may have only a bean of the application.

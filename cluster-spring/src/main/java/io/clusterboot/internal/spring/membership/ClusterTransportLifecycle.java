@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.membership;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 

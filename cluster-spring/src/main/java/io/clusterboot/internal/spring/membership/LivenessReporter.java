@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.membership;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.clusterboot.internal.runtime.Problem;
+import io.clusterboot.internal.health.Problem;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.ApplicationAvailability;

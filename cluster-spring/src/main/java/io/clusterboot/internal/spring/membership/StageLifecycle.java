@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 
 import org.springframework.context.SmartLifecycle;
 

@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.membership;
 import java.util.function.BooleanSupplier;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;

@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.ownership;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.QuorumWarnings;
+import io.clusterboot.internal.publishing.QuorumWarnings;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;

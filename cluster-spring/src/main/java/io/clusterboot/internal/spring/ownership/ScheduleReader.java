@@ -9,11 +9,12 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
 
+import io.clusterboot.internal.jobs.schedule.CronPolicy;
+import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
+import io.clusterboot.internal.jobs.schedule.OncePolicy;
+import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import io.clusterboot.internal.spring.jobs.ScheduledCall;
-import io.clusterboot.internal.spring.schedule.CronPolicy;
-import io.clusterboot.internal.spring.schedule.IntervalPolicy;
-import io.clusterboot.internal.spring.schedule.OncePolicy;
-import io.clusterboot.internal.spring.schedule.SchedulePolicy;
+import io.clusterboot.internal.spring.jobs.SpringCron;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
@@ -29,7 +30,6 @@ import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
-import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
@@ -91,7 +91,7 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 
 	private static Function<ZoneId, SchedulePolicy> policy(Task task, @Nullable String zone, String place) {
 		if (task instanceof CronTask cron) {
-			return (defaultZone) -> new CronPolicy(CronExpression.parse(cron.getExpression()),
+			return (defaultZone) -> new CronPolicy(new SpringCron(cron.getExpression()),
 					StringUtils.hasText(zone) ? StringUtils.parseTimeZoneString(zone).toZoneId() : defaultZone);
 		}
 		SchedulePolicy policy = withoutZone(task, place);

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.runtime.OncePerState;
-import io.clusterboot.internal.spring.jobs.DefaultClusterJobs;
+import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;

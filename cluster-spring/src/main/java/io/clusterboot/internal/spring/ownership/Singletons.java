@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobCommandException;
+import io.clusterboot.internal.jobs.JobCommandException.Reason;
+import io.clusterboot.internal.jobs.JobCommandHandler;
+import io.clusterboot.internal.jobs.JobReports;
+import io.clusterboot.internal.jobs.Retirement;
 import io.clusterboot.internal.ownership.SingletonClaim.Purpose;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobCommandException;
-import io.clusterboot.internal.spring.jobs.JobCommandException.Reason;
-import io.clusterboot.internal.spring.jobs.JobCommandHandler;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
-import io.clusterboot.internal.spring.jobs.JobReports;
-import io.clusterboot.internal.spring.jobs.Retirement;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 

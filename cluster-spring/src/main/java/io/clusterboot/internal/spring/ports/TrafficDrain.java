@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.ports;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.assembly.ShutdownStage;
+import io.clusterboot.internal.feature.ShutdownStage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -23,7 +23,7 @@ public final class TrafficDrain {
 	public TrafficDrain(ShutdownSequence shutdown, ApplicationContext context, @Nullable ShutdownDelay delay) {
 		this.context = context;
 		this.delay = delay;
-		shutdown.add(ShutdownStage.TRAFFIC, this::run);
+		shutdown.node().onShutdown(ShutdownStage.TRAFFIC, this::run);
 	}
 
 	private CompletableFuture<Void> run() {

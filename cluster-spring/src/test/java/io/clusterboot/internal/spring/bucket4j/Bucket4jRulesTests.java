@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.clusterboot.internal.buckets.protocol.BucketRules.Copy;
+import io.clusterboot.internal.bucket4j.protocol.BucketRules.Copy;
 import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.remote.RemoteCommand;

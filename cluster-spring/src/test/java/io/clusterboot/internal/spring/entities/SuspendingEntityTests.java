@@ -6,8 +6,9 @@ import java.util.Set;
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
-import io.clusterboot.internal.runtime.Watchdog;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
@@ -46,7 +47,7 @@ class SuspendingEntityTests {
 		try (MessageThreads threads = MessageThreads.create(false);
 				AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			EntityNode node = new EntityNode((role) -> true, Set.of("tenant"), (started) -> EntityRuntime
-				.local(EntitySettings.DEFAULT, threads.executor(), null, new Watchdog(), started));
+				.local(EntitySettings.DEFAULT, threads.executor(), null, new NodeServices(new Watchdog()), started));
 			context.registerBean(EntityNode.class, () -> node);
 			context.registerBean(Codecs.class, () -> new Codecs(List.of()));
 			context.register(EntityGuard.class, HostedEntities.class, DefaultClusterEntities.class, Relaying.class);

@@ -10,17 +10,18 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.jobs.JobCommand;
+import io.clusterboot.internal.jobs.JobCommandException;
+import io.clusterboot.internal.jobs.JobReports;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.schedule.CronPolicy;
+import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
+import io.clusterboot.internal.jobs.schedule.OncePolicy;
+import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
-import io.clusterboot.internal.spring.jobs.JobCommand;
-import io.clusterboot.internal.spring.jobs.JobCommandException;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
-import io.clusterboot.internal.spring.jobs.JobReports;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.clusterboot.internal.spring.jobs.ScheduledCall;
-import io.clusterboot.internal.spring.schedule.CronPolicy;
-import io.clusterboot.internal.spring.schedule.IntervalPolicy;
-import io.clusterboot.internal.spring.schedule.OncePolicy;
-import io.clusterboot.internal.spring.schedule.SchedulePolicy;
+import io.clusterboot.internal.spring.jobs.SpringCron;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.JobRun;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.scheduling.support.CronExpression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -51,8 +51,7 @@ import static org.mockito.Mockito.mock;
  */
 class JobTests {
 
-	private static final SchedulePolicy EACH_MINUTE = new CronPolicy(CronExpression.parse("0 * * * * *"),
-			ZoneOffset.UTC);
+	private static final SchedulePolicy EACH_MINUTE = new CronPolicy(new SpringCron("0 * * * * *"), ZoneOffset.UTC);
 
 	private final SteppedScheduler scheduler = new SteppedScheduler("2026-12-20T12:00:30Z");
 

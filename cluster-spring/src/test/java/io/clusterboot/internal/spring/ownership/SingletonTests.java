@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 
+import io.clusterboot.internal.jobs.JobReports;
+import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
-import io.clusterboot.internal.spring.jobs.JobReports;
-import io.clusterboot.internal.spring.jobs.RunReport.Outcome;
 import io.clusterboot.internal.spring.jobs.ScheduledCall;
-import io.clusterboot.internal.spring.schedule.IntervalPolicy;
 import io.clusterboot.ownership.KeyClaim;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

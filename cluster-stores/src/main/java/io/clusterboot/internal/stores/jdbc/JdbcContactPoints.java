@@ -14,7 +14,7 @@ import io.clusterboot.InvalidAddressException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.RateLimitedLog;
-import io.clusterboot.internal.runtime.ContactPointRegistry;
+import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.stores.jdbc.NodeTable.Row;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;

@@ -1,0 +1,93 @@
+package io.clusterboot.internal.feature;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.health.Problems;
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.logging.Notices;
+
+/**
+ * All that a node does for its features: it runs their timers, limits their notices,
+ * shows their problems and takes their steps at a shutdown. Thread-safe.
+ */
+public final class NodeServices {
+
+	private final Notices notices = new Notices();
+
+	private final Problems problems = new Problems();
+
+	private final Watchdog watchdog;
+
+	private final TimerThread timerThread;
+
+	private final List<ShutdownStep> shutdownSteps = new CopyOnWriteArrayList<>();
+
+	public NodeServices(Watchdog watchdog) {
+		this.watchdog = watchdog;
+		this.timerThread = new TimerThread("cluster-timer", watchdog);
+	}
+
+	/**
+	 * Returns the services of a node. For an application's own {@link Cluster}, each call
+	 * returns new ones, so a feature with problems or steps needs those of the bean
+	 * {@code ClusterHolder}.
+	 */
+	public static NodeServices of(Cluster cluster) {
+		return (cluster instanceof Provider node) ? node.services() : new NodeServices(new Watchdog());
+	}
+
+	/** Returns a new timer on the thread that all features share. Close it at the end. */
+	public Timer newTimer() {
+		return new Timer(this.timerThread);
+	}
+
+	/**
+	 * Returns a new timer with a thread of its own. It is for leases, which expire if
+	 * their task is late.
+	 */
+	public Timer newTimerWithThread(String name) {
+		return new Timer(new TimerThread(name, this.watchdog));
+	}
+
+	public Notices notices() {
+		return this.notices;
+	}
+
+	/** Returns what the health indicator and the endpoint of each member show. */
+	public Problems problems() {
+		return this.problems;
+	}
+
+	/** Returns what watches running work. */
+	public Watchdog watchdog() {
+		return this.watchdog;
+	}
+
+	/** Adds a step to each shutdown and drain. Its failure is only logged. */
+	public void onShutdown(ShutdownStage stage, Supplier<CompletableFuture<Void>> action) {
+		onShutdown(stage, action, ShutdownStep::warnFailed);
+	}
+
+	/** Adds a step to each shutdown and drain. See {@link ShutdownStep}. */
+	public void onShutdown(ShutdownStage stage, Supplier<CompletableFuture<Void>> action,
+			Consumer<Throwable> onFailure) {
+		this.shutdownSteps.add(new ShutdownStep(stage, action, onFailure));
+	}
+
+	public List<ShutdownStep> shutdownSteps(ShutdownStage stage) {
+		return this.shutdownSteps.stream().filter((step) -> step.stage() == stage).toList();
+	}
+
+	/** A membership that has services. */
+	public interface Provider {
+
+		NodeServices services();
+
+	}
+
+}

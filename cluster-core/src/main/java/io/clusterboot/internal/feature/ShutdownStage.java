@@ -1,0 +1,30 @@
+package io.clusterboot.internal.feature;
+
+/**
+ * The stages in which a node goes out of service, in their order. Each stage may still
+ * use what the later ones end.
+ */
+public enum ShutdownStage {
+
+	/** Clients turn to other nodes, while this node still serves them. */
+	TRAFFIC,
+
+	/** Work that runs on one member ends, and other members take it over. */
+	WORK,
+
+	/** Entities move to other members. Jobs and web requests have ended before. */
+	ENTITIES,
+
+	/** The last locks are released, so that the next leader need not wait for them. */
+	LOCKS,
+
+	/** The subscribers receive the last messages that this node has published. */
+	TOPICS,
+
+	/** The node leaves the cluster. */
+	MEMBERSHIP,
+
+	/** The node handles the messages that were on their way to it when it left. */
+	MESSAGES
+
+}

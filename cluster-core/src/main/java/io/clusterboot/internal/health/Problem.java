@@ -1,0 +1,43 @@
+package io.clusterboot.internal.health;
+
+/**
+ * A reason why a promise does not hold on this node. Its text is the same in the log, the
+ * health indicator and the endpoint, so that it can be searched.
+ *
+ * @param type the kind of problem
+ * @param message what is wrong, and what to do
+ */
+public record Problem(Type type, String message) {
+
+	/** The kinds of problems. */
+	public enum Type {
+
+		/** A live node is outside the group of this node. */
+		SPLIT,
+
+		/** A node with the same cluster name uses another database. */
+		OTHER_DATABASE,
+
+		/** Work has no host, because its members are on standby. */
+		ONLY_STANDBY,
+
+		/** The stored deadlines of a type of entities cannot be read. */
+		UNREAD_DEADLINES,
+
+		/** A run, a hold or an entity call takes unusually long. */
+		SLOW_WORK,
+
+		/** Work was interrupted and does not end. */
+		STUCK_WORK,
+
+		/** A thread that the node needs has died. */
+		DEAD_THREAD;
+
+		/** Returns whether the process needs a restart, so that its liveness fails. */
+		public boolean fatal() {
+			return this == STUCK_WORK || this == DEAD_THREAD;
+		}
+
+	}
+
+}

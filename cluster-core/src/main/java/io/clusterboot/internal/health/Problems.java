@@ -1,0 +1,29 @@
+package io.clusterboot.internal.health;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/**
+ * The problems of one node. Each service adds a source, and the health indicator and the
+ * endpoint show what the sources return.
+ */
+public final class Problems {
+
+	private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
+
+	/** Adds a source. Any thread calls it, and it must not block. */
+	public void add(Supplier<List<Problem>> source) {
+		this.sources.add(source);
+	}
+
+	public List<Problem> current() {
+		List<Problem> problems = new ArrayList<>();
+		for (Supplier<List<Problem>> source : this.sources) {
+			problems.addAll(source.get());
+		}
+		return List.copyOf(problems);
+	}
+
+}

@@ -1,0 +1,27 @@
+package io.clusterboot.internal.health;
+
+import java.time.Instant;
+
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Lateness;
+
+/**
+ * A reachable member to which this node cannot open a connection for messages. Its text
+ * is the same in the log, the endpoint and the health indicator, so that it can be
+ * searched.
+ *
+ * @param member the member
+ * @param since when the first attempt failed
+ * @param cause the last failure as text
+ */
+public record UncallableMember(NodeId member, Instant since, String cause) {
+
+	/** Returns the fault, its cause and the remedy. */
+	public String describe() {
+		return "This node cannot connect to " + this.member.address() + ", although that member is reachable: "
+				+ this.cause + ". Messages to it fail, and so do locks and jobs here while it is the leader. "
+				+ Lateness.PROCESS.explainOr(
+						"Check the firewall, the host name and the certificate for this direction, or make the member leave");
+	}
+
+}

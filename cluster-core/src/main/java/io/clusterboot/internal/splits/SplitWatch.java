@@ -1,0 +1,355 @@
+package io.clusterboot.internal.splits;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.clusterboot.ClusterEvent;
+import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
+import io.clusterboot.LoadChangedEvent;
+import io.clusterboot.MemberRemovedEvent;
+import io.clusterboot.MemberStatus;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.joining.Bootstrap;
+import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
+import io.clusterboot.internal.logging.Lateness;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes what a node observes to {@link Outsiders}, and reports the result to the log,
+ * the health indicator, the caches and the readiness. Thread-safe; no method blocks.
+ * While no node is outside, the health takes no lock.
+ */
+public final class SplitWatch {
+
+	/** How long the readiness waits for the first lookup that succeeds. */
+	private static final long FIRST_LOOKUP_MS = 10_000;
+
+	/** Limits the lookups of a large cluster to fifty a second. */
+	private static final long INTERVAL_PER_MEMBER_MS = 20;
+
+	private static final long LOOKUP_INTERVAL_MS = 5000;
+
+	/** Allows for the duration of a lookup. */
+	private static final long LOOKUP_MS = 500;
+
+	private static final long REPORT_PAUSE_MS = 60_000;
+
+	/** For how long after a notice of {@link LateWrites} further writes are assumed. */
+	private static final long LATE_WRITES_MS = 30_000;
+
+	private static final String SHARED = " is the address of this node and of another one";
+
+	private static final int MAX_NAMED = 5;
+
+	private static final String LIGHTHOUSE_ROLE = "lighthouse";
+
+	private static final long NO_VIEW = -1;
+
+	private final Outsiders outsiders;
+
+	private final Supplier<ClusterState> state;
+
+	private final LongSupplier clock;
+
+	private final Executor logging;
+
+	private final Lateness lateness;
+
+	private boolean running;
+
+	private boolean looksUp;
+
+	private long startedAt;
+
+	private long lookupIntervalMs = LOOKUP_INTERVAL_MS;
+
+	private boolean lookedUp;
+
+	private volatile boolean wasPrimary;
+
+	/** The row of another running process that advertises the address of this one. */
+	private @Nullable Entry rival;
+
+	private long rivalLosses;
+
+	private long lateWritesUntil;
+
+	private long lastView;
+
+	/** The view in which no node was outside, unless anything has happened since. */
+	private volatile long wholeView = NO_VIEW;
+
+	private long reportedAt = Validity.NEVER;
+
+	private int reportedNodes;
+
+	private int reportedSilent;
+
+	public SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock) {
+		this(seeds, state, clock, Runnable::run, Lateness.PROCESS);
+	}
+
+	/**
+	 * Creates a watch.
+	 * @param logging runs the tasks that write to the log, which may block
+	 */
+	public SplitWatch(Collection<NodeAddress> seeds, Supplier<ClusterState> state, LongSupplier clock, Executor logging,
+			Lateness lateness) {
+		this.outsiders = new Outsiders(seeds);
+		this.outsiders.setQuickJoin(this.lookupIntervalMs);
+		this.logging = logging;
+		this.lateness = lateness;
+		this.state = state;
+		this.clock = clock;
+	}
+
+	public synchronized void start(boolean looksUp) {
+		this.running = true;
+		this.looksUp = looksUp;
+		this.startedAt = this.clock.getAsLong();
+	}
+
+	public synchronized void stop() {
+		this.running = false;
+	}
+
+	public synchronized void onEvent(ClusterEvent event) {
+		if (event instanceof MemberRemovedEvent removal && (removal.previousStatus() == MemberStatus.LEAVING
+				|| removal.previousStatus() == MemberStatus.EXITING)) {
+			this.outsiders.onLeft(removal.member().address(), this.clock.getAsLong());
+			this.wholeView = NO_VIEW;
+		}
+		if (!(event instanceof LoadChangedEvent) && event.state().view() != this.lastView) {
+			this.lastView = event.state().view();
+			update();
+		}
+	}
+
+	synchronized void onAnswer(NodeAddress address, Response response) {
+		this.outsiders.onAnswer(address, response, update());
+		this.wholeView = NO_VIEW;
+	}
+
+	synchronized void onFailure(NodeAddress address, Input.CallFailed failure) {
+		// A process that is later than its timeout learns nothing from that timeout.
+		if (failure.reason() != Disconnect.UNREACHABLE || this.lateness.recentMs() < Bootstrap.CALL_TIMEOUT_MS) {
+			this.outsiders.onFailure(address, failure.reason(), failure.detail(), update());
+			this.wholeView = NO_VIEW;
+		}
+	}
+
+	/**
+	 * Takes the result of a lookup.
+	 * @param rows those of the other processes; null if they cannot be read
+	 * @return the evidence for a node that looks for a group
+	 */
+	synchronized SignsOfLife onLookup(Collection<NodeAddress> listed, @Nullable List<Entry> rows, long startedAt,
+			boolean complete) {
+		this.lookedUp |= complete;
+		this.outsiders.onListed(listed);
+		if (rows == null) {
+			this.outsiders.onRowsUnreadable();
+		}
+		else {
+			this.outsiders.onRows(rows, startedAt);
+			// The last write of a predecessor may arrive shortly after this node has
+			// started.
+			Entry rival = rows.stream()
+				.filter((row) -> row.valid() && row.address().equals(this.state.get().self().address())
+						&& startedAt - row.age().toMillis() > this.startedAt + LeaseActivity.SILENCE_MS)
+				.findFirst()
+				.orElse(null);
+			this.rivalLosses += (rival == null && this.rival != null) ? 1 : 0;
+			this.rival = rival;
+		}
+		this.wholeView = NO_VIEW;
+		return this.outsiders.signsOfLife(update());
+	}
+
+	/**
+	 * Takes a reading of the lease, and returns its holder if that has just renewed it.
+	 */
+	synchronized Optional<NodeAddress> onLease(Reading lease) {
+		long now = update();
+		this.wholeView = NO_VIEW;
+		return this.outsiders.onLease(lease, now);
+	}
+
+	/** Returns whether no earlier notice still counts. */
+	synchronized boolean onLateWrite(NodeAddress sender) {
+		long now = this.clock.getAsLong();
+		boolean first = now >= this.lateWritesUntil;
+		this.lateWritesUntil = now + LATE_WRITES_MS;
+		if (first) {
+			Loggers.MEMBERSHIP.info("A node may write after it has left: reported by {}. Listed caches are cleared "
+					+ "once per max-staleness, until {} ms after the last report", sender, LATE_WRITES_MS);
+		}
+		return first;
+	}
+
+	synchronized boolean isInside(NodeAddress address) {
+		return this.outsiders.isInside(address);
+	}
+
+	synchronized boolean isWhole() {
+		update();
+		return this.outsiders.isWhole();
+	}
+
+	/**
+	 * Returns whether no other node could run the jobs, locks or entities of this one.
+	 */
+	public boolean isAlone() {
+		ClusterState state = this.state.get();
+		return state.clusterId() != null && state.members()
+			.stream()
+			.allMatch((member) -> member.id().equals(state.self()) || member.isStandby()
+					|| member.hasRole(LIGHTHOUSE_ROLE))
+				&& isWhole();
+	}
+
+	synchronized long lookupIntervalMs() {
+		return Math.max(this.lookupIntervalMs, INTERVAL_PER_MEMBER_MS * this.state.get().members().size());
+	}
+
+	/** Makes the node look up contact points often enough for a bound of staleness. */
+	public synchronized void detectWithin(Duration bound) {
+		this.lookupIntervalMs = Math.min(this.lookupIntervalMs, Math.max(1, bound.toSeconds() / 3) * 1000);
+		// a third of the bound to notice a node, one for its join, and one for its
+		// messages
+		this.outsiders.setQuickJoin(this.lookupIntervalMs);
+	}
+
+	/** Returns for how long a node may have been running outside this group. */
+	public synchronized Duration outsiderAge() {
+		long now = update();
+		long asOf = (this.rival != null) ? this.startedAt : this.outsiders.wholeAsOf(now);
+		return Duration.ofMillis(now - asOf + (this.looksUp ? lookupIntervalMs() + LOOKUP_MS : 0));
+	}
+
+	/**
+	 * Returns a number that rises when a node outside this group has ended or joined, and
+	 * for as long as one that has left may write.
+	 */
+	public synchronized long losses() {
+		return this.outsiders.losses() + this.rivalLosses + Math.min(this.clock.getAsLong(), this.lateWritesUntil);
+	}
+
+	/** Returns why this node, if it does not serve yet, must not begin to. */
+	public Optional<String> notReadyBecause() {
+		return this.wasPrimary ? Optional.empty() : findUnmet();
+	}
+
+	private synchronized Optional<String> findUnmet() {
+		long now = update();
+		if (!this.running || this.wasPrimary) {
+			return Optional.empty();
+		}
+		if (this.looksUp && !this.lookedUp && now - this.startedAt < FIRST_LOOKUP_MS) {
+			return Optional.of("The lookup of contact points has not finished");
+		}
+		List<String> unmet = new ArrayList<>(this.outsiders.unmet(now));
+		NodeAddress self = this.state.get().self().address();
+		if (this.outsiders.renewsRow(self)) {
+			unmet.add(self + SHARED);
+		}
+		return unmet.isEmpty() ? Optional.empty()
+				: Optional.of("This node is not ready until it has joined the running nodes: " + enumerate(unmet));
+	}
+
+	public List<Problem> problems() {
+		return (this.state.get().view() == this.wholeView) ? List.of() : findProblems();
+	}
+
+	private synchronized List<Problem> findProblems() {
+		update();
+		return this.running
+				? describe().map((nodes) -> new Problem(Problem.Type.SPLIT, "The cluster is split: " + nodes))
+					.stream()
+					.toList()
+				: List.of();
+	}
+
+	private Optional<String> describe() {
+		List<String> nodes = new ArrayList<>(this.outsiders.split());
+		if (this.rival != null) {
+			nodes.add(this.rival.address() + SHARED);
+		}
+		return nodes.isEmpty() ? Optional.empty() : Optional.of(enumerate(nodes)
+				+ ". Events and evictions do not cross the split, and only one side has jobs, locks and entities. "
+				+ advice());
+	}
+
+	private String advice() {
+		String network = "Unless the other side has crashed, check the firewall for that port, clusterboot.host and the secret";
+		return switch ((this.rival != null) ? Outsiders.Cause.REFUSAL : this.outsiders.cause()) {
+			case REFUSAL -> network;
+			case SILENCE -> this.lateness.explainOr(network);
+			case SLOWNESS -> this.lateness.explainOr("Check the log and the load of the other side");
+		};
+	}
+
+	/** Returns the time. Caches call it often, so it does nothing while all is well. */
+	private long update() {
+		long now = this.clock.getAsLong();
+		ClusterState state = this.state.get();
+		if (this.running && state.view() != this.wholeView) {
+			this.wasPrimary |= state.isPrimary();
+			this.outsiders.setLate(this.lateness.recentMs() >= Bootstrap.CALL_TIMEOUT_MS);
+			this.outsiders.update(state, now);
+			report(now);
+			reportSilent(now);
+			this.wholeView = (this.outsiders.isEmpty() && this.rival == null) ? state.view() : NO_VIEW;
+		}
+		return now;
+	}
+
+	private void reportSilent(long now) {
+		List<String> silent = this.outsiders.silentListed(now);
+		if (silent.size() > this.reportedSilent) {
+			String advice = this.lateness
+				.explainOr("If a replica runs there, check the firewall for that port, as its evictions do not arrive");
+			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("A contact point has never answered: {}. {}",
+					enumerate(silent), advice));
+		}
+		this.reportedSilent = silent.size();
+	}
+
+	private void report(long now) {
+		Optional<String> split = describe();
+		int nodes = Math.min(this.outsiders.split().size(), MAX_NAMED);
+		if (split.isPresent() && (now - this.reportedAt >= REPORT_PAUSE_MS || nodes > this.reportedNodes)) {
+			this.reportedNodes = nodes;
+			this.reportedAt = now;
+			String readiness = (this.wasPrimary || this.outsiders.unmet(now).isEmpty()) ? ""
+					: ". This node does not become ready meanwhile";
+			this.logging.execute(() -> Loggers.MEMBERSHIP.warn("The cluster is split: {}{}", split.get(), readiness));
+		}
+		else if (split.isEmpty() && this.reportedAt != Validity.NEVER) {
+			this.reportedAt = Validity.NEVER;
+			this.logging.execute(() -> Loggers.MEMBERSHIP
+				.info("The split has ended: the other nodes have returned, or show no sign of life"));
+		}
+	}
+
+	static String enumerate(Collection<?> nodes) {
+		return nodes.stream().limit(MAX_NAMED).map(String::valueOf).collect(Collectors.joining("; "))
+				+ ((nodes.size() > MAX_NAMED) ? "; and " + (nodes.size() - MAX_NAMED) + " more" : "");
+	}
+
+}

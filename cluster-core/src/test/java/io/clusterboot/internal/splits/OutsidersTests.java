@@ -1,0 +1,392 @@
+package io.clusterboot.internal.splits;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+import io.clusterboot.ClusterId;
+import io.clusterboot.ClusterState;
+import io.clusterboot.DeputyLeaseStore.Reading;
+import io.clusterboot.Group;
+import io.clusterboot.Member;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.Voter;
+import io.clusterboot.internal.joining.Admission;
+import io.clusterboot.internal.joining.GroupSummary;
+import io.clusterboot.internal.joining.Rejection;
+import io.clusterboot.internal.joining.Response;
+import io.clusterboot.internal.joining.SignsOfLife;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Outsiders}.
+ */
+class OutsidersTests {
+
+	private static final NodeId SELF = new NodeId(new NodeAddress("10.0.0.1", 7946), 1);
+
+	private static final NodeAddress OTHER = new NodeAddress("10.0.0.2", 7946);
+
+	private static final NodeId OTHER_ID = new NodeId(OTHER, 1);
+
+	private static final ClusterState ALONE = ClusterState.builder("shop", SELF)
+		.clusterId(new ClusterId(1, 1))
+		.members(List.of(Member.builder(SELF).build()))
+		.build();
+
+	private static final ClusterState TOGETHER = ALONE.toBuilder()
+		.members(List.of(Member.builder(SELF).build(), Member.builder(OTHER_ID).build()))
+		.build();
+
+	private static final ClusterState VOTER_MISSING = ALONE.toBuilder()
+		.group(new Group(true, List.of(new Voter(OTHER, Voter.State.SILENT, null, null)), null, Map.of()))
+		.build();
+
+	private final Outsiders outsiders = new Outsiders(List.of());
+
+	private long now;
+
+	@Test
+	void aRowThatIsRenewedOutsideIsASplitForAsLongAsItIsRenewed() {
+		row("a", 0);
+		pass(ALONE, 0);
+		fail(Disconnect.REFUSED);
+		assertThat(this.outsiders.split()).isEmpty();
+		for (int renewal = 0; renewal < 100; renewal++) {
+			pass(ALONE, 10_000);
+			row("a", 0);
+			pass(ALONE, 0);
+			assertThat(this.outsiders.split()).containsExactly("10.0.0.2:7946 does not answer (REFUSED)");
+			assertThat(this.outsiders.wholeAsOf(this.now)).isZero();
+		}
+		pass(TOGETHER, 0);
+		assertWhole();
+		assertThat(this.outsiders.losses()).isOne();
+	}
+
+	@Test
+	void aNodeThatTakesSecondsToJoinIsNoLossAndCountsUntilItsMessagesHaveArrived() {
+		row("a", 0);
+		pass(ALONE, 5000);
+		pass(TOGETHER, 0);
+		assertDoubt();
+		pass(TOGETHER, 1000);
+		assertWhole();
+		assertThat(this.outsiders.losses()).isZero();
+	}
+
+	@Test
+	void aMemberThatWasOnlyUnreachableIsNoLoss() {
+		pass(TOGETHER, 0);
+		pass(ALONE.toBuilder()
+			.members(List.of(Member.builder(SELF).build(), Member.builder(OTHER_ID).reachable(false).build()))
+			.build(), 1000);
+		assertDoubt();
+		pass(TOGETHER, 0);
+		assertThat(this.outsiders.losses()).isZero();
+	}
+
+	@Test
+	void aCrashedNodeCountsUntilItsRowExpiresAndIsNoSplit() {
+		row("a", 1000);
+		pass(TOGETHER, 0);
+		pass(VOTER_MISSING, 25_000);
+		assertDoubt();
+		row("a", 31_000);
+		pass(VOTER_MISSING, 0);
+		assertWhole();
+		assertThat(this.outsiders.losses()).isOne();
+	}
+
+	@Test
+	void noAlarmWhileProcessesCrashOrLeaveAndAreReplacedAtTheSameAddress() {
+		SplittableRandom random = new SplittableRandom(55);
+		for (int process = 0; process < 500; process++) {
+			row("p" + process, 0);
+			pass(VOTER_MISSING, random.nextInt(9000));
+			assertThat(this.outsiders.split()).as("start %d of seed 55", process).isEmpty();
+			pass(TOGETHER, 10_000);
+			int age = random.nextInt(10_000);
+			row("p" + process, age);
+			if (random.nextBoolean()) {
+				this.outsiders.onLeft(OTHER, this.now);
+			}
+			for (int second = 1, seconds = random.nextInt(200); second < seconds; second++) {
+				pass(VOTER_MISSING, 1000);
+				row("p" + process, age + 1000L * second);
+				fail(Disconnect.REFUSED);
+				assertThat(this.outsiders.split()).as("end %d of seed 55", process).isEmpty();
+			}
+		}
+	}
+
+	@Test
+	void aNodeThatHasLostTheDatabaseTooReportsTheMembersThatItHasLost() {
+		row("a", 0);
+		pass(TOGETHER, 0);
+		this.outsiders.onRowsUnreadable();
+		pass(ALONE, Outsiders.MERGE_MS);
+		assertThat(this.outsiders.split()).hasSize(1);
+	}
+
+	@Test
+	void aLostVoterIsASplitForALimitedTime() {
+		pass(TOGETHER, 0);
+		pass(VOTER_MISSING, Outsiders.MERGE_MS);
+		assertThat(this.outsiders.split()).hasSize(1);
+		pass(VOTER_MISSING, Outsiders.DOUBT_MS);
+		assertWhole();
+	}
+
+	@Test
+	void aRemovedMemberThatNothingListsCountsForALimitedTime() {
+		pass(TOGETHER, 0);
+		pass(ALONE, Outsiders.DOUBT_MS - 1);
+		assertDoubt();
+		pass(ALONE, 1);
+		assertWhole();
+	}
+
+	@Test
+	void aVoterThatHasLeftCountsAgainWhenItReturnsWithAnotherSecret() {
+		pass(TOGETHER, 0);
+		this.outsiders.onLeft(OTHER, this.now);
+		fail(Disconnect.UNREACHABLE);
+		pass(VOTER_MISSING, Outsiders.MERGE_MS);
+		assertWhole();
+		pass(VOTER_MISSING, 1);
+		pass(VOTER_MISSING, Outsiders.START_MS);
+		assertDoubt();
+		fail(Disconnect.OTHER_SECRET);
+		pass(VOTER_MISSING, 0);
+		assertDoubt();
+		pass(VOTER_MISSING, Outsiders.MERGE_MS);
+		fail(Disconnect.OTHER_SECRET);
+		pass(VOTER_MISSING, 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+		assertThat(this.outsiders.unmet(this.now)).hasSize(1);
+	}
+
+	@Test
+	void aListedPodThatHasNeverAnsweredDoesNotCount() {
+		this.outsiders.onListed(List.of(SELF.address()));
+		this.outsiders.onListed(List.of(SELF.address(), OTHER));
+		for (Disconnect reason : List.of(Disconnect.REFUSED, Disconnect.SLOW, Disconnect.UNREACHABLE)) {
+			assertThat(this.outsiders.silentListed(this.now)).isEmpty();
+			fail(reason);
+			pass(ALONE, Outsiders.START_MS);
+			assertWhole();
+		}
+		assertThat(this.outsiders.silentListed(this.now)).hasSize(1);
+		this.outsiders.onAnswer(OTHER, new Response.Starting(OTHER_ID, 0), this.now);
+		pass(ALONE, 900);
+		pass(TOGETHER, 0);
+		assertThat(this.outsiders.losses()).isZero();
+	}
+
+	@Test
+	void aSilentAddressThatIsOlderThanThisNodeCountsForAnHourWithoutAnAlarm() {
+		this.outsiders.onListed(List.of(OTHER));
+		fail(Disconnect.UNREACHABLE);
+		pass(ALONE, 10 * Outsiders.DOUBT_MS);
+		assertDoubt();
+		pass(ALONE, 2 * Outsiders.DOUBT_MS);
+		assertWhole();
+	}
+
+	@Test
+	void aSlowNodeIsASplitOnlyAfterTheTimeOfAStart() {
+		row("a", 0);
+		pass(TOGETHER, 0);
+		pass(ALONE, 0);
+		while (this.now < Outsiders.START_MS) {
+			assertThat(this.outsiders.split()).isEmpty();
+			if (this.now % 20_000 == 0) {
+				fail(Disconnect.SLOW);
+			}
+			else {
+				answerFrom(ALONE.clusterId());
+			}
+			row("a", 0);
+			pass(ALONE, 10_000);
+		}
+		assertThat(this.outsiders.split()).hasSize(1);
+		assertThat(this.outsiders.cause()).isEqualTo(Outsiders.Cause.SLOWNESS);
+	}
+
+	@Test
+	void aNodeThatStaysInAnotherClusterIsASplit() {
+		this.outsiders.onListed(List.of(OTHER));
+		pass(ALONE, 0);
+		answerFrom(new ClusterId(2, 2));
+		pass(ALONE, Outsiders.MERGE_MS);
+		answerFrom(new ClusterId(2, 2));
+		pass(ALONE, 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+		assertThat(this.outsiders.cause()).isEqualTo(Outsiders.Cause.REFUSAL);
+	}
+
+	@Test
+	void aListedMemberThatRefusesIsASplitOnlyForTheSideWithoutALeader() {
+		this.outsiders.onListed(List.of(OTHER));
+		pass(TOGETHER, 0);
+		ClusterState primary = ALONE.toBuilder().group(new Group(true, List.of(), null, Map.of())).build();
+		pass(primary, 0);
+		fail(Disconnect.REFUSED);
+		pass(primary, Outsiders.START_MS);
+		assertDoubt();
+		pass(ALONE.toBuilder().group(new Group(false, List.of(), null, Map.of())).build(), 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+	}
+
+	@Test
+	void aKilledMemberIsNoSplitWhenTheDatabaseFailsLater() {
+		row("a", 0);
+		pass(TOGETHER, 0);
+		pass(VOTER_MISSING, 15_000);
+		fail(Disconnect.REFUSED);
+		row("a", 15_000);
+		this.outsiders.onRowsUnreadable();
+		pass(VOTER_MISSING, Outsiders.START_MS);
+		assertDoubt();
+	}
+
+	@Test
+	void aLeaseThatIsRenewedIsASignOfLifeAlsoIfItsHolderIsLate() {
+		lease(1, 2000);
+		assertThat(signs().leaseHolders()).containsExactly(OTHER, new NodeAddress("10.0.0.3", 7946));
+		this.now += 1000;
+		lease(2, 2000);
+		this.now += 9000;
+		lease(2, -7000);
+		assertThat(signs().leaseHolders()).hasSize(2);
+		this.now += 1000;
+		lease(2, -8000);
+		assertThat(signs().leaseHolders()).isEmpty();
+	}
+
+	@Test
+	void theLeaseAndTheRowsOfACrashOrACopyAreNoSignsOfLifeAtTheFormationTimeout() {
+		lease(1, 2000);
+		this.now += 3000;
+		lease(1, -1000);
+		row("a", 4000);
+		fail(Disconnect.UNREACHABLE);
+		assertThat(signs()).isEqualTo(SignsOfLife.NONE);
+		row("a", 0);
+		assertThat(signs().running()).containsExactly(OTHER);
+	}
+
+	@Test
+	void theLastRowAndLeaseOfALeaderThatHasCrashedMakeNoSplit() {
+		pass(TOGETHER, 9000);
+		row("a", 9000);
+		pass(ALONE, 1000);
+		lease(1, 1000);
+		fail(Disconnect.REFUSED);
+		pass(ALONE, Outsiders.MERGE_MS);
+		row("a", 20_000);
+		pass(ALONE, 0);
+		assertDoubt();
+	}
+
+	@Test
+	void aFreshRowIsASignOfLifeUnlessItsAddressRefuses() {
+		row("a", 9000);
+		assertThat(signs().running()).containsExactly(OTHER);
+		fail(Disconnect.REFUSED);
+		assertThat(signs().running()).isEmpty();
+		fail(Disconnect.SLOW);
+		assertThat(signs().running()).containsExactly(OTHER);
+		row("a", 14_000);
+		assertThat(signs().running()).as("frozen").isEmpty();
+	}
+
+	@Test
+	void withoutRowsAnAcceptedConnectionIsASignOfLifeUnlessTheLeaseShowsAFreeze() {
+		this.outsiders.onListed(List.of(OTHER));
+		fail(Disconnect.SLOW);
+		assertThat(signs().running()).containsExactly(OTHER);
+		lease(1, -9000);
+		assertThat(signs()).isEqualTo(SignsOfLife.NONE);
+	}
+
+	@Test
+	void otherAddressesOfMembersDoNotCount() {
+		NodeAddress alias = new NodeAddress("10.9.9.9", 7946);
+		this.outsiders.onListed(List.of(alias, new NodeAddress("fd00::2", 7946)));
+		this.outsiders.onAnswer(alias,
+				new Response.Clustered(new GroupSummary(new ClusterId(1, 1), true, true, 2, SELF), OTHER_ID, true), 0);
+		pass(TOGETHER, Outsiders.START_MS);
+		assertWhole();
+	}
+
+	@Test
+	void aNodeWithAnotherDatabaseDoesNotCount() {
+		row("copy", 0);
+		pass(ALONE, 0);
+		this.outsiders.onAnswer(OTHER, Admission.rejected(Rejection.OTHER_DATABASE, "other"), 0);
+		pass(ALONE, Outsiders.MERGE_MS);
+		assertWhole();
+		assertThat(this.outsiders.unmet(this.now)).isEmpty();
+	}
+
+	@Test
+	void aNewNodeHasToMeetThoseThatRenewARowOrTheLease() {
+		row("a", 9000);
+		fail(Disconnect.UNREACHABLE);
+		pass(ALONE, 0);
+		assertThat(this.outsiders.unmet(this.now)).hasSize(1);
+		row("a", 20_000);
+		assertThat(this.outsiders.unmet(this.now)).isEmpty();
+		lease(1, 2000);
+		assertThat(this.outsiders.unmet(this.now)).hasSize(1);
+	}
+
+	private void row(String id, long age) {
+		this.outsiders.onRows(List.of(new Entry(id, OTHER, this.now - age, Duration.ofMillis(age), age < 30_000)),
+				this.now);
+	}
+
+	private void lease(int revision, long shortLeft) {
+		this.outsiders.onLease(new Reading("r" + revision, OTHER_ID.toString(), 1, revision, List.of("10.0.0.3:7946#1"),
+				Duration.ofMillis(shortLeft), Duration.ofMinutes(1), 0, false), this.now);
+	}
+
+	private SignsOfLife signs() {
+		this.outsiders.update(ClusterState.outside("shop", SELF, 0, List.of()), this.now);
+		return this.outsiders.signsOfLife(this.now);
+	}
+
+	private void answerFrom(ClusterId cluster) {
+		this.outsiders.onAnswer(OTHER,
+				new Response.Clustered(new GroupSummary(cluster, false, true, 1, OTHER_ID), OTHER_ID, true), this.now);
+	}
+
+	private void fail(Disconnect reason) {
+		this.outsiders.onFailure(OTHER, reason, reason.name(), this.now);
+	}
+
+	private void pass(ClusterState state, long millis) {
+		this.outsiders.update(state, this.now);
+		this.now += millis;
+		this.outsiders.update(state, this.now);
+	}
+
+	private void assertWhole() {
+		assertThat(this.outsiders.wholeAsOf(this.now + 1)).isEqualTo(this.now + 1);
+		assertThat(this.outsiders.split()).isEmpty();
+	}
+
+	private void assertDoubt() {
+		assertThat(this.outsiders.wholeAsOf(this.now)).isLessThan(this.now);
+		assertThat(this.outsiders.split()).isEmpty();
+	}
+
+}

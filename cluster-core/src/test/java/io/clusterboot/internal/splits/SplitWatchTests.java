@@ -1,0 +1,105 @@
+package io.clusterboot.internal.splits;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.clusterboot.ClusterId;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.logging.Lateness;
+import io.clusterboot.internal.protocol.Disconnect;
+import io.clusterboot.internal.protocol.Input;
+import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link SplitWatch}.
+ */
+class SplitWatchTests {
+
+	private static final NodeAddress NODE = new NodeAddress("127.0.0.1", 1);
+
+	private static final NodeId SELF = new NodeId(NODE, 1);
+
+	private static final NodeAddress OTHER = new NodeAddress("10.0.0.2", 1);
+
+	private final AtomicLong clock = new AtomicLong();
+
+	private final Lateness lateness = new Lateness(this.clock::get);
+
+	private ClusterState state = ClusterState.outside("shop", SELF, 0, List.of());
+
+	private final SplitWatch watch = new SplitWatch(List.of(), () -> this.state, this.clock::get, Runnable::run,
+			this.lateness);
+
+	@Test
+	void aProcessThatIsLateRaisesNoAlarmForItsTimeoutsAndNamesItselfAsTheCause() {
+		this.watch.start(true);
+		for (int renewal = 0; renewal < 3; renewal++) {
+			this.clock.addAndGet(10_000);
+			this.lateness.record(2000);
+			renewRowAndTimeOut();
+			assertThat(this.watch.problems()).isEmpty();
+		}
+		this.clock.addAndGet(20_000);
+		renewRowAndTimeOut();
+		assertThat(this.watch.problems()).singleElement().asString().contains("check the firewall");
+		this.lateness.record(2000);
+		assertThat(this.watch.problems()).singleElement()
+			.asString()
+			.contains("2000 ms late")
+			.doesNotContain("firewall");
+	}
+
+	@Test
+	void aNodeIsAloneUnlessAnotherOneMayTakeItsWork() {
+		this.watch.start(true);
+		assertThat(this.watch.isAlone()).as("not a member").isFalse();
+		Member.Builder other = Member.builder(new NodeId(OTHER, 1));
+		assertThat(isAloneWith(other.build())).isFalse();
+		assertThat(isAloneWith(other.metadata(Map.of(Member.STANDBY_KEY, "true")).build())).isTrue();
+		assertThat(isAloneWith(other.metadata(Map.of()).roles("lighthouse").build())).isTrue();
+		this.watch.onLookup(List.of(), List.of(new Entry("a", new NodeAddress("10.0.0.3", 1), 1, Duration.ZERO, true)),
+				0, true);
+		assertThat(this.watch.isAlone()).as("a node may run outside").isFalse();
+	}
+
+	private boolean isAloneWith(Member other) {
+		this.state = ClusterState.builder("shop", SELF)
+			.clusterId(new ClusterId(1, 1))
+			.members(List.of(Member.builder(SELF).build(), other))
+			.build();
+		return this.watch.isAlone();
+	}
+
+	private void renewRowAndTimeOut() {
+		this.watch.onLookup(List.of(), List.of(new Entry("a", OTHER, this.clock.get(), Duration.ZERO, true)),
+				this.clock.get(), true);
+		this.watch.onFailure(OTHER, new Input.CallFailed(1, Disconnect.UNREACHABLE, "timed out"));
+	}
+
+	@Test
+	void lateWritesCountAsLossesUntilOnceAfterTheTimeOfTheLastNotice() {
+		assertThat(losesWithin(5000)).isFalse();
+		assertThat(this.watch.onLateWrite(NODE)).isTrue();
+		assertThat(losesWithin(20_000)).isTrue();
+		assertThat(this.watch.onLateWrite(NODE)).isFalse();
+		assertThat(losesWithin(29_999)).isTrue();
+		assertThat(losesWithin(5000)).isTrue();
+		assertThat(losesWithin(5000)).isFalse();
+		assertThat(this.watch.onLateWrite(NODE)).isTrue();
+	}
+
+	private boolean losesWithin(long millis) {
+		long before = this.watch.losses();
+		this.clock.addAndGet(millis);
+		return this.watch.losses() > before;
+	}
+
+}

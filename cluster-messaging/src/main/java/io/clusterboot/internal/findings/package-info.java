@@ -1,7 +1,0 @@
-/**
- * Carries what a member knows about itself to the member that an operator asks.
- */
-@NullMarked
-package io.clusterboot.internal.findings;
-
-import org.jspecify.annotations.NullMarked;

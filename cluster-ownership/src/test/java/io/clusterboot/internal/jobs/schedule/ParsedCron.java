@@ -1,0 +1,24 @@
+package io.clusterboot.internal.jobs.schedule;
+
+import java.time.LocalDateTime;
+
+import org.springframework.scheduling.support.CronExpression;
+
+/** The cron expressions of {@code @Scheduled}. */
+record ParsedCron(CronExpression expression) implements Cron {
+
+	ParsedCron(String expression) {
+		this(CronExpression.parse(expression));
+	}
+
+	@Override
+	public LocalDateTime next(LocalDateTime time) {
+		return this.expression.next(time);
+	}
+
+	@Override
+	public String toString() {
+		return this.expression.toString();
+	}
+
+}

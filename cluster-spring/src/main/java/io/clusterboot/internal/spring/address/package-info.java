@@ -1,7 +1,0 @@
-/**
- * Finds the address of a node that has no configured host, and watches over it.
- */
-@NullMarked
-package io.clusterboot.internal.spring.address;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package io.clusterboot.internal.spring.membership.address;
+
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import io.clusterboot.MemberUpEvent;
+import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.settings.ClusterSettings;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
+
+/**
+ * Warns about a node that its replicas cannot reach. Each of them is then a cluster of
+ * its own, and runs each job unless the witness is the only voter.
+ */
+public final class IsolationWarnings implements SmartInitializingSingleton {
+
+	/** Files that Docker and Podman create in a container. */
+	private static final List<String> CONTAINER_FILES = List.of("/.dockerenv", "/run/.containerenv");
+
+	/** Variables of platforms that Spring Boot does not detect. */
+	private static final List<String> CONTAINER_VARIABLES = List.of("ECS_CONTAINER_METADATA_URI_V4", "K_SERVICE",
+			"CONTAINER_APP_NAME");
+
+	private final ClusterSettings settings;
+
+	private final Machine machine;
+
+	private final boolean deployed;
+
+	/**
+	 * Creates the warnings.
+	 * @param deployed whether the application runs in a container or on a cloud platform
+	 */
+	public IsolationWarnings(ClusterSettings settings, Machine machine, boolean deployed) {
+		this.settings = settings;
+		this.machine = machine;
+		this.deployed = deployed;
+	}
+
+	public static boolean isDeployed(Environment environment) {
+		CloudPlatform platform = CloudPlatform.getActive(environment);
+		if (platform != null) {
+			return platform != CloudPlatform.NONE;
+		}
+		return CONTAINER_VARIABLES.stream().anyMatch(environment::containsProperty)
+				|| CONTAINER_FILES.stream().anyMatch((file) -> Files.exists(Path.of(file)));
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		List<NodeAddress> seeds = this.settings.seedNodes().stream().filter((seed) -> !seed.isLoopback()).toList();
+		if (seeds.isEmpty() || !isOnLoopback()) {
+			return;
+		}
+		List<NodeAddress> remote = ResolvedSeed.lookUp(seeds, this.machine)
+			.stream()
+			.filter((seed) -> !seed.isLoopback())
+			.map(ResolvedSeed::entry)
+			.toList();
+		if (!remote.isEmpty()) {
+			Loggers.MEMBERSHIP.warn("Other machines cannot reach this node: {} is a loopback address, but the seed "
+					+ "nodes {} are not. Configure clusterboot.security.secret, clusterboot.ssl.bundle, or "
+					+ "clusterboot.security.insecure=true in a network that you trust, "
+					+ "and do not set clusterboot.host to loopback", this.settings.address(), remote);
+		}
+	}
+
+	@EventListener
+	void onMemberUp(MemberUpEvent event) {
+		checkAlone(event.state().members().size());
+	}
+
+	void checkAlone(int members) {
+		boolean onlyWitnessVotes = this.settings.groupSettings().seedNodes().isEmpty();
+		// such a node without contact points has warned when it formed its group
+		if (!this.deployed || members > 1 || (onlyWitnessVotes && this.settings.contactPoints().isEmpty())) {
+			return;
+		}
+		boolean searches = !this.settings.seedNodes().isEmpty() || !this.settings.contactPoints().isEmpty();
+		if (!searches || isOnLoopback()) {
+			Loggers.MEMBERSHIP.warn("This node is alone in a container or on a cloud platform, and replicas elsewhere "
+					+ "cannot find it at {}. {}. For several replicas, configure "
+					+ "clusterboot.seed-nodes or clusterboot.contact-points with addresses other than loopback, and "
+					+ "clusterboot.security.secret, clusterboot.ssl.bundle or clusterboot.security.insecure",
+					this.settings.address(), onlyWitnessVotes ? "They wait for the one that holds the witness"
+							: "Each replica then runs each job");
+		}
+		else if (this.settings.seedNodes().equals(List.of(this.settings.address()))
+				&& this.settings.address().host().equals(this.machine.name())) {
+			Loggers.MEMBERSHIP
+				.warn("The only seed node {} is the host name of this container. If replicas have the same "
+						+ "host name, each of them is a cluster of its own and runs each job. For a scaled service, "
+						+ "use clusterboot.contact-points.dns-name", this.settings.address());
+		}
+	}
+
+	/** A name that is loopback on this machine only may lead other machines here. */
+	private boolean isOnLoopback() {
+		NodeAddress address = this.settings.address();
+		if (address.isLoopback()) {
+			return true;
+		}
+		Map<String, List<InetAddress>> found = this.machine.lookUp(List.of(address.host(), this.settings.bindHost()));
+		return found.values()
+			.stream()
+			.allMatch(
+					(addresses) -> !addresses.isEmpty() && addresses.stream().allMatch(InetAddress::isLoopbackAddress));
+	}
+
+}
