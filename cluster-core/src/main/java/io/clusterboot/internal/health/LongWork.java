@@ -12,9 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -33,7 +32,7 @@ public final class LongWork {
 
 	private static final int FRAMES_IN_MESSAGE = 3;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP);
+	private final Notices notices = new Notices();
 
 	private Map<WatchedWork, Finding> findings = Map.of();
 
@@ -117,8 +116,8 @@ public final class LongWork {
 		// the loss of a key has a line of its own
 		if (stage != Stage.LOST) {
 			work.onReported(place);
-			this.log.log((stage == Stage.STUCK) ? Level.ERROR : Level.WARN, stage.name() + (this.lines++ % MAX_REPORTS),
-					finding.toProblem().message(), stack);
+			this.notices.log((stage == Stage.STUCK) ? Level.ERROR : Level.WARN, "ownership.long-work",
+					stage.name() + (this.lines++ % MAX_REPORTS), finding.toProblem().message(), stack);
 		}
 		if (stage == Stage.OVERDUE) {
 			work.interrupt();

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import org.slf4j.event.Level;
 
 /**
@@ -30,7 +30,7 @@ public final class Watchdog implements AutoCloseable {
 	/** The longest rest, after which a thread that has died without notice is found. */
 	private static final long REST_NANOS = 5_000_000_000L;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+	private final Notices notices = new Notices();
 
 	private final Set<Supplier<Stream<? extends WatchedWork>>> sources = new CopyOnWriteArraySet<>();
 
@@ -130,7 +130,8 @@ public final class Watchdog implements AutoCloseable {
 				Throwable previous = failure;
 				failure = null;
 				if (previous != null) {
-					this.log.log(Level.ERROR, "check", "A check of the watchdog failed", previous);
+					this.notices.log(Level.ERROR, "membership.watchdog-failed", "", "A check of the watchdog failed",
+							previous);
 				}
 				check(last);
 			}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,14 @@ import org.slf4j.event.Level;
  */
 public final class Notices {
 
+	private static final Duration INTERVAL = Duration.ofSeconds(10);
+
 	/** Further subjects share one limit, as they may come from users or other nodes. */
 	private static final int MAX_SUBJECTS = 1000;
 
 	private final Map<String, Notice> notices = new ConcurrentHashMap<>();
+
+	private final Function<String, Logger> loggers;
 
 	private final long intervalNanos;
 
@@ -30,10 +35,20 @@ public final class Notices {
 
 	/** Creates notices with an interval of 10 seconds. */
 	public Notices() {
-		this(Duration.ofSeconds(10), System::nanoTime);
+		this(INTERVAL, System::nanoTime);
+	}
+
+	/** Creates notices that all go to one logger. */
+	public Notices(Logger logger) {
+		this((name) -> logger, INTERVAL, System::nanoTime);
 	}
 
 	public Notices(Duration interval, LongSupplier nanoTime) {
+		this(Loggers::named, interval, nanoTime);
+	}
+
+	Notices(Function<String, Logger> loggers, Duration interval, LongSupplier nanoTime) {
+		this.loggers = loggers;
 		this.intervalNanos = interval.toNanos();
 		this.nanoTime = nanoTime;
 	}
@@ -88,7 +103,7 @@ public final class Notices {
 
 		Notice(String id) {
 			this.id = id;
-			this.logger = Loggers.named("io.clusterboot." + id.substring(0, id.indexOf('.')));
+			this.logger = Notices.this.loggers.apply("io.clusterboot." + id.substring(0, id.indexOf('.')));
 		}
 
 		void write(Kind kind, long intervalNanos, String message, @Nullable Throwable cause) {

@@ -99,7 +99,8 @@ public sealed interface Output {
 	 * A log line for operators.
 	 *
 	 * @param severity the severity
-	 * @param topic a short constant text by which repeated lines are rate-limited
+	 * @param topic the id of the notice without {@code membership.}, and after a space
+	 * its subject if it has one
 	 * @param message the line
 	 */
 	record Notice(Severity severity, String topic, String message) implements Output {

@@ -19,7 +19,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.MemberUnreachableEvent;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.internal.logging.Lateness;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Output;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 
 	private final Logger logger;
 
-	private final RateLimitedLog notices;
+	private final Notices notices;
 
 	private final PrimaryGroupLog group;
 
@@ -49,7 +49,7 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 	 */
 	MembershipLog(Logger logger, BiConsumer<Duration, Runnable> timer) {
 		this.logger = logger;
-		this.notices = new RateLimitedLog(logger);
+		this.notices = new Notices(logger);
 		this.group = new PrimaryGroupLog(logger, Clock.systemDefaultZone(), timer);
 		this.capabilities = new CapabilityLog(logger);
 	}
@@ -114,8 +114,9 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 
 	/** Logs a notice of the node. The lines of each topic are rate-limited. */
 	void write(Output.Notice notice) {
-		this.notices.log(Level.valueOf(notice.severity().name()), notice.topic(),
-				notice.message() + (notice.topic().equals("waiting") ? ownDelay() : ""));
+		String name = notice.topic().replaceFirst(" .*", "");
+		this.notices.log(Level.valueOf(notice.severity().name()), "membership." + name, notice.topic(),
+				notice.message() + (name.equals("waiting") ? ownDelay() : ""), null);
 	}
 
 	/** Returns the sentences for a warning that a late process causes itself. */

@@ -29,12 +29,11 @@ import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.health.VitalTimer;
 import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Looks up the contact points of a node on a dedicated thread. A node needs them to join,
@@ -55,7 +54,7 @@ public final class ContactPointLookup {
 
 	private static final long DEREGISTRATION_TIMEOUT_MS = 2000;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+	private final Notices notices = new Notices();
 
 	private final List<ContactPointProvider> providers;
 
@@ -219,7 +218,7 @@ public final class ContactPointLookup {
 		}
 		// a node that is not a member reports the problems as the reason
 		if (member && !problems.isEmpty() && !this.timer.isShutdown()) {
-			this.log.log(Level.WARN, "contact-points", "The lookup of contact points failed: "
+			this.notices.warn("network.contact-points", "The lookup of contact points failed: "
 					+ String.join("; ", problems) + ". New nodes may not find the cluster");
 		}
 		if (!state.isPrimary() || !this.registered || !problems.isEmpty()) {

@@ -28,7 +28,7 @@ import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.DatabaseMark;
 import io.clusterboot.internal.protocol.DatabaseMark.State;
 import io.clusterboot.internal.protocol.Disconnect;
@@ -38,7 +38,6 @@ import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
 import io.clusterboot.internal.splits.DatabaseProof.Step;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Stands between the engine and the transport, and lets a call pass only with a
@@ -57,7 +56,7 @@ public final class DatabaseGate {
 
 	private static final int MAX_SEARCHES = 100;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+	private final Notices notices = new Notices();
 
 	private final Executor searches;
 
@@ -309,7 +308,7 @@ public final class DatabaseGate {
 
 	private void onForeign(NodeAddress node) {
 		this.foreignAt.put(node, this.clock.getAsLong());
-		problems().forEach((problem) -> this.log.log(Level.WARN, "foreign", problem.message()));
+		problems().forEach((problem) -> this.notices.warn("membership.other-database", problem.message()));
 	}
 
 	/** Waits for no thread of the node. */

@@ -29,7 +29,7 @@ import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -58,7 +58,7 @@ public final class Buckets implements AutoCloseable {
 	/** Ends what the protocol has abandoned, and outlasts the queue of a busy host. */
 	private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final Timer timer;
 
@@ -269,8 +269,9 @@ public final class Buckets implements AutoCloseable {
 						Loggers.MESSAGING.debug("A request of the rate limits has not reached {}", to, cause);
 					}
 					else {
-						log(Level.WARN, "failed", "A request of the rate limits has failed: " + to.address() + ": "
-								+ cause + ". Compare the versions of Bucket4j and Cluster Boot on both members");
+						Buckets.this.notices.warn("messaging.rate-limit-failed",
+								"A request of the rate limits has failed: " + to.address() + ": " + cause
+										+ ". Compare the versions of Bucket4j and Cluster Boot on both members");
 					}
 					return null;
 				});
@@ -293,13 +294,14 @@ public final class Buckets implements AutoCloseable {
 
 		@Override
 		public void onSilent(NodeId host) {
-			log(Level.INFO, "silent", "A member does not answer for its rate limits: " + host.address()
-					+ ". Until it does, other members serve its keys, and may admit each limit once more");
+			Buckets.this.notices.log(Level.INFO, "messaging.rate-limit-unanswered",
+					"A member does not answer for its rate limits: " + host.address()
+							+ ". Until it does, other members serve its keys, and may admit each limit once more");
 		}
 
 		@Override
 		public void onFull() {
-			log(Level.WARN, "full",
+			Buckets.this.notices.warn("messaging.rate-limits-full",
 					"The memory for rate limits is full: " + Buckets.this.protocol.buckets()
 							+ " buckets. The fullest are dropped, and begin again with all tokens. "
 							+ "Raise clusterboot.bucket4j.max-size, or use fewer keys");
@@ -308,15 +310,12 @@ public final class Buckets implements AutoCloseable {
 		@Override
 		public void onLeft(boolean handedOver) {
 			if (!handedOver) {
-				log(Level.WARN, "left", "Could not hand over all rate limits: their buckets are full again. "
-						+ "The hand-over ends after 5 s, or with the membership. Check the other members, and prefer the command drain to leave");
+				Buckets.this.notices.warn("messaging.rate-limits-lost",
+						"Could not hand over all rate limits: their buckets are full again. "
+								+ "The hand-over ends after 5 s, or with the membership. Check the other members, and prefer the command drain to leave");
 			}
 			// the next stage of the shutdown must not run under the lock
 			Buckets.this.timer.execute(() -> Buckets.this.left.complete(null));
-		}
-
-		private void log(Level level, String topic, String message) {
-			Buckets.this.log.log(level, topic, message);
 		}
 
 	}

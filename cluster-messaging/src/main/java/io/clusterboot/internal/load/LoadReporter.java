@@ -16,9 +16,8 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Samples the load of this node from the management beans of the JDK, and reports it to
@@ -31,7 +30,7 @@ public final class LoadReporter implements AutoCloseable {
 
 	private static final long IDLE_PERIOD_MILLIS = 5000;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+	private final Notices notices = new Notices();
 
 	private final Cluster cluster;
 
@@ -103,7 +102,7 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException | Error ex) {
 			// it would end all further reports, also that of an OutOfMemoryError
-			this.log.log(Level.WARN, "report", "This node could not report to the other members: " + ex, ex);
+			this.notices.warn("membership.report-failed", "This node could not report to the other members: " + ex, ex);
 			return true;
 		}
 	}
@@ -122,7 +121,7 @@ public final class LoadReporter implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// an exception would end the timer
-			this.log.log(Level.WARN, "load", "The load of this node could not be sampled: " + ex, ex);
+			this.notices.warn("membership.load-failed", "The load of this node could not be sampled: " + ex, ex);
 		}
 		catch (LinkageError ex) {
 			// a restart would not add the module jdk.management

@@ -12,13 +12,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.MessageUndeliveredEvent;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
-import org.slf4j.event.Level;
 
 /**
  * Counts the messages that were accepted from their sender but lost, and notifies the
@@ -32,7 +30,7 @@ final class DeadLetters {
 	 */
 	private static final int MAX_PENDING = 1000;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final List<Consumer<? super MessageUndeliveredEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -99,7 +97,8 @@ final class DeadLetters {
 			listener.accept(lost);
 		}
 		catch (RuntimeException | LinkageError | AssertionError ex) {
-			this.log.log(Level.WARN, "listener", "A listener failed on an undelivered message: " + ex, ex);
+			this.notices.warn("messaging.undelivered-listener-failed",
+					"A listener failed on an undelivered message: " + ex, ex);
 		}
 		finally {
 			this.pending.decrementAndGet();

@@ -15,8 +15,7 @@ import java.util.function.Predicate;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.Failover;
@@ -32,7 +31,6 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * The {@link Messenger} of a node. It encodes payloads, notifies the
@@ -49,7 +47,7 @@ public final class DefaultMessenger implements Messenger {
 
 	private final MessageLimits limits;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	/** Runs the code of users, which must not run on event-loop threads. */
 	private final Executor callbacks;
@@ -237,7 +235,7 @@ public final class DefaultMessenger implements Messenger {
 				sending.ended(failure);
 			}
 			catch (RuntimeException ex) {
-				this.log.log(Level.WARN, "observer", "The observation of a message failed: " + ex, ex);
+				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex, ex);
 			}
 		}
 	}

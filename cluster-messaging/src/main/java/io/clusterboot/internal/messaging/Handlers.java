@@ -13,8 +13,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -40,7 +39,7 @@ final class Handlers {
 	/** If there is no sample for this time, no messages are waiting. */
 	private static final long DELAY_MEMORY_NS = 5_000_000_000L;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final Map<String, Registered> byName = new ConcurrentHashMap<>();
 
@@ -282,7 +281,7 @@ final class Handlers {
 		 */
 		private void fail(String type, Throwable failure) {
 			if (!(failure instanceof CallCancelledException)) {
-				Handlers.this.log.log(Level.WARN, "handler " + this.message.handler(), "Handler '"
+				Handlers.this.notices.log(Level.WARN, "messaging.handler-failed", this.message.handler(), "Handler '"
 						+ this.message.handler() + "' failed on a message of " + this.sender.address() + ": " + failure,
 						failure);
 			}

@@ -11,8 +11,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.health.Problems;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
@@ -43,7 +42,7 @@ public final class ProblemSharing implements AutoCloseable {
 	/** The pause grows by one tick for this number of members. */
 	private static final int MEMBERS_PER_TICK = 10;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MEMBERSHIP);
+	private final Notices notices = new Notices();
 
 	private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
 
@@ -143,7 +142,7 @@ public final class ProblemSharing implements AutoCloseable {
 			.exceptionally((failure) -> {
 				boolean lasting = failure instanceof UndeliveredException undelivered
 						&& undelivered.reason() == UndeliveredException.Reason.PAYLOAD_TOO_LARGE;
-				this.log.log(lasting ? Level.WARN : Level.DEBUG, "unsent " + lasting,
+				this.notices.log(lasting ? Level.WARN : Level.DEBUG, "membership.problems-unsent",
 						"Another member does not show the problems of this node: " + failure.getMessage());
 				return "";
 			});

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
@@ -58,7 +58,7 @@ final class Inbox<T> {
 
 	private final Executor worker;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	/** Whether the application has become ready first. Only the worker uses it. */
 	private boolean late;
@@ -219,7 +219,7 @@ final class Inbox<T> {
 		}
 		catch (Throwable ex) {
 			if (delivery.failure == null) {
-				this.log.log(Level.WARN, "observer", "The observation of a message failed: " + ex, ex);
+				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex, ex);
 			}
 		}
 		if (!delivery.done) {
@@ -243,8 +243,8 @@ final class Inbox<T> {
 	}
 
 	private void onMalformed(NodeId publisher, String reason) {
-		this.log.log(Level.WARN, "malformed", "A message of " + publisher.address() + " in topic '" + this.topic
-				+ "' cannot be read, so the listeners are notified of a gap: " + reason);
+		this.notices.warn("messaging.topic-unreadable", "A message of " + publisher.address() + " in topic '"
+				+ this.topic + "' cannot be read, so the listeners are notified of a gap: " + reason);
 		onUnusable(publisher);
 	}
 
@@ -258,8 +258,9 @@ final class Inbox<T> {
 	}
 
 	private void logGap(NodeId publisher, Level level, String reason) {
-		this.log.log(level, reason, "Messages of " + publisher.address() + " may be missing in topic '" + this.topic
-				+ "'. " + reason + ". The listeners are notified of a gap");
+		this.notices.log(level, "messaging.topic-gap", this.topic + reason, "Messages of " + publisher.address()
+				+ " may be missing in topic '" + this.topic + "'. " + reason + ". The listeners are notified of a gap",
+				null);
 	}
 
 	/** Reports a gap at once, and one for all further losses at the end of the pause. */
@@ -291,8 +292,8 @@ final class Inbox<T> {
 
 	private void onListenerFailed(NodeId publisher, Throwable failure) {
 		this.counters.failed.increment();
-		this.log.log(Level.WARN, "listener", "A listener of topic '" + this.topic + "' failed on a message of "
-				+ publisher.address() + ": " + failure, failure);
+		this.notices.warn("messaging.topic-listener-failed", "A listener of topic '" + this.topic
+				+ "' failed on a message of " + publisher.address() + ": " + failure, failure);
 	}
 
 	private final class ObservedDelivery implements Runnable {

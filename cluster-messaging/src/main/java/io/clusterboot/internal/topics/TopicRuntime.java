@@ -25,7 +25,7 @@ import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.Detour;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -55,7 +55,7 @@ final class TopicRuntime {
 	/** The pause after a tick that has failed. */
 	private static final long RETRY_MS = 100;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -168,7 +168,7 @@ final class TopicRuntime {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			this.log.log(Level.ERROR, "tick", "A task of the topics failed: " + ex, ex);
+			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex, ex);
 			this.alarm.setFor(now() + RETRY_MS);
 		}
 	}
@@ -210,10 +210,11 @@ final class TopicRuntime {
 			this.lock.unlock();
 		}
 		if (!slow.isEmpty()) {
-			this.log.log(Level.WARN, "slow " + topic, "Subscribers are too slow for topic '" + topic + "': "
-					+ slow.stream().map(NodeId::address).toList()
-					+ ". This node no longer waits for them until they catch up, and they are notified of a gap. "
-					+ "Make their listeners faster, or publish less");
+			this.notices
+				.log(Level.WARN, "messaging.topic-slow-subscribers", topic, "Subscribers are too slow for topic '"
+						+ topic + "': " + slow.stream().map(NodeId::address).toList()
+						+ ". This node no longer waits for them until they catch up, and they are notified of a gap. "
+						+ "Make their listeners faster, or publish less", null);
 		}
 	}
 
@@ -326,7 +327,7 @@ final class TopicRuntime {
 	/** Always returns true, because the protocol repeats what was lost. */
 	private boolean onNotSent(UndeliveredException failure) {
 		if (failure.reason() == Reason.PAYLOAD_TOO_LARGE) {
-			this.log.log(Level.WARN, "too large",
+			this.notices.warn("messaging.topic-too-large",
 					"A member does not accept the messages of a topic, and is notified of a gap: "
 							+ failure.getMessage());
 		}

@@ -27,7 +27,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.AdmittedAnswer;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
@@ -52,7 +52,7 @@ final class ClusteredNetwork implements EntityNetwork {
 	private static final Set<Reason> HOST_IS_AWAY = Set.of(Reason.NO_SUCH_MEMBER, Reason.MEMBER_GONE,
 			Reason.NOT_CONNECTED, Reason.NO_HANDLER, Reason.STOPPED);
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	private final Notices notices = new Notices();
 
 	private final Map<String, View> views = new ConcurrentHashMap<>();
 
@@ -180,7 +180,7 @@ final class ClusteredNetwork implements EntityNetwork {
 			.isPresent()) {
 			this.cluster.putMetadata(entry).whenComplete((done, failure) -> {
 				if (failure != null) {
-					this.log.log(isMember() ? Level.WARN : Level.DEBUG, "metadata",
+					this.notices.log(isMember() ? Level.WARN : Level.DEBUG, "entities.not-announced",
 							"This member cannot announce its entities, so it hosts none: " + failure.getMessage());
 				}
 			});

@@ -15,11 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.health.Problem;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Polls the stored deadlines of one type, and activates their entities with an empty
@@ -38,7 +36,7 @@ final class DeadlineWaker {
 	/** Keeps a backlog of deadlines from crowding out the calls of users. */
 	private static final int MAX_WAKING = 64;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	private final Notices notices = new Notices();
 
 	private final Semaphore room = new Semaphore(MAX_WAKING);
 
@@ -146,7 +144,7 @@ final class DeadlineWaker {
 		}
 		instance.passivateAfterCall();
 		if (!this.withoutTimer.add(entity.id())) {
-			this.log.log(Level.WARN, "timer", "Deadline has no timer: " + entity
+			this.notices.warn("entities.deadline-without-timer", "Deadline has no timer: " + entity
 					+ " is named as due, but its activation sets none for that time. Call EntityContext.schedule in activate, also for a time that has passed");
 		}
 	}
@@ -154,7 +152,7 @@ final class DeadlineWaker {
 	private void onFailure(@Nullable String cause, @Nullable Throwable exception) {
 		String message = Printable
 			.of("Deadlines of " + this.type.name() + " cannot be read: " + cause + ". They may fire late");
-		this.log.log(Level.WARN, "query", message, (this.failure == null) ? exception : null);
+		this.notices.warn("entities.deadlines-unread", message, (this.failure == null) ? exception : null);
 		this.failure = message;
 	}
 

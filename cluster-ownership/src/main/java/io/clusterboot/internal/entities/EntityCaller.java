@@ -21,8 +21,7 @@ import io.clusterboot.internal.entities.protocol.Routes;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.health.KeyDelay;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageNames;
@@ -30,7 +29,6 @@ import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Sends calls to the hosts of their entities. It repeats a call only after a
@@ -47,7 +45,7 @@ final class EntityCaller {
 	/** Their pauses take less than 10 ms. */
 	private static final int ATTEMPTS_IN_SPLIT = 5;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	private final Notices notices = new Notices();
 
 	private final Map<String, CalledType> types = new ConcurrentHashMap<>();
 
@@ -310,7 +308,8 @@ final class EntityCaller {
 					this.observation.ended(failure);
 				}
 				catch (RuntimeException ex) {
-					EntityCaller.this.log.log(Level.WARN, "observer", "The observation of a message failed: " + ex, ex);
+					EntityCaller.this.notices.warn("entities.observation-failed",
+							"The observation of a message failed: " + ex, ex);
 				}
 			}
 		}

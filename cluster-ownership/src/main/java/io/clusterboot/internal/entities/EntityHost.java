@@ -27,8 +27,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.health.Watchdog;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.sharing.Finding;
 import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.MessageObserver;
@@ -42,7 +41,7 @@ import org.slf4j.event.Level;
  */
 final class EntityHost {
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	private final Notices notices = new Notices();
 
 	private final Timer timer;
 
@@ -265,8 +264,8 @@ final class EntityHost {
 
 		@Override
 		public void onMovePostponed(Mailbox busy) {
-			EntityHost.this.workers.later
-				.execute(() -> EntityHost.this.log.log(Level.INFO, "postponed", "Move of a shard postponed: " + busy
+			EntityHost.this.workers.later.execute(() -> EntityHost.this.notices
+				.log(Level.INFO, "entities.move-postponed", "Move of a shard postponed: " + busy
 						+ " is busy for more than 1 s. This member keeps serving the shard, and tries again later"));
 		}
 

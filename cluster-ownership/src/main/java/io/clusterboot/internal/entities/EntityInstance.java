@@ -96,11 +96,13 @@ final class EntityInstance implements EntityContext {
 	void onDropped(int timers) {
 		this.mailbox.onTimersDropped(timers);
 		boolean woken = this.type.deadlines() != null;
-		this.workers.later.execute(() -> this.workers.runner.log
-			.log(woken ? Level.DEBUG : Level.WARN, "timers " + this.type.name(), "Timers dropped: the instance of "
-					+ this.mailbox + " has ended before " + timers + " of its timers ran. "
-					+ (woken ? "Its stored deadlines wake it again"
-							: "Store a deadline that must fire, and set 'deadlines' in @ClusterEntity. Cancel other timers in passivate")));
+		this.workers.later.execute(() -> this.workers.runner.notices.log(woken ? Level.DEBUG : Level.WARN,
+				"entities.timers-dropped", this.type.name(),
+				"Timers dropped: the instance of " + this.mailbox + " has ended before " + timers
+						+ " of its timers ran. "
+						+ (woken ? "Its stored deadlines wake it again"
+								: "Store a deadline that must fire, and set 'deadlines' in @ClusterEntity. Cancel other timers in passivate"),
+				null));
 	}
 
 	boolean hasTimerWithin(long millis) {

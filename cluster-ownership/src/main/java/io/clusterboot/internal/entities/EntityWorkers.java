@@ -169,7 +169,8 @@ final class EntityWorkers {
 	}
 
 	void onInternalFailure(Throwable failure) {
-		this.runner.log.log(Level.ERROR, "internal", "A task of the entities failed: " + failure, failure);
+		this.runner.notices.log(Level.ERROR, "entities.task-failed", "", "A task of the entities failed: " + failure,
+				failure);
 	}
 
 	private void defer(Runnable action) {
@@ -183,7 +184,7 @@ final class EntityWorkers {
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			this.starting = false;
 			this.alarm.setFor(now() + RETRY_MS);
-			this.runner.log.log(this.timer.isClosed() ? Level.DEBUG : Level.WARN, "thread",
+			this.runner.notices.log(this.timer.isClosed() ? Level.DEBUG : Level.WARN, "entities.no-thread",
 					"No thread is available for entities: " + ex);
 		}
 	}

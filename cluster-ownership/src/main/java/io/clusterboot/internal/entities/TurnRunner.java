@@ -11,8 +11,8 @@ import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageNames;
@@ -30,7 +30,7 @@ final class TurnRunner {
 
 	private static final Ended SOUND = new Ended(null);
 
-	final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	final Notices notices = new Notices();
 
 	private final @Nullable MessageObserver observer;
 
@@ -174,7 +174,7 @@ final class TurnRunner {
 		catch (Throwable ex) {
 			String detail = shorten(
 					turn.mailbox() + " was called, but the result of " + call + " cannot be encoded: " + ex);
-			this.log.log(Level.WARN, "result " + call.type().name(), detail, ex);
+			this.notices.log(Level.WARN, "entities.result-unsent", call.type().name(), detail, ex);
 			return new Reply.Undelivered(Reason.ANSWER_LOST, detail, true);
 		}
 	}
@@ -182,14 +182,15 @@ final class TurnRunner {
 	private Ended discard(Turn turn, Throwable failure) {
 		try {
 			// the loss of a shard has a line of its own
-			this.log.log(turn.isAborted() ? Level.DEBUG : Level.WARN, turn.mailbox().type() + turn.kind(),
+			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded",
+					turn.mailbox().type() + turn.kind(),
 					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
 							+ ". The next call activates a new instance",
 					(failure instanceof UndeliveredException) ? null : failure);
 		}
 		catch (RuntimeException ex) {
 			// an exception of the application may fail to describe itself
-			this.log.log(Level.WARN, "unprintable", "Entity discarded: " + turn.mailbox() + ", because of a "
+			this.notices.warn("entities.discarded", "Entity discarded: " + turn.mailbox() + ", because of a "
 					+ failure.getClass().getName() + " that cannot be printed", ex);
 		}
 		return new Ended(toReply(failure));

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.ownership.Ownership;
 import org.slf4j.event.Level;
 
@@ -30,7 +30,7 @@ final class JobFailover {
 
 	private final Map<WaitingJobs.Wait, Integer> waited = new HashMap<>();
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP, Duration.ofMinutes(5), System::nanoTime);
+	private final Notices notices = new Notices(Duration.ofMinutes(5), System::nanoTime);
 
 	private final Map<String, FailureStreaks> bySingleton = new HashMap<>();
 
@@ -112,8 +112,10 @@ final class JobFailover {
 	}
 
 	private void warnNoThread(JobNames job, String result) {
-		this.log.log(Level.WARN, result, "Job '" + job.shown() + "' is due, but its scheduler has no free thread. "
-				+ result + ". Raise spring.task.scheduling.pool.size");
+		this.notices.log(Level.WARN, "ownership.job-without-thread", result,
+				"Job '" + job.shown() + "' is due, but its scheduler has no free thread. " + result
+						+ ". Raise spring.task.scheduling.pool.size",
+				null);
 	}
 
 	private void move(String singleton, NodeAddress next, Runnable onBegun) {

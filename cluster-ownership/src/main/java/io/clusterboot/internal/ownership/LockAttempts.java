@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ final class LockAttempts {
 
 	private final NodeStart start;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP);
+	private final Notices notices = new Notices();
 
 	private final LongAdder count = new LongAdder();
 
@@ -57,9 +57,10 @@ final class LockAttempts {
 		abandon(claim);
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
 			String lateness = (refusal == LockRefusal.NO_LEADER) ? Lateness.PROCESS.explainOr("") : "";
-			this.log.log(refusal.level(), refusal.name(),
+			this.notices.log(refusal.level(), "ownership.lock-refused", refusal.name(),
 					refusal.describe(claim.name(), claim.waitedNanos(), claim.detail())
-							+ (lateness.isEmpty() ? "" : ". " + lateness));
+							+ (lateness.isEmpty() ? "" : ". " + lateness),
+					null);
 		}
 		return refusal;
 	}

@@ -204,7 +204,7 @@ public final class LockClaim implements ClaimListener {
 		this.lost = true;
 		if (this.token != 0 && !this.released) {
 			interruptWork();
-			this.runtime.warnOfLoss("expired", "Lock '" + this.name + "' is lost, because "
+			this.runtime.warnOfLoss("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
 					+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text()));
 		}
 		this.runtime.afterSession(this.onChange);
@@ -216,7 +216,7 @@ public final class LockClaim implements ClaimListener {
 		this.lost = true;
 		if (this.token != 0 && !this.released) {
 			interruptWork();
-			this.runtime.warnOfLoss("refused",
+			this.runtime.warnOfLoss("ownership.lock-not-resumed",
 					"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
 							+ "which cannot learn as many locks as this member holds. The older locks stay");
 		}

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -28,7 +28,7 @@ final class Outbox {
 
 	private final Runnable flushLater;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.OWNERSHIP);
+	private final Notices notices = new Notices();
 
 	private final Queue<Letter> letters = new ConcurrentLinkedQueue<>();
 
@@ -81,8 +81,10 @@ final class Outbox {
 	private boolean onUndelivered(NodeId to, UndeliveredException failure) {
 		Reason reason = failure.reason();
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
-			this.log.log(Level.WARN, reason.name(), "A message about singletons and locks was not sent to " + to + ": "
-					+ failure.getMessage() + ". If that continues, their leases expire");
+			this.notices.log(Level.WARN, "ownership.message-unsent", reason.name(),
+					"A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
+							+ ". If that continues, their leases expire",
+					null);
 		}
 		else {
 			Loggers.OWNERSHIP.debug("A message about singletons and locks has not reached {}: {}", to,

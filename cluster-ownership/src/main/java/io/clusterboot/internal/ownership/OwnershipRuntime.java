@@ -28,8 +28,7 @@ import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.logging.Lateness;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
@@ -43,7 +42,6 @@ import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Connects the {@link Session} of a process with messages, the clock and the state of the
@@ -75,7 +73,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final CompletableFuture<Void> leaving = new CompletableFuture<>();
 
-	private final RateLimitedLog losses = new RateLimitedLog(Loggers.OWNERSHIP);
+	private final Notices notices = new Notices();
 
 	private volatile boolean finishing;
 
@@ -311,8 +309,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 	/**
 	 * Warns of a lost lock. Thousands are lost at once, and their work must stop in time.
 	 */
-	void warnOfLoss(String cause, String message) {
-		this.losses.log(Level.WARN, cause, message);
+	void warnOfLoss(String notice, String message) {
+		this.notices.warn(notice, message);
 	}
 
 	/** See {@link Session#isDowned}. */

@@ -73,7 +73,7 @@ public final class ShardClaim implements ClaimListener {
 
 	@Override
 	public void onRefused() {
-		this.runtime.warnOfLoss("shard", "A shard of entities is not served: " + this.key
+		this.runtime.warnOfLoss("ownership.shard-refused", "A shard of entities is not served: " + this.key
 				+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
 		onLost();
 	}

@@ -8,8 +8,7 @@ import java.util.function.Consumer;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Lateness;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
@@ -17,7 +16,6 @@ import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.internal.v1.Wire;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * The stream between two members that carries application messages. The dialling side
@@ -44,7 +42,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	/** An ask for no handler, which every version rejects at once. */
 	private static final List<Envelope> PROBE = signal(Envelope.Kind.ASK);
 
-	private static final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+	private static final Notices notices = new Notices();
 
 	/** The weight of the largest message that {@link #trySend} encodes. */
 	private static final int DIRECT_WEIGHT = 8 * 1024;
@@ -313,7 +311,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 
 	private void endSilent(long seconds) {
 		String reason = "nothing arrived for " + seconds + " s although the member is reachable";
-		log.log(Level.WARN, "silent",
+		notices.warn("network.silent-connection",
 				"Closed a silent connection for messages to " + this.dialled + ": " + reason
 						+ ". The next message opens a new one. "
 						+ Lateness.PROCESS.explainOr("If this repeats, look for a firewall that drops connections"));

@@ -15,8 +15,7 @@ import java.util.stream.StreamSupport;
 
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.Limits;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.node.AnnouncedAddresses;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
@@ -55,7 +54,7 @@ public final class GrpcTransport implements Transport {
 
 	private static final long CLOSE_TIMEOUT_MS = 800;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+	private final Notices notices = new Notices();
 
 	private final NodeMonitors monitors = new NodeMonitors();
 
@@ -139,7 +138,7 @@ public final class GrpcTransport implements Transport {
 			Consumer<? super NettyChannelBuilder> channelCustomizer, int payloadBytes, MemberLookup names) {
 		this.tls = tls;
 		this.serverCustomizer = serverCustomizer;
-		this.unverified = new UnverifiedConnections(this.tls, this.log, this.monitors);
+		this.unverified = new UnverifiedConnections(this.tls, this.notices, this.monitors);
 		this.loops = EventLoops.acquire();
 		this.lagMonitor = new EventLoopLagMonitor((millis) -> emit(new Input.NetworkDelayed(millis)), this.monitors);
 		this.factory = new ChannelFactory(this.tls, this.sockets, channelCustomizer);
@@ -271,7 +270,7 @@ public final class GrpcTransport implements Transport {
 	 * @return the number, 0 or more
 	 */
 	public long refused(Refusal kind) {
-		return this.log.count(kind.topic());
+		return this.notices.count(kind.notice());
 	}
 
 	/**

@@ -10,29 +10,37 @@ public enum Refusal {
 	 * A connection that does not come from a node, or that exceeds the limits for new
 	 * connections.
 	 */
-	CONNECTION("Rejected a connection"),
+	CONNECTION("network.connection-rejected", "Rejected a connection"),
 
 	/** A link that broke the protocol or a limit. */
-	LINK("Closed a link"),
+	LINK("network.link-closed", "Closed a link"),
 
 	/** A conversation that broke the protocol or a limit. */
-	CONVERSATION("Closed a conversation"),
+	CONVERSATION("network.conversation-closed", "Closed a conversation"),
 
 	/** A call that broke the protocol or a limit. */
-	CALL("Rejected a call"),
+	CALL("network.call-rejected", "Rejected a call"),
 
 	/** A node whose certificate does not name the host that it claims to be at. */
-	CERTIFICATE("Rejected a node");
+	CERTIFICATE("network.node-rejected", "Rejected a node");
+
+	private final String notice;
 
 	private final String topic;
 
-	Refusal(String topic) {
+	Refusal(String notice, String topic) {
+		this.notice = notice;
 		this.topic = topic;
 	}
 
 	/** Returns the start of the log line. */
 	String topic() {
 		return this.topic;
+	}
+
+	/** Returns the id of the notice. */
+	String notice() {
+		return this.notice;
 	}
 
 }

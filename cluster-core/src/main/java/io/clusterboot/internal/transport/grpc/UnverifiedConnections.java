@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 
 import io.clusterboot.internal.logging.Lateness;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.NodeMonitor;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
@@ -23,7 +23,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Limits what a peer can do before its handshake is accepted: the number of its
@@ -77,7 +76,7 @@ final class UnverifiedConnections {
 
 	private final NodeMonitor monitor;
 
-	private final RateLimitedLog log;
+	private final Notices notices;
 
 	private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
@@ -88,13 +87,13 @@ final class UnverifiedConnections {
 	/**
 	 * Creates the limits of one server.
 	 * @param tls the TLS of the server; null for plain text
-	 * @param log the log for refusals
+	 * @param notices the log for refusals
 	 * @param monitor is notified of rejected nodes
 	 */
-	UnverifiedConnections(@Nullable ReloadableTls tls, RateLimitedLog log, NodeMonitor monitor) {
+	UnverifiedConnections(@Nullable ReloadableTls tls, Notices notices, NodeMonitor monitor) {
 		this.tls = tls;
 		this.monitor = monitor;
-		this.log = log;
+		this.notices = notices;
 	}
 
 	/** Returns whether peers need a certificate. */
@@ -121,7 +120,7 @@ final class UnverifiedConnections {
 
 	/** Logs a refusal. */
 	void report(Refusal kind, @Nullable SocketAddress remote, String reason) {
-		this.log.log(Level.WARN, kind.topic(), kind.topic() + " from " + remote + ": " + reason);
+		this.notices.warn(kind.notice(), kind.topic() + " from " + remote + ": " + reason);
 	}
 
 	/** Adds to the reason of a timeout that this process was late, if it was. */

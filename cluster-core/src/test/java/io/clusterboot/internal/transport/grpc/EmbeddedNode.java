@@ -18,7 +18,7 @@ import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.joining.Response;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.node.MembershipProtocol;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
@@ -66,8 +66,8 @@ final class EmbeddedNode {
 
 	private final EmbeddedChannel time = new EmbeddedChannel();
 
-	private final UnverifiedConnections connections = new UnverifiedConnections(null,
-			new RateLimitedLog(NOPLogger.NOP_LOGGER), NO_MONITOR);
+	private final UnverifiedConnections connections = new UnverifiedConnections(null, new Notices(NOPLogger.NOP_LOGGER),
+			NO_MONITOR);
 
 	private long now = 1000;
 

@@ -6,8 +6,7 @@ import java.net.SocketAddress;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.secret.QuickKeys;
 import io.clusterboot.internal.transport.NodeMonitors;
 import io.netty.buffer.Unpooled;
@@ -32,12 +31,12 @@ class UnverifiedConnectionsTests {
 			a TLS record like a GOAWAY  | true  | 1703030700000000001234567812345678 | 0
 			""")
 	void onlyAGoAwayWithAnErrorIsReported(String what, boolean secure, String bytes, long reports) {
-		RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+		Notices notices = new Notices();
 		ReloadableTls tls = secure ? new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())) : null;
-		EmbeddedChannel connection = connect(new UnverifiedConnections(tls, log, new NodeMonitors()), 1);
+		EmbeddedChannel connection = connect(new UnverifiedConnections(tls, notices, new NodeMonitors()), 1);
 		connection.writeOutbound(Unpooled.wrappedBuffer(HexFormat.of().parseHex(bytes)));
 		connection.finishAndReleaseAll();
-		assertThat(log.count(Refusal.CONNECTION.topic())).as(what).isEqualTo(reports);
+		assertThat(notices.count(Refusal.CONNECTION.notice())).as(what).isEqualTo(reports);
 	}
 
 	@ParameterizedTest
@@ -49,8 +48,7 @@ class UnverifiedConnectionsTests {
 			""")
 	void slowHandshakeGetsMoreTimeWhileThereIsRoom(String what, boolean beginsTls, int others, int seconds) {
 		UnverifiedConnections connections = new UnverifiedConnections(
-				new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())), new RateLimitedLog(Loggers.NETWORK),
-				new NodeMonitors());
+				new ReloadableTls(TlsMaterial.of(new QuickKeys().accepting())), new Notices(), new NodeMonitors());
 		for (int i = 0; i < others; i++) {
 			connect(connections, 2 + i);
 		}

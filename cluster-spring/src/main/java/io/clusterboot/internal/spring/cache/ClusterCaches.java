@@ -19,8 +19,8 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.splits.LateWrites;
 import io.clusterboot.internal.splits.SplitWatch;
@@ -71,7 +71,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private final StalenessBound bound;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final Set<String> changedBeforeConnecting = new HashSet<>();
 
@@ -172,7 +172,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	/** Notes that a manager has created a cache of a listed name. */
 	void onCovered(String name) {
 		if (isConnected()) {
-			this.log.log(Level.INFO, "covered", "Evictions reach all members: cache '" + Printable.of(name) + "'.");
+			this.notices.log(Level.INFO, "messaging.cache-covered",
+					"Evictions reach all members: cache '" + Printable.of(name) + "'.");
 		}
 	}
 
@@ -353,7 +354,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			}
 			this.lateWrites.ifPresent(LateWrites::report);
 			// The change has happened, so a failure of the call would mislead its caller
-			this.log.log(Level.WARN, "unsent",
+			this.notices.warn("messaging.eviction-unsent",
 					"Eviction does not reach the other members: cache '" + message.cache() + "'. " + ex.getMessage()
 							+ ". This node asks them to clear their caches instead. A member that it cannot reach, "
 							+ "or of an earlier version, may serve the old value until it expires. "
@@ -403,7 +404,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 			invalidation.run();
 		}
 		catch (RuntimeException ex) {
-			this.log.log(Level.WARN, "failed", "Cannot apply an eviction of another member: cache '" + name
+			this.notices.warn("messaging.eviction-failed", "Cannot apply an eviction of another member: cache '" + name
 					+ "'. Its provider has thrown an exception. The next read clears the cache.", ex);
 		}
 	}

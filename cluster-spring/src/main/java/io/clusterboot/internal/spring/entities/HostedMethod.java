@@ -5,16 +5,14 @@ import java.util.concurrent.CompletionStage;
 
 import io.clusterboot.internal.entities.EntityCall;
 import io.clusterboot.internal.entities.EntityMethod;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
-import io.clusterboot.internal.logging.RateLimitedLog;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
 import io.clusterboot.internal.spring.entities.EntityInterface.Style;
 import io.clusterboot.internal.spring.messaging.Coroutines;
 import io.clusterboot.internal.spring.messaging.Invocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -25,7 +23,7 @@ final class HostedMethod implements EntityMethod {
 
 	private final CallerContext context;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.ENTITIES);
+	private final Notices notices = new Notices();
 
 	HostedMethod(Operation operation, CallerContext context) {
 		this.context = context;
@@ -63,7 +61,7 @@ final class HostedMethod implements EntityMethod {
 	@Override
 	public @Nullable Object inContext(EntityCall call, Callable<@Nullable Object> work) throws Exception {
 		if (!call.context().keySet().equals(this.context.keys())) {
-			this.log.log(Level.WARN, "context",
+			this.notices.warn("entities.context-differs",
 					"Members list different context for entities: a caller of " + call.method() + " has "
 							+ Printable.of(call.context().keySet().toString()) + ", and this host has "
 							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY);

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
-import org.slf4j.event.Level;
 
 import org.springframework.context.ApplicationContext;
 
@@ -25,7 +24,7 @@ final class AfterCommit {
 
 	private final DefaultTopic<?> topic;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final AtomicBoolean warnsOfReactor;
 
@@ -89,7 +88,7 @@ final class AfterCommit {
 					this.events.forEach(Runnable::run);
 				}
 				else if (outcome == Outcome.UNKNOWN && !this.events.isEmpty()) {
-					AfterCommit.this.log.log(Level.WARN, "unknown outcome",
+					AfterCommit.this.notices.warn("messaging.events-unknown-outcome",
 							"Events of a transaction were not sent: " + this.events.size()
 									+ " events. Its outcome is unknown. The other members are notified of a gap. "
 									+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
@@ -97,7 +96,7 @@ final class AfterCommit {
 				}
 			}
 			catch (UndeliveredException ex) {
-				AfterCommit.this.log.log(Level.WARN, "stopped",
+				AfterCommit.this.notices.warn("messaging.event-after-leave",
 						"A @ClusterWide event was not sent, because this node left before the commit. "
 								+ "The other members are notified of a gap: " + ex.getMessage());
 			}

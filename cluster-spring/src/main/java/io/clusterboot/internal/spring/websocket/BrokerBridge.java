@@ -7,8 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
@@ -58,7 +57,7 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 
 	private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	/** The local sessions. The registry lacks those without a user. */
 	private final Set<String> sessions = ConcurrentHashMap.newKeySet();
@@ -192,8 +191,9 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 		catch (UndeliveredException ex) {
 			String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
 			if (ex.reason() == Reason.STOPPED) {
-				this.log.log(Level.INFO, "left", "WebSocket message reaches only the browsers of this node: "
-						+ destination + ". The node has left the cluster");
+				this.notices.log(Level.INFO, "messaging.websocket-after-leave",
+						"WebSocket message reaches only the browsers of this node: " + destination
+								+ ". The node has left the cluster");
 				return true;
 			}
 			if (channel instanceof ExecutorSubscribableChannel direct && direct.getExecutor() == null) {
@@ -201,7 +201,8 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			}
 			// This is a thread of the executor, so an exception would not reach the
 			// sender.
-			this.log.log(Level.WARN, "dropped", "Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
+			this.notices.warn("messaging.websocket-dropped",
+					"Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
 			return false;
 		}
 		return true;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -39,7 +39,7 @@ public final class LoginSockets {
 	/** Finds a logout during the handshake, once the handshake has saved its session. */
 	private static final Duration FIRST_CHECK = Duration.ofSeconds(1);
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.MESSAGING);
+	private final Notices notices = new Notices();
 
 	private final Map<WebSocketSession, Login> sockets = new ConcurrentHashMap<>();
 
@@ -82,7 +82,8 @@ public final class LoginSockets {
 			topic.publish(hash);
 		}
 		catch (UndeliveredException ex) {
-			this.log.log(Level.INFO, "logout", "Other members notice a logout at their next check: " + ex.getMessage());
+			this.notices.log(Level.INFO, "messaging.logout-unsent",
+					"Other members notice a logout at their next check: " + ex.getMessage());
 		}
 	}
 
@@ -112,7 +113,7 @@ public final class LoginSockets {
 			}
 		}
 		catch (RuntimeException ex) {
-			this.log.log(Level.WARN, "check", "Cannot check the HTTP session of a WebSocket: "
+			this.notices.warn("messaging.session-check-failed", "Cannot check the HTTP session of a WebSocket: "
 					+ ex.toString().replace(login.id(), "***") + ". The socket stays open until its next check");
 		}
 	}

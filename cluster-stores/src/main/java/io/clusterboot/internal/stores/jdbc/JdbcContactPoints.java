@@ -13,11 +13,10 @@ import java.util.function.LongSupplier;
 import io.clusterboot.InvalidAddressException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.RateLimitedLog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.splits.ContactPointRegistry;
 import io.clusterboot.internal.stores.jdbc.NodeTable.Row;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Contact points in the table {@code clusterboot_node}. Each node renews its own row, and
@@ -42,7 +41,7 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 	/** Limits the queries to addresses at which probably no node runs. */
 	static final int EXPIRED_CONTACT_POINTS = 10;
 
-	private final RateLimitedLog log = new RateLimitedLog(Loggers.NETWORK);
+	private final Notices notices = new Notices();
 
 	private final String id = UUID.randomUUID().toString();
 
@@ -238,8 +237,9 @@ public final class JdbcContactPoints implements ContactPointRegistry {
 			statement.run();
 		}
 		catch (RuntimeException ex) {
-			this.log.log(Level.WARN, "delete", "Rows of stopped nodes cannot be deleted from clusterboot_node: "
-					+ Connections.reason(ex) + ". They expire nevertheless");
+			this.notices.warn("network.rows-not-deleted",
+					"Rows of stopped nodes cannot be deleted from clusterboot_node: " + Connections.reason(ex)
+							+ ". They expire nevertheless");
 		}
 	}
 
