@@ -4,8 +4,8 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.util.Set;
 
+import io.clusterboot.internal.spring.beans.WrappingAdvice;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
-import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
  * while their interceptor runs, but not in the method itself. So a {@link CacheView}
  * knows that a put after a miss of the same call is a load.
  */
-public final class CacheCall {
+final class CacheCall {
 
 	private static final Set<String> ADVISORS = Set.of(
 			"org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor",
@@ -48,17 +48,12 @@ public final class CacheCall {
 		}
 	}
 
-	/** Returns the interceptor behind an advice. */
-	public static Advice unmark(Advice advice) {
-		return (advice instanceof Marking marking) ? marking.interceptor() : advice;
-	}
+	private record Marking(MethodInterceptor interceptor, boolean reactive) implements WrappingAdvice {
 
-	/** Marks the calls of an interceptor, if the advice that it replaces did. */
-	public static Advice markLike(Advice replaced, MethodInterceptor interceptor) {
-		return (replaced instanceof Marking marking) ? new Marking(interceptor, marking.reactive()) : interceptor;
-	}
-
-	private record Marking(MethodInterceptor interceptor, boolean reactive) implements MethodInterceptor {
+		@Override
+		public WrappingAdvice around(MethodInterceptor other) {
+			return new Marking(other, this.reactive);
+		}
 
 		@Override
 		public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

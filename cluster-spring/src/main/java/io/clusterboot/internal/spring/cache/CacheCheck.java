@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.beans.CachingMethod;
 import io.clusterboot.internal.spring.cache.CacheCoverageCheck.Candidate;
 import io.clusterboot.internal.spring.report.Inspection;
 import io.clusterboot.internal.spring.report.LocalItem;

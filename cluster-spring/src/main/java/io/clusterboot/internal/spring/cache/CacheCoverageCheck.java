@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.spring.beans.CachingMethod;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;

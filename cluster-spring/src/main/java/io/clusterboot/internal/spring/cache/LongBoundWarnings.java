@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.beans.CachingMethod;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;

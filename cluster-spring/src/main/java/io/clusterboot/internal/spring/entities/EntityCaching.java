@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.spring.cache.CachingMethod;
+import io.clusterboot.internal.spring.beans.CachingMethod;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.spring.cache.CacheCall;
+import io.clusterboot.internal.spring.beans.WrappingAdvice;
 import io.clusterboot.internal.spring.transactions.Transaction;
+import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
@@ -54,12 +55,13 @@ final class EntityClass {
 
 	void addIdToCacheKeys(Advised proxy, String id) {
 		for (Advisor advisor : proxy.getAdvisors()) {
-			if (advisor instanceof PointcutAdvisor where
-					&& CacheCall.unmark(advisor.getAdvice()) instanceof CacheInterceptor original) {
+			WrappingAdvice wrapper = (advisor.getAdvice() instanceof WrappingAdvice advice) ? advice : null;
+			Advice interceptor = (wrapper != null) ? wrapper.interceptor() : advisor.getAdvice();
+			if (advisor instanceof PointcutAdvisor where && interceptor instanceof CacheInterceptor original) {
 				EntityCaching own = this.caching.computeIfAbsent(original,
 						(key) -> new EntityCaching(key, this.type, this.beans));
 				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(where.getPointcut(),
-						CacheCall.markLike(advisor.getAdvice(), own.forId(id))));
+						(wrapper != null) ? wrapper.around(own.forId(id)) : own.forId(id)));
 			}
 		}
 	}

@@ -10,8 +10,8 @@ import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
-import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 
@@ -44,7 +44,7 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		for (EntityDefinition entity : this.declared) {
 			EntityType type = read(entity, node.context, codecs, beans);
 			String role = entity.role(beans);
-			beans.getBeanProvider(Singletons.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
+			beans.getBeanProvider(PlacedWork.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
 			if (role.isEmpty() || node.hasRole(role)) {
 				SecuredMethods.check(entity, node.context.hasSecurity(), beans);
 				this.hosted.add(entity);

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.spring.beans.Contexts;
+import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.membership.ApplicationExecutors;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
-import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
-import io.clusterboot.internal.spring.ownership.Singletons;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,8 +40,8 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 	 * @throws InvalidEntityException if the application is part of a cluster
 	 */
 	public static void requireNoCluster(ConfigurableApplicationContext context) {
-		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, Singletons.class, true, false).length == 0
-				|| SingletonBeanPostProcessor.hasFakeCluster(context)) {
+		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, PlacedWork.class, true, false).length == 0
+				|| Contexts.hasFakeCluster(context)) {
 			return;
 		}
 		String problem = "Each member would have entities of its own, because ";

@@ -2,7 +2,7 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.List;
 
-import io.clusterboot.internal.spring.ownership.RelatedContextCheck;
+import io.clusterboot.internal.spring.beans.Contexts;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,8 +25,8 @@ public final class UnhostedEntityCheck implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		RelatedContextCheck.relatives(this.context).forEach(UnhostedEntityCheck::verify);
-		if (RelatedContextCheck.root(this.context) instanceof ConfigurableApplicationContext root) {
+		Contexts.relatives(this.context).forEach(UnhostedEntityCheck::verify);
+		if (Contexts.root(this.context) instanceof ConfigurableApplicationContext root) {
 			root.addApplicationListener(LaterContexts.INSTANCE);
 		}
 	}

@@ -1,18 +1,12 @@
 package io.clusterboot.internal.spring.ownership;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Set;
-import java.util.WeakHashMap;
-
+import io.clusterboot.internal.spring.beans.Contexts;
 import io.clusterboot.spring.OnOneMember;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,9 +22,6 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  */
 public final class RelatedContextCheck implements BeanFactoryPostProcessor, ApplicationListener<ContextRefreshedEvent> {
 
-	/** The contexts that have a parent, which does not know its children. */
-	private static final Set<ConfigurableApplicationContext> children = Collections.newSetFromMap(new WeakHashMap<>());
-
 	private final ConfigurableApplicationContext context;
 
 	public RelatedContextCheck(ConfigurableApplicationContext context) {
@@ -39,7 +30,7 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		register(this.context);
+		Contexts.register(this.context);
 		verifyRelatives();
 	}
 
@@ -60,7 +51,7 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 	 */
 	private void verifyRelatives() {
 		UnguardedAnnotationException failure = null;
-		for (ConfigurableApplicationContext relative : relatives(this.context)) {
+		for (ConfigurableApplicationContext relative : Contexts.relatives(this.context)) {
 			try {
 				verify(relative);
 			}
@@ -88,39 +79,6 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 		}
 	}
 
-	private static void register(ConfigurableApplicationContext context) {
-		if (context.getParent() != null) {
-			synchronized (children) {
-				children.add(context);
-			}
-		}
-	}
-
-	/** Returns the ancestors of a context, and their other descendants. */
-	public static List<ConfigurableApplicationContext> relatives(ApplicationContext context) {
-		if (context.getParent() == null) {
-			return List.of();
-		}
-		List<ConfigurableApplicationContext> relatives = new ArrayList<>();
-		synchronized (children) {
-			children.stream()
-				.filter((other) -> other != context && root(other) == root(context))
-				.forEach(relatives::add);
-		}
-		for (ApplicationContext parent = context.getParent(); parent != null; parent = parent.getParent()) {
-			if (parent instanceof ConfigurableApplicationContext ancestor && !relatives.contains(ancestor)) {
-				relatives.add(ancestor);
-			}
-		}
-		return relatives;
-	}
-
-	/** Returns the topmost ancestor of a context, or else the context itself. */
-	public static ApplicationContext root(ApplicationContext context) {
-		ApplicationContext parent = context.getParent();
-		return (parent != null) ? root(parent) : context;
-	}
-
 	private static boolean hasGuard(ConfigurableApplicationContext context) {
 		return context.isActive() && has(context.getBeanFactory(), SingletonBeanPostProcessor.class);
 	}
@@ -136,8 +94,9 @@ public final class RelatedContextCheck implements BeanFactoryPostProcessor, Appl
 		public void initialize(ConfigurableApplicationContext context) {
 			// by then, the context has its parent and its definitions
 			context.addBeanFactoryPostProcessor((beans) -> {
-				register(context);
-				if (relatives(context).stream().anyMatch(RelatedContextCheck::hasGuard) && !hasGuard(context)) {
+				Contexts.register(context);
+				if (Contexts.relatives(context).stream().anyMatch(RelatedContextCheck::hasGuard)
+						&& !hasGuard(context)) {
 					beans.addBeanPostProcessor(new Refusal(beans));
 				}
 			});

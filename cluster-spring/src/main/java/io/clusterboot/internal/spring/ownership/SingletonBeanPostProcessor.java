@@ -10,12 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.beans.Contexts;
 import io.clusterboot.spring.OnOneMember;
 
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -37,8 +35,6 @@ import org.springframework.util.function.SingletonSupplier;
  * there is none. Passes the {@link Lifecycle} beans to the {@link Singletons}.
  */
 public final class SingletonBeanPostProcessor implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
-
-	private static final String FAKE_CLUSTER = "io.clusterboot.spring.test.FakeCluster";
 
 	private static final boolean INTEGRATION_PRESENT = ClassUtils.isPresent(
 			"org.springframework.integration.dsl.IntegrationFlow", SingletonBeanPostProcessor.class.getClassLoader());
@@ -138,17 +134,8 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 						: new RootBeanDefinition();
 	}
 
-	/**
-	 * A test with a {@code FakeCluster} has no other member that could run the work. Each
-	 * call searches all definitions.
-	 */
-	public static boolean hasFakeCluster(ListableBeanFactory beans) {
-		if (hasOwnership(beans)) {
-			return false;
-		}
-		String[] names = beans.getBeanNamesForType(Cluster.class, true, false);
-		return names.length == 1 && !beans.isTypeMatch(names[0], ClusterRuntime.class)
-				&& AopProxyUtils.ultimateTargetClass(beans.getBean(names[0])).getName().equals(FAKE_CLUSTER);
+	static boolean hasFakeCluster(ListableBeanFactory beans) {
+		return !hasOwnership(beans) && Contexts.hasFakeCluster(beans);
 	}
 
 	private static boolean hasOwnership(ListableBeanFactory beans) {

@@ -16,6 +16,7 @@ import io.clusterboot.internal.jobs.JobCommandHandler;
 import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.jobs.Retirement;
 import io.clusterboot.internal.ownership.SingletonClaim.Purpose;
+import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.springframework.util.StringUtils;
  * name while the application runs, has work for it, and has its role. It depends on no
  * other bean, as any bean may have the annotation.
  */
-public final class Singletons implements BeanFactoryAware, JobCommandHandler {
+public final class Singletons implements BeanFactoryAware, JobCommandHandler, PlacedWork {
 
 	/** Their checkpoints must fit into one message. */
 	static final int MAX_SCHEDULES = 5000;
@@ -214,7 +215,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler {
 		}
 	}
 
-	/** Includes a type of entities in the warnings about the quorum and about roles. */
+	@Override
 	public synchronized void addEntityType(String name, String role) {
 		this.entityRoles.put(name, role);
 	}

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.cache;
+package io.clusterboot.internal.spring.beans;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -44,7 +44,7 @@ public record CachingMethod(Method method, CacheOperation operation) {
 	}
 
 	/** Returns those of a class, unless it is part of Spring. */
-	static List<CachingMethod> of(Class<?> type) {
+	public static List<CachingMethod> of(Class<?> type) {
 		if (Inspection.isOfSpring(type)) {
 			return List.of();
 		}
