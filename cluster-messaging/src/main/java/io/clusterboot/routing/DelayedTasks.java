@@ -13,7 +13,11 @@ interface DelayedTasks {
 
 	Handle after(Duration delay, Runnable task);
 
-	/** Runs tasks on an executor. */
+	/**
+	 * Runs tasks on an executor. The timer of the node does not fit: the executor may be
+	 * one of the application that runs a task on the calling thread, and the asks of a
+	 * closed router still need their attempts.
+	 */
 	static DelayedTasks on(Executor executor) {
 		return (delay, task) -> {
 			CompletableFuture<Boolean> due = new CompletableFuture<>();

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,7 +59,9 @@ public final class Buckets implements AutoCloseable {
 	/** Ends what the protocol has abandoned, and outlasts the queue of a busy host. */
 	private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
+
+	private final Executor executor;
 
 	private final Timer timer;
 
@@ -80,7 +83,9 @@ public final class Buckets implements AutoCloseable {
 
 	private volatile @Nullable Membership membership;
 
-	public Buckets(String application, long maxBytes, BucketRules rules, NodeServices node) {
+	public Buckets(String application, long maxBytes, BucketRules rules, NodeServices node, Executor executor) {
+		this.executor = executor;
+		this.notices = node.notices();
 		this.timer = node.newTimer();
 		this.alarm = new Alarm(this.timer, () -> input(BucketProtocol::onTick));
 		this.protocol = new BucketProtocol(application, maxBytes, rules, new Output());
@@ -88,10 +93,10 @@ public final class Buckets implements AutoCloseable {
 
 	/** Shares the buckets with the members that have the same application. */
 	public void share(Cluster cluster, Messenger messenger) {
-		if (cluster instanceof ClusterRuntime node) {
+		ClusterRuntime.of(cluster).ifPresent((node) -> {
 			node.putInitialMetadata(this.protocol.flag());
 			input((protocol) -> protocol.stretchTimeouts(node.timeoutFactor()));
-		}
+		});
 		this.membership = new Membership(cluster, messenger);
 		messenger.handle(
 				HandlerRegistration.of(InternalHandlers.BUCKETS, this::onRequest, byte[].class).runningOnEventLoop());
@@ -314,8 +319,9 @@ public final class Buckets implements AutoCloseable {
 						"Could not hand over all rate limits: their buckets are full again. "
 								+ "The hand-over ends after 5 s, or with the membership. Check the other members, and prefer the command drain to leave");
 			}
-			// the next stage of the shutdown must not run under the lock
-			Buckets.this.timer.execute(() -> Buckets.this.left.complete(null));
+			// the next stage of the shutdown must run neither under the lock nor on the
+			// timer
+			Buckets.this.timer.after(0, Buckets.this.executor, () -> Buckets.this.left.complete(null));
 		}
 
 	}

@@ -30,7 +30,7 @@ final class DeadLetters {
 	 */
 	private static final int MAX_PENDING = 1000;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	private final List<Consumer<? super MessageUndeliveredEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,7 +42,8 @@ final class DeadLetters {
 
 	private final Executor executor;
 
-	DeadLetters(Supplier<NodeId> self, Executor executor) {
+	DeadLetters(Supplier<NodeId> self, Executor executor, Notices notices) {
+		this.notices = notices;
 		this.self = self;
 		this.executor = executor;
 	}

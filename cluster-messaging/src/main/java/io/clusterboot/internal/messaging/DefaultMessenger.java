@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.Conversations;
 import io.clusterboot.internal.transport.Envelope;
@@ -47,7 +48,7 @@ public final class DefaultMessenger implements Messenger {
 
 	private final MessageLimits limits;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	/** Runs the code of users, which must not run on event-loop threads. */
 	private final Executor callbacks;
@@ -85,11 +86,12 @@ public final class DefaultMessenger implements Messenger {
 	public DefaultMessenger(Cluster cluster, Conversations conversations, MessagingSettings settings, Codecs codecs,
 			Executor executor, @Nullable MessageObserver observer) {
 		this.cluster = cluster;
+		this.notices = NodeServices.of(cluster).notices();
 		this.codecs = codecs;
 		this.observer = observer;
 		this.limits = new MessageLimits(settings);
 		this.callbacks = BoundedExecutor.forCallbacks(executor);
-		this.deadLetters = new DeadLetters(cluster::self, this.callbacks);
+		this.deadLetters = new DeadLetters(cluster::self, this.callbacks, this.notices);
 		this.handlers = new Handlers(cluster, codecs, this.limits, this.deadLetters, executor, observer);
 		this.loopback = new LoopbackDelivery(this.handlers, settings.queueBytes());
 		this.peers = new PeerRegistry(cluster, conversations, settings, this.handlers, this.deadLetters);
@@ -292,7 +294,7 @@ public final class DefaultMessenger implements Messenger {
 
 	@Override
 	public CompletableFuture<Boolean> drain(Duration most) {
-		return this.peers.drain(this.loopback::isIdle, most);
+		return this.peers.drain(this.loopback::isIdle, most, this.callbacks);
 	}
 
 	@Override

@@ -17,6 +17,9 @@ public final class Detour {
 	/** A few microseconds, in which a holder that runs has usually left the lock. */
 	private static final int SPINS = 200;
 
+	/** Each input has a task, so one may leave the rest and let other timers run. */
+	private static final int INPUTS_IN_A_ROW = 64;
+
 	/** An input stays here until it has run, so that none overtakes it. */
 	private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
 
@@ -53,8 +56,10 @@ public final class Detour {
 
 	/** Runs the inputs that wait. Call it after the timer was closed. */
 	public void drain() {
+		int left = INPUTS_IN_A_ROW;
 		// an input may add another one, which this loop then runs
-		while (!this.inputs.isEmpty() && this.draining.compareAndSet(false, true)) {
+		while ((left-- > 0 || this.timer.isClosed()) && !this.inputs.isEmpty()
+				&& this.draining.compareAndSet(false, true)) {
 			try {
 				Runnable input = this.inputs.peek();
 				if (input != null) {

@@ -13,6 +13,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -39,7 +40,7 @@ final class Handlers {
 	/** If there is no sample for this time, no messages are waiting. */
 	private static final long DELAY_MEMORY_NS = 5_000_000_000L;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	private final Map<String, Registered> byName = new ConcurrentHashMap<>();
 
@@ -66,6 +67,7 @@ final class Handlers {
 	Handlers(Cluster cluster, Codecs codecs, MessageLimits limits, DeadLetters deadLetters, Executor executor,
 			@Nullable MessageObserver observer) {
 		this.cluster = cluster;
+		this.notices = NodeServices.of(cluster).notices();
 		this.codecs = codecs;
 		this.limits = limits;
 		this.deadLetters = deadLetters;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -200,21 +201,23 @@ final class PeerRegistry {
 	 * sent before they were notified that it left.
 	 * @param idle whether this node has handled what it sent itself
 	 * @param timeout how long to wait
+	 * @param callbacks completes the result in time, as the timer must run no callback
 	 * @return false if it timed out
 	 */
-	CompletableFuture<Boolean> drain(BooleanSupplier idle, Duration timeout) {
+	CompletableFuture<Boolean> drain(BooleanSupplier idle, Duration timeout, Executor callbacks) {
 		CompletableFuture<Boolean> drained = new CompletableFuture<>();
-		this.timer.execute(() -> poll(idle, drained));
+		this.timer.execute(() -> poll(idle, drained, callbacks));
+		// this timeout also holds after the timer was closed
 		return drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
-	private void poll(BooleanSupplier idle, CompletableFuture<Boolean> drained) {
+	private void poll(BooleanSupplier idle, CompletableFuture<Boolean> drained, Executor callbacks) {
 		if (idle.getAsBoolean() && this.finishing.stream().allMatch(OutboundPeer::hasEnded)
 				&& this.acceptor.isDrained()) {
-			drained.complete(true);
+			callbacks.execute(() -> drained.complete(true));
 		}
 		else if (!drained.isDone()) {
-			this.timer.after(DRAIN_POLL_INTERVAL_MS, () -> poll(idle, drained));
+			this.timer.after(DRAIN_POLL_INTERVAL_MS, () -> poll(idle, drained, callbacks));
 		}
 	}
 

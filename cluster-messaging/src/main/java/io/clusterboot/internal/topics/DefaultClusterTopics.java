@@ -60,7 +60,7 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 	 */
 	public DefaultClusterTopics(Cluster cluster, Messenger messenger, Codecs codecs, int maxPayloadBytes,
 			Executor executor, BooleanSupplier mayWait, Supplier<@Nullable TopicObserver> observer) {
-		this.starter = () -> new TopicRuntime(cluster, messenger, maxPayloadBytes, mayWait);
+		this.starter = () -> new TopicRuntime(cluster, messenger, maxPayloadBytes, executor, mayWait);
 		this.codecs = codecs;
 		this.executor = executor;
 		this.observer = observer;

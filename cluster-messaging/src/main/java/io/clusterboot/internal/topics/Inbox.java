@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.topics.protocol.Delivery;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
@@ -57,8 +56,6 @@ final class Inbox<T> {
 	private final TopicRuntime runtime;
 
 	private final Executor worker;
-
-	private final Notices notices = new Notices();
 
 	/** Whether the application has become ready first. Only the worker uses it. */
 	private boolean late;
@@ -219,7 +216,8 @@ final class Inbox<T> {
 		}
 		catch (Throwable ex) {
 			if (delivery.failure == null) {
-				this.notices.warn("messaging.observation-failed", "The observation of a message failed: " + ex, ex);
+				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
+						"The observation of a message failed: " + ex, ex);
 			}
 		}
 		if (!delivery.done) {
@@ -243,8 +241,10 @@ final class Inbox<T> {
 	}
 
 	private void onMalformed(NodeId publisher, String reason) {
-		this.notices.warn("messaging.topic-unreadable", "A message of " + publisher.address() + " in topic '"
-				+ this.topic + "' cannot be read, so the listeners are notified of a gap: " + reason);
+		this.runtime.notices.log(Level.WARN, "messaging.topic-unreadable", this.topic,
+				"A message of " + publisher.address() + " in topic '" + this.topic
+						+ "' cannot be read, so the listeners are notified of a gap: " + reason,
+				null);
 		onUnusable(publisher);
 	}
 
@@ -258,7 +258,7 @@ final class Inbox<T> {
 	}
 
 	private void logGap(NodeId publisher, Level level, String reason) {
-		this.notices.log(level, "messaging.topic-gap", this.topic + reason, "Messages of " + publisher.address()
+		this.runtime.notices.log(level, "messaging.topic-gap", this.topic + reason, "Messages of " + publisher.address()
 				+ " may be missing in topic '" + this.topic + "'. " + reason + ". The listeners are notified of a gap",
 				null);
 	}
@@ -270,7 +270,7 @@ final class Inbox<T> {
 			return;
 		}
 		onGap(publisher);
-		CompletableFuture.delayedExecutor(GAP_PAUSE_MS, TimeUnit.MILLISECONDS, this.worker).execute(() -> {
+		this.runtime.handOver(GAP_PAUSE_MS, this.worker, () -> {
 			if (this.paused.remove(publisher).isPresent()) {
 				onUnusable(publisher);
 			}
@@ -292,8 +292,8 @@ final class Inbox<T> {
 
 	private void onListenerFailed(NodeId publisher, Throwable failure) {
 		this.counters.failed.increment();
-		this.notices.warn("messaging.topic-listener-failed", "A listener of topic '" + this.topic
-				+ "' failed on a message of " + publisher.address() + ": " + failure, failure);
+		this.runtime.notices.log(Level.WARN, "messaging.topic-listener-failed", this.topic, "A listener of topic '"
+				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure, failure);
 	}
 
 	private final class ObservedDelivery implements Runnable {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -26,6 +27,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.messaging.Detour;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -55,7 +57,7 @@ final class TopicRuntime {
 	/** The pause after a tick that has failed. */
 	private static final long RETRY_MS = 100;
 
-	private final Notices notices = new Notices();
+	final Notices notices;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -63,6 +65,9 @@ final class TopicRuntime {
 	private final Condition progress = this.lock.newCondition();
 
 	private final Timer timer;
+
+	/** Completes the futures that the application or the shutdown waits for. */
+	private final Executor callbacks;
 
 	private final Alarm alarm;
 
@@ -87,20 +92,22 @@ final class TopicRuntime {
 	/** Why this node can neither publish nor receive. */
 	private volatile @Nullable UndeliveredException unusable;
 
-	TopicRuntime(Cluster cluster, Messenger messenger, int maxPayloadBytes, BooleanSupplier mayWait) {
+	TopicRuntime(Cluster cluster, Messenger messenger, int maxPayloadBytes, Executor executor,
+			BooleanSupplier mayWait) {
 		int batchBytes = maxPayloadBytes - TopicFrameCodec.OVERHEAD_BYTES;
 		TopicLimits limits = TopicLimits.forBatchesOf(batchBytes);
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.mayWait = mayWait;
-		this.timer = NodeServices.of(cluster).newTimer();
+		NodeServices services = NodeServices.of(cluster);
+		this.notices = services.notices();
+		this.timer = services.newTimer();
+		this.callbacks = BoundedExecutor.forCallbacks(executor);
 		this.alarm = new Alarm(this.timer, () -> guarded(this::tick));
 		this.detour = new Detour(this.lock, this.timer);
 		this.maxMessageBytes = Math.min(batchBytes, limits.logBytes());
 		long process = new SecureRandom().nextLong();
-		if (cluster instanceof ClusterRuntime node) {
-			node.putInitialMetadata(TopicProtocol.flagOf(process));
-		}
+		ClusterRuntime.of(cluster).ifPresent((node) -> node.putInitialMetadata(TopicProtocol.flagOf(process)));
 		this.protocol = new TopicProtocol(cluster.state(), process, limits, new Output());
 		run(this.protocol::start);
 		// it stays until the messenger closes, so that late frames are not dead letters
@@ -153,7 +160,8 @@ final class TopicRuntime {
 		run((now) -> {
 			this.protocol.onEvent(event, now);
 			if (event instanceof MembershipEndedEvent && this.protocol.hasLeft()) {
-				later(0, () -> fail(new UndeliveredException(Reason.STOPPED, "this node has left its cluster", false)));
+				handOver(0, this.callbacks,
+						() -> fail(new UndeliveredException(Reason.STOPPED, "this node has left its cluster", false)));
 			}
 		});
 	}
@@ -162,7 +170,7 @@ final class TopicRuntime {
 		run((now) -> this.protocol.onTick(this.cluster.state(), now));
 	}
 
-	/** The timer would swallow a failure. */
+	/** A failure must not end the ticks. */
 	private void guarded(Runnable task) {
 		try {
 			task.run();
@@ -317,7 +325,7 @@ final class TopicRuntime {
 		if (failure instanceof InvalidSettingException) {
 			String reason = "The metadata of this node leaves no room to announce its topics. Shorten the metadata by 40 bytes";
 			Loggers.MESSAGING.error("This node can neither publish nor receive. {}", reason);
-			fail(new UndeliveredException(Reason.NOT_CONNECTED, reason, false));
+			this.callbacks.execute(() -> fail(new UndeliveredException(Reason.NOT_CONNECTED, reason, false)));
 		}
 		else if (failure != null) {
 			Loggers.MESSAGING.debug("The membership ended before topics were announced", failure);
@@ -334,11 +342,14 @@ final class TopicRuntime {
 		return true;
 	}
 
-	/** Leaves the lock for what may run code of others. */
+	/** Leaves the lock for a short task that runs no code of the application. */
 	private void later(long delayMs, Runnable task) {
-		if (!this.timer.isClosed()) {
-			this.timer.after(delayMs, () -> guarded(task));
-		}
+		this.timer.after(delayMs, () -> guarded(task));
+	}
+
+	/** Passes a task that may block to a worker, unless the topics are closed before. */
+	void handOver(long delayMs, Executor worker, Runnable task) {
+		later(delayMs, () -> worker.execute(task));
 	}
 
 	private final class Output implements TopicOutput {
@@ -376,7 +387,7 @@ final class TopicRuntime {
 
 		@Override
 		public void onFinished() {
-			later(0, () -> TopicRuntime.this.finished.complete(null));
+			handOver(0, TopicRuntime.this.callbacks, () -> TopicRuntime.this.finished.complete(null));
 		}
 
 	}

@@ -3,12 +3,14 @@ package io.clusterboot.internal.messaging;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.StampedLock;
 
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,25 @@ class DetourTests {
 		gate.complete(null);
 		Nodes.await("the direct way is open again", this.detour::tryLock);
 		assertThat(this.inputs).containsExactly("first", "second");
+	}
+
+	@Test
+	void anEndlessStreamOfInputsLetsOtherTimersRun() {
+		CompletableFuture<Void> other = new CompletableFuture<>();
+		AtomicInteger left = new AtomicInteger(100_000);
+		CompletableFuture<Integer> leftAtOther = other.thenApply((done) -> left.getAndSet(0));
+		this.detour.add(() -> {
+			this.timer.execute(() -> other.complete(null));
+			addAgain(left);
+		});
+		assertThat(leftAtOther).succeedsWithin(Patience.LIMIT).matches((count) -> count > 0);
+		Nodes.await("the direct way is open again", this.detour::tryLock);
+	}
+
+	private void addAgain(AtomicInteger left) {
+		if (left.decrementAndGet() > 0) {
+			this.detour.add(() -> addAgain(left));
+		}
 	}
 
 	@Test

@@ -16,16 +16,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import io.clusterboot.testsupport.Patience;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.messaging.HeldTimer;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.messaging.Nodes;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -36,10 +32,14 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
 import io.clusterboot.topics.TopicSubscription;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -109,6 +109,31 @@ class ClusterTopicsTests {
 		assertThat(prices.subscribe(new Recorder<>()).ready()).failsWithin(Patience.LIMIT)
 			.withThrowableThat()
 			.withMessageContaining("has left");
+	}
+
+	@Test
+	void theStageAfterTheLastMessagesDelaysNoTimer() throws Exception {
+		subscribe(this.here.topic("prices", String.class));
+		awaitFlag();
+		try (HeldTimer timer = new HeldTimer(this.nodes.node(0).runtime().services())) {
+			timer.assertNotDelayedByCallbackOf(this.here.finish());
+		}
+	}
+
+	@Test
+	void aCallbackThatBlocksOnAFailedReadinessDelaysNoTimer() {
+		Topic<String> prices = this.here.topic("prices", String.class);
+		TopicSubscription blocked = prices.subscribe((price) -> this.gate.acquireUninterruptibly());
+		assertThat(blocked.ready()).succeedsWithin(Patience.LIMIT);
+		prices.publish("ACME");
+		Nodes.await("the worker of the topic is blocked", this.gate::hasQueuedThreads);
+		blocked.close();
+		CompletableFuture<Void> ready = prices.subscribe(new Recorder<>()).ready();
+		try (HeldTimer timer = new HeldTimer(this.nodes.node(0).runtime().services())) {
+			assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(Patience.LIMIT);
+			timer.assertNotDelayedByCallbackOf(ready);
+		}
+		assertThat(ready).isCompletedExceptionally();
 	}
 
 	@Test

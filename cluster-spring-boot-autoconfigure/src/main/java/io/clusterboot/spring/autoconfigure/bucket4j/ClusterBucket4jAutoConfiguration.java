@@ -97,7 +97,7 @@ public final class ClusterBucket4jAutoConfiguration {
 		@Lazy(false)
 		Buckets clusterBuckets(ClusterBucket4jProperties properties, Environment environment,
 				ObjectProvider<ClusterHolder> cluster, ObjectProvider<Messenger> messenger,
-				ObjectProvider<ClusterMessagingProperties> messaging, MessageThreads closedLater) {
+				ObjectProvider<ClusterMessagingProperties> messaging, MessageThreads threads) {
 			long maxBytes = properties.maxSize().toBytes();
 			if (maxBytes < DataSize.ofKilobytes(64).toBytes() || maxBytes > DataSize.ofMegabytes(512).toBytes()) {
 				throw new InvalidSettingException("clusterboot.bucket4j.max-size", "must be between 64KB and 512MB");
@@ -112,7 +112,7 @@ public final class ClusterBucket4jAutoConfiguration {
 			}
 			Buckets buckets = new Buckets(environment.getProperty("spring.application.name", ""), maxBytes,
 					new Bucket4jRules(System::currentTimeMillis),
-					(node != null) ? node.services() : new NodeServices(new Watchdog()));
+					(node != null) ? node.services() : new NodeServices(new Watchdog()), threads.executor());
 			if (node != null) {
 				buckets.share(node, messenger.getObject());
 				node.services().onShutdown(ShutdownStage.ENTITIES, buckets::leave);

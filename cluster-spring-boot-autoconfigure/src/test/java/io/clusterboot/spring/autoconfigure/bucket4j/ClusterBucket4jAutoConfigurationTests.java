@@ -121,9 +121,8 @@ class ClusterBucket4jAutoConfigurationTests {
 
 	@Test
 	void aBatchOfManyCallersRunsInItsOrder() {
-		BucketProxies proxies = new BucketProxies(
-				new Buckets("shop", 1 << 20, new Bucket4jRules(() -> 0), new NodeServices(new Watchdog())),
-				Runnable::run);
+		BucketProxies proxies = new BucketProxies(new Buckets("shop", 1 << 20, new Bucket4jRules(() -> 0),
+				new NodeServices(new Watchdog()), Runnable::run), Runnable::run);
 		List<RemoteCommand<?>> commands = Collections.nCopies(5000,
 				new CreateInitialStateAndExecuteCommand<>(limit(3000), TryConsumeCommand.create(1)));
 		CommandResult<MultiResult> batch = ReflectionTestUtils.invokeMethod(proxies, "execute", "key",
