@@ -61,7 +61,7 @@ class NoticesTests {
 	@Test
 	void eachSubjectAndEachLevelHasALimitOfItsOwn() {
 		for (String subject : List.of("a", "b", "a")) {
-			this.log.log(Level.INFO, "network.topic", subject, "info " + subject, null);
+			this.log.log(Level.ERROR, "network.topic", subject, "error " + subject, null);
 			this.log.log(Level.WARN, "network.topic", subject, "warning " + subject, null);
 		}
 		assertThat(this.lines.list).hasSize(4);
