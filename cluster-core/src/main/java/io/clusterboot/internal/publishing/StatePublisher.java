@@ -4,11 +4,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
@@ -18,6 +16,7 @@ import io.clusterboot.DowningDecision;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.history.History;
 import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.history.HistoryRecorder;
@@ -69,13 +68,11 @@ public final class StatePublisher implements Executor {
 	private ClusterState seen;
 
 	/** Creates a publisher. Events wait until {@link #start}. */
-	public StatePublisher(ClusterState initial, Logger membership) {
+	public StatePublisher(ClusterState initial, Logger membership, Timer timer) {
 		this.state = initial;
 		this.seen = initial;
 		this.thread.setDaemon(true);
-		this.log = new MembershipLog(membership,
-				(delay, task) -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, this)
-					.execute(task));
+		this.log = new MembershipLog(membership, (delay, task) -> timer.after(delay.toMillis(), this, task));
 		subscribe(this.log);
 		subscribe(new HistoryRecorder(this.history));
 		this.monitors.add(new NodeMonitor() {

@@ -30,6 +30,7 @@ import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Callability;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.UncallableMember;
@@ -75,6 +76,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	private final NodeServices services = new NodeServices(new Watchdog());
 
 	private final Watchdog watchdog = this.services.watchdog();
+
+	private final Timer timer = this.services.newTimer();
 
 	private final SplitWatch split;
 
@@ -163,14 +166,14 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.factory = factory;
 		this.logger = membership;
 		this.publisher = new StatePublisher(
-				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership);
+				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership,
+				this.timer);
 		transport.addMonitor(this.publisher.monitors);
 		transport.setToleratedPause(
 				settings.failureDetector().heartbeatInterval().plus(settings.failureDetector().acceptablePause()));
 		this.callability = new Callability(settings.failureDetector(), this.publisher::state,
 				transport::tryConversation,
-				CompletableFuture.delayedExecutor(Callability.ROUND.toMillis(), TimeUnit.MILLISECONDS, this.publisher),
-				Loggers.NETWORK);
+				(round) -> this.timer.after(Callability.ROUND.toMillis(), this.publisher, round), Loggers.NETWORK);
 		this.publisher.monitors.add(this.callability);
 		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
 		this.loop = new EventLoop(this::now, this.publisher.monitors::onEventLoopLag, this::onFailure);
@@ -514,6 +517,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		}
 		this.commands.onStopped();
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
+		this.timer.close();
 		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
 		this.contactPoints.awaitDeregistration();
 		this.lateWrites.close();

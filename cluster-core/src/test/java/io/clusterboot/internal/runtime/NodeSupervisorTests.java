@@ -6,6 +6,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
@@ -24,7 +26,8 @@ class NodeSupervisorTests {
 	private static final NodeAddress ADDRESS = new NodeAddress("supervisor", 7946);
 
 	private final StatePublisher publisher = new StatePublisher(
-			ClusterState.outside("shop", new NodeId(ADDRESS, 1), 0, List.of()), NOPLogger.NOP_LOGGER);
+			ClusterState.outside("shop", new NodeId(ADDRESS, 1), 0, List.of()), NOPLogger.NOP_LOGGER,
+			new NodeServices(new Watchdog()).newTimer());
 
 	private final NodeSupervisor supervisor = new NodeSupervisor(ClusterSettings.builder().address(ADDRESS).build(),
 			FakeEngine.factory(new LinkedBlockingQueue<>(), (node, input) -> {

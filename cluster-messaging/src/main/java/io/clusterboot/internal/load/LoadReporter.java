@@ -30,7 +30,7 @@ public final class LoadReporter implements AutoCloseable {
 
 	private static final long IDLE_PERIOD_MILLIS = 5000;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	private final Cluster cluster;
 
@@ -60,7 +60,9 @@ public final class LoadReporter implements AutoCloseable {
 		this.cluster = cluster;
 		this.self = cluster.self();
 		this.newSampler = newSampler;
-		this.timer = NodeServices.of(cluster).newTimer();
+		NodeServices node = NodeServices.of(cluster);
+		this.notices = node.notices();
+		this.timer = node.newTimer();
 	}
 
 	private static LoadSampler measured(DoubleSupplier queueDelay) {

@@ -7,12 +7,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.stores.lease.AbstractLeaseStore;
 import io.clusterboot.internal.stores.lease.Addition;
 import io.clusterboot.internal.stores.lease.Lease;
@@ -37,7 +36,7 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 
 	private final Connections connections;
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final Notices notices = new Notices();
 
 	private volatile boolean prepared;
 
@@ -89,11 +88,9 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 				this.prepared = true;
 			}
 			catch (TableRefusedException ex) {
-				if (this.warned.compareAndSet(false, true)) {
-					Loggers.MEMBERSHIP.warn(
-							"The witness keeps no deputies, so jobs and locks stop while the database " + "is away. {}",
-							ex.getMessage());
-				}
+				this.notices.warnOnce("membership.witness-without-deputies", "",
+						"The witness keeps no deputies, so jobs and locks stop while the database is away. "
+								+ ex.getMessage());
 				return false;
 			}
 		}
