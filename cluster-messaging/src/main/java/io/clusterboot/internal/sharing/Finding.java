@@ -34,7 +34,11 @@ public record Finding(String state, String detail) {
 	}
 
 	static List<Finding> parse(String text) {
-		return text.lines().map((line) -> line.split("\t", -1)).map((row) -> new Finding(row[0], row[1])).toList();
+		return text.lines()
+			.map((line) -> line.split("\t", -1))
+			.filter((row) -> row.length > 1)
+			.map((row) -> new Finding(row[0], row[1]))
+			.toList();
 	}
 
 }

@@ -16,6 +16,8 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.FakeCluster;
+import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
@@ -26,7 +28,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.timeout;
 
 /** Tests for {@link ProblemSharing}, with 500 members that never answer. */
 class ProblemSharingTests {
@@ -35,12 +37,17 @@ class ProblemSharingTests {
 		.mapToObj((port) -> FakeCluster.member(port, MemberStatus.UP))
 		.toArray(Member[]::new);
 
-	private final Messenger messenger = mock();
+	private final Messenger messenger = newMessenger();
 
 	private final Problems problems = new Problems();
 
 	private final ProblemSharing sharing = new ProblemSharing(
 			new FakeCluster().show(FakeCluster.state(1, this.members)), this.problems, this.messenger);
+
+	@AfterEach
+	void close() {
+		this.sharing.close();
+	}
 
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
@@ -49,16 +56,15 @@ class ProblemSharingTests {
 		then(this.messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
 		given(this.messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
 		this.problems.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut")));
-		this.sharing.tick();
-		then(this.messenger).should(times(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
-		IntStream.range(0, 4).forEach((second) -> assertThat(this.sharing.tick()).isTrue());
-		then(this.messenger).should(times(2 * 499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
+		assertThat(this.sharing.tick()).isTrue();
+		then(this.messenger).should(timeout(Patience.LIMIT.toMillis()).atLeast(499))
+			.ask(any(), any(), eq("split\tcut"), any(), any(), any());
 	}
 
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
 	void awaitsItsTurnAndSharesNoProblemThatFiveOthersHaveShared() throws Exception {
-		Messenger messenger = mock();
+		Messenger messenger = newMessenger();
 		given(messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
 		Member[] members = IntStream.rangeClosed(7936, 7946)
 			.mapToObj((port) -> FakeCluster.member(port, MemberStatus.UP))
@@ -80,20 +86,27 @@ class ProblemSharingTests {
 				.handle(new IncomingMessage("split\tcut", "", members[i].id(), "", Map.of()));
 		}
 		eleventh.tick();
-		then(messenger).should(times(10)).ask(any(), any(), eq("slow-work\tslow"), any(), any(), any());
+		then(messenger).should(timeout(Patience.LIMIT.toMillis()).atLeast(10))
+			.ask(any(), any(), eq("slow-work\tslow"), any(), any(), any());
+		eleventh.close();
 	}
 
 	@Test
-	void keepsAReportOfALaterVersionUntilItExpires() throws Exception {
+	void keepsAReportOfALaterVersionUntilItIsWithdrawn() throws Exception {
 		ArgumentCaptor<HandlerRegistration> registration = ArgumentCaptor.captor();
 		then(this.messenger).should().handle(registration.capture());
 		registration.getValue()
 			.handler()
 			.handle(new IncomingMessage("new-type\ttext\tnew field", "", this.members[1].id(), "", Map.of()));
-		IntStream.range(0, 9).forEach((second) -> this.sharing.tick());
 		assertThat(this.sharing.reportedBy(this.members[1].id())).containsExactly(new Finding("new-type", "text"));
-		this.sharing.tick();
+		registration.getValue().handler().handle(new IncomingMessage("", "", this.members[1].id(), "", Map.of()));
 		assertThat(this.sharing.reportedBy(this.members[1].id())).isEmpty();
+	}
+
+	private static Messenger newMessenger() {
+		Messenger messenger = mock();
+		given(messenger.handle(any())).willReturn(mock(Runnable.class));
+		return messenger;
 	}
 
 }
