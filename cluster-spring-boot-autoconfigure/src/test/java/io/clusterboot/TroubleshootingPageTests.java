@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,10 +33,16 @@ class TroubleshootingPageTests {
 
 	/** A statement that logs a warning or an error. */
 	private static final Pattern STATEMENT = Pattern
-		.compile("(?:\\.(?:warn|error)\\(|Severity\\.(?:WARN|ERROR),)[^;]*;");
+		.compile("(?:\\.(?:warn|warnOnce|error)\\(|Severity\\.(?:WARN|ERROR),)[^;]*;");
 
 	/** A text, with the concatenations that only break a line. */
 	private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
+
+	private static final Pattern ID = Pattern.compile("(?:membership|network|messaging|ownership|entities)\\.[a-z-]+");
+
+	/** A notice of the engine that operators can see. Its id lacks the first part. */
+	private static final Pattern ENGINE_NOTICE = Pattern
+		.compile("(?:\\snotice|membership\\.notice|Output\\.Notice)\\((?!Output.Severity.DEBUG)[^\";]*\"([a-z-]+)");
 
 	private static final Pattern LINE_BREAK = Pattern.compile("\"\\s*\\+\\s*\"");
 
@@ -44,6 +52,21 @@ class TroubleshootingPageTests {
 		assertThat(loggedLines()).hasSizeGreaterThan(20)
 			.allSatisfy((line) -> assertThat(listed).as("not in %s: %s", PAGE, line)
 				.anyMatch((pattern) -> pattern.matcher(line).lookingAt()));
+	}
+
+	@Test
+	void pageExplainsEachNoticeByItsId() throws IOException {
+		Set<String> ids = new TreeSet<>();
+		for (String source : sources()) {
+			ENGINE_NOTICE.matcher(source).results().forEach((id) -> ids.add("membership." + id.group(1)));
+			if (!source.contains("class LegacyProperties")) {
+				Pattern.compile("\"(" + ID + ")\"").matcher(source).results().forEach((id) -> ids.add(id.group(1)));
+			}
+		}
+		assertThat(
+				Pattern.compile("\\[(" + ID + ")]").matcher(Files.readString(PAGE)).results().map((id) -> id.group(1)))
+			.hasSizeGreaterThan(20)
+			.hasSameElementsAs(ids);
 	}
 
 	/**
@@ -66,17 +89,22 @@ class TroubleshootingPageTests {
 
 	private static List<String> loggedLines() throws IOException {
 		List<String> lines = new ArrayList<>();
+		for (String source : sources()) {
+			STATEMENT.matcher(source).results().forEach((statement) -> addText(statement.group(), lines));
+		}
+		return lines;
+	}
+
+	private static List<String> sources() throws IOException {
+		List<String> sources = new ArrayList<>();
 		for (String module : MODULES) {
-			try (Stream<Path> sources = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-				for (Path source : sources.filter((path) -> path.toString().endsWith(".java")).toList()) {
-					Matcher statement = STATEMENT.matcher(Files.readString(source));
-					while (statement.find()) {
-						addText(statement.group(), lines);
-					}
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
+					sources.add(Files.readString(file));
 				}
 			}
 		}
-		return lines;
+		return sources;
 	}
 
 	/** Adds the text of a statement, in which an underscore stands for each value. */
@@ -86,10 +114,11 @@ class TroubleshootingPageTests {
 		while (texts.find()) {
 			parts.add(texts.group(1).replace("{}", "_"));
 		}
-		if (statement.startsWith("Severity") && !parts.isEmpty()) {
-			// the first text is the key that limits how often the line is logged
+		if (!parts.isEmpty() && (statement.startsWith("Severity") || ID.matcher(parts.get(0)).matches())) {
+			// the first text is the id of a notice
 			parts.remove(0);
 		}
+		parts.removeIf((part) -> part.isEmpty() && statement.startsWith(".warnOnce"));
 		String line = String.join("_", parts);
 		if (line.chars().anyMatch(Character::isLetter)) {
 			lines.add(line);
