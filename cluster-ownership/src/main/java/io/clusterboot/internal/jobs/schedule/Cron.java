@@ -10,4 +10,7 @@ public interface Cron {
 	/** Returns the first match after a time; null if there is none. */
 	@Nullable LocalDateTime next(LocalDateTime time);
 
+	/** Whether the field of the hours has all 24, in whatever notation. */
+	boolean matchesEachHour();
+
 }

@@ -7,7 +7,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
-import java.util.stream.IntStream;
 
 import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +37,7 @@ public record CronPolicy(Cron expression, ZoneId zone, boolean frequent) impleme
 	/** Vixie cron looks for a star in the minute or the hour. Its synonyms count too. */
 	private static boolean isFrequent(Cron expression) {
 		String[] fields = expression.toString().split("\\s+", -1);
-		return fields[1].matches(".*[*/-].*") || fields[2].matches("(\\*|0/).*") || matchesEachHour(expression);
-	}
-
-	private static boolean matchesEachHour(Cron expression) {
-		LocalDateTime first = expression.next(LocalDateTime.of(1999, 12, 31, 23, 59, 59));
-		return first != null && IntStream.range(0, 24)
-			.mapToObj(first::withHour)
-			.allMatch((time) -> time.equals(expression.next(time.minusSeconds(1))));
+		return fields[1].matches(".*[*/-].*") || fields[2].matches("(\\*|0/).*") || expression.matchesEachHour();
 	}
 
 	@Override

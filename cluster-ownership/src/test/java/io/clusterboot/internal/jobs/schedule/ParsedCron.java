@@ -17,6 +17,12 @@ record ParsedCron(CronExpression expression) implements Cron {
 	}
 
 	@Override
+	public boolean matchesEachHour() {
+		String hours = toString().split("\\s+", -1)[2];
+		return CronExpression.parse("0 0 " + hours + " * * *").equals(CronExpression.parse("@hourly"));
+	}
+
+	@Override
 	public String toString() {
 		return this.expression.toString();
 	}
