@@ -23,11 +23,10 @@ import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityRequest;
 import io.clusterboot.internal.entities.v1.EntityResponse;
-import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.AdmittedAnswer;
 import io.clusterboot.internal.messaging.InternalHandlers;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
@@ -52,8 +51,6 @@ final class ClusteredNetwork implements EntityNetwork {
 	private static final Set<Reason> HOST_IS_AWAY = Set.of(Reason.NO_SUCH_MEMBER, Reason.MEMBER_GONE,
 			Reason.NOT_CONNECTED, Reason.NO_HANDLER, Reason.STOPPED);
 
-	private final Notices notices = new Notices();
-
 	private final Map<String, View> views = new ConcurrentHashMap<>();
 
 	private final LeaderAbsence absence;
@@ -70,7 +67,7 @@ final class ClusteredNetwork implements EntityNetwork {
 		this.ownership = ownership;
 		this.absence = new LeaderAbsence(cluster.timeoutFactor());
 		// it ends with the node
-		cluster.subscribe((event) -> this.absence.onState(event.state(), EntityWorkers.now()));
+		cluster.subscribe((event) -> this.absence.onState(event.state(), Timer.now()));
 	}
 
 	@Override
@@ -94,8 +91,8 @@ final class ClusteredNetwork implements EntityNetwork {
 	@Override
 	public boolean isCutOff() {
 		ClusterState state = this.cluster.state();
-		return state.leader() == null && delay() == null && this.absence.outlastsFailover(EntityWorkers.now())
-				&& (!state.unreachable().isEmpty() || NodeServices.of(this.cluster)
+		return state.leader() == null && delay() == null && this.absence.outlastsFailover(Timer.now())
+				&& (!state.unreachable().isEmpty() || this.cluster.services()
 					.problems()
 					.current()
 					.stream()
@@ -155,7 +152,7 @@ final class ClusteredNetwork implements EntityNetwork {
 					.of(SHARDS_HANDLER, (message) -> onShardMessage(host, message), EntityAnnouncement.class,
 							EntityReport.class)
 					.runningOnEventLoop());
-		NodeServices.of(this.cluster).problems().add(host::problems);
+		this.cluster.services().problems().add(host::problems);
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
 		Cluster.Subscription events = this.cluster.subscribe((event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
@@ -180,8 +177,10 @@ final class ClusteredNetwork implements EntityNetwork {
 			.isPresent()) {
 			this.cluster.putMetadata(entry).whenComplete((done, failure) -> {
 				if (failure != null) {
-					this.notices.log(isMember() ? Level.WARN : Level.DEBUG, "entities.not-announced",
-							"This member cannot announce its entities, so it hosts none: " + failure.getMessage());
+					this.cluster.services()
+						.notices()
+						.log(isMember() ? Level.WARN : Level.DEBUG, "entities.not-announced",
+								"This member cannot announce its entities, so it hosts none: " + failure.getMessage());
 				}
 			});
 		}

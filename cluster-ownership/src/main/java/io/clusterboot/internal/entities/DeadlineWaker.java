@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Polls the stored deadlines of one type, and activates their entities with an empty
@@ -36,7 +38,7 @@ final class DeadlineWaker {
 	/** Keeps a backlog of deadlines from crowding out the calls of users. */
 	private static final int MAX_WAKING = 64;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	private final Semaphore room = new Semaphore(MAX_WAKING);
 
@@ -62,12 +64,13 @@ final class DeadlineWaker {
 
 	private int shards;
 
-	DeadlineWaker(EntityType type, Target host) {
+	DeadlineWaker(EntityType type, Target host, Notices notices) {
+		this.notices = notices;
 		this.type = type;
 		this.host = host;
 		// an entity that was woken must not become idle before the next poll
 		this.intervalMs = Math.min(INTERVAL_MS, Math.max(100, TimeUnit.MILLISECONDS.convert(type.idleTimeout()) / 2));
-		this.polledAt = EntityWorkers.now() - this.intervalMs;
+		this.polledAt = Timer.now() - this.intervalMs;
 	}
 
 	/**
@@ -144,15 +147,18 @@ final class DeadlineWaker {
 		}
 		instance.passivateAfterCall();
 		if (!this.withoutTimer.add(entity.id())) {
-			this.notices.warn("entities.deadline-without-timer", "Deadline has no timer: " + entity
-					+ " is named as due, but its activation sets none for that time. Call EntityContext.schedule in activate, also for a time that has passed");
+			this.notices.log(Level.WARN, "entities.deadline-without-timer", this.type.name(), "Deadline has no timer: "
+					+ entity
+					+ " is named as due, but its activation sets none for that time. Call EntityContext.schedule in activate, also for a time that has passed",
+					null);
 		}
 	}
 
 	private void onFailure(@Nullable String cause, @Nullable Throwable exception) {
 		String message = Printable
 			.of("Deadlines of " + this.type.name() + " cannot be read: " + cause + ". They may fire late");
-		this.notices.warn("entities.deadlines-unread", message, (this.failure == null) ? exception : null);
+		this.notices.log(Level.WARN, "entities.deadlines-unread", this.type.name(), message,
+				(this.failure == null) ? exception : null);
 		this.failure = message;
 	}
 

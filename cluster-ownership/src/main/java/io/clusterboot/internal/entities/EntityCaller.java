@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -20,6 +19,7 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.entities.protocol.Ticket;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.Arguments;
@@ -45,7 +45,9 @@ final class EntityCaller {
 	/** Their pauses take less than 10 ms. */
 	private static final int ATTEMPTS_IN_SPLIT = 5;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
+
+	private final Timer timer;
 
 	private final Map<String, CalledType> types = new ConcurrentHashMap<>();
 
@@ -68,8 +70,10 @@ final class EntityCaller {
 
 	private volatile boolean closed;
 
-	EntityCaller(EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer) {
+	EntityCaller(EntityNetwork network, EntitySettings settings, Executor executor, @Nullable MessageObserver observer,
+			Notices notices, Timer timer) {
+		this.notices = notices;
+		this.timer = timer;
 		this.network = network;
 		this.settings = settings;
 		this.executor = executor;
@@ -108,7 +112,7 @@ final class EntityCaller {
 
 		private final CompletableFuture<byte @Nullable []> result = new CompletableFuture<>();
 
-		private final long deadline = EntityWorkers.now() + EntityCaller.this.settings.timeout().toMillis();
+		private final long deadline = Timer.now() + EntityCaller.this.settings.timeout().toMillis();
 
 		private final EntityCall call;
 
@@ -158,7 +162,7 @@ final class EntityCaller {
 		}
 
 		private @Nullable Attempts attempt() {
-			long left = this.deadline - EntityWorkers.now();
+			long left = this.deadline - Timer.now();
 			KeyDelay delay = EntityCaller.this.network.delay();
 			this.host = route();
 			if (EntityCaller.this.closed || this.result.isDone()) {
@@ -245,13 +249,23 @@ final class EntityCaller {
 				notCalled(Reason.NO_ROUTEE, "this node is on a side of a split that has no leader");
 				return;
 			}
-			long pause = Math.min(Routes.pauseAfter(++this.count), this.deadline - EntityWorkers.now());
+			long pause = Math.min(Routes.pauseAfter(++this.count), this.deadline - Timer.now());
 			if (pause <= 0) {
 				send();
 			}
 			else if (pause()) {
-				CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, EntityCaller.this.executor)
-					.execute(this::resume);
+				EntityCaller.this.timer.after(pause, this::onPauseEnded);
+			}
+		}
+
+		/** Leaves the timer, because an attempt may complete the future of the caller. */
+		private void onPauseEnded() {
+			try {
+				EntityCaller.this.executor.execute(this::resume);
+			}
+			catch (OutOfMemoryError ex) {
+				// the executor keeps the task, and runs it with the next one
+				EntityCaller.this.notices.warn("entities.no-thread", "No thread is available for entities: " + ex);
 			}
 		}
 

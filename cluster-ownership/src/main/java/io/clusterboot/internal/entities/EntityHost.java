@@ -41,9 +41,7 @@ import org.slf4j.event.Level;
  */
 final class EntityHost {
 
-	private final Notices notices = new Notices();
-
-	private final Timer timer;
+	private final Notices notices;
 
 	private final Map<String, Hosted> types = new LinkedHashMap<>();
 
@@ -62,15 +60,15 @@ final class EntityHost {
 	private final Watchdog watchdog;
 
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
-			@Nullable MessageObserver observer, NodeServices node) {
-		this.timer = node.newTimer();
-		this.alarm = new Alarm(this.timer, this::tick);
+			@Nullable MessageObserver observer, NodeServices node, Timer timer) {
+		this.notices = node.notices();
+		this.alarm = new Alarm(timer, this::tick);
 		this.watchdog = node.watchdog();
 		this.network = network;
 		this.executor = executor;
 		this.timeout = settings.timeout();
-		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), this.timer, executor,
-				new TurnRunner(observer), watchdog::onWork);
+		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), timer, executor,
+				new TurnRunner(observer, this.notices), watchdog::onWork);
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
 
@@ -104,7 +102,7 @@ final class EntityHost {
 		int bytes = call.bytes(headers);
 		// the time counts from the arrival, also if the call takes a detour
 		ReceivedCall received = new ReceivedCall(sender, call, ticket, headers, hosted.type, method, false, bytes,
-				EntityWorkers.now() + startWithinMs, onReply, this.workers.later);
+				Timer.now() + startWithinMs, onReply, this.workers.later);
 		this.workers.offer((now) -> this.workers.mailboxes.onCall(hosted.state, call.entity().id(), received, now));
 	}
 
@@ -138,7 +136,7 @@ final class EntityHost {
 		}
 		catch (RuntimeException | Error ex) {
 			this.workers.onInternalFailure(ex);
-			this.alarm.setFor(EntityWorkers.now() + EntityWorkers.RETRY_MS);
+			this.alarm.setFor(Timer.now() + EntityWorkers.RETRY_MS);
 		}
 	}
 
@@ -186,7 +184,6 @@ final class EntityHost {
 	}
 
 	void close() {
-		this.timer.close();
 		abort();
 		this.workers.detour.drain();
 	}
@@ -208,11 +205,11 @@ final class EntityHost {
 		private Hosted(EntityType type) {
 			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
 			this.type = type;
-			this.waker = (type.deadlines() != null) ? new DeadlineWaker(type, this) : null;
+			this.waker = (type.deadlines() != null) ? new DeadlineWaker(type, this, EntityHost.this.notices) : null;
 			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()));
 			this.shardLog = new ShardLog(this.state.statistics());
 			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()),
-					EntityHost.this.network.timeoutFactor(), this, EntityWorkers.now());
+					EntityHost.this.network.timeoutFactor(), this, Timer.now());
 		}
 
 		/** Returns whether the type has drained. */

@@ -16,7 +16,9 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Hosts;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -45,6 +47,8 @@ public final class EntityRuntime implements AutoCloseable {
 
 	private final NodeServices node;
 
+	private final Timer timer;
+
 	private volatile @Nullable EntityHost host;
 
 	private @Nullable Runnable stopServing;
@@ -54,11 +58,13 @@ public final class EntityRuntime implements AutoCloseable {
 	private EntityRuntime(EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer, NodeServices node) {
 		this.node = node;
+		this.timer = node.newTimer();
 		this.network = network;
 		this.settings = settings;
 		this.executor = executor;
 		this.observer = observer;
-		this.caller = new EntityCaller(network, settings, BoundedExecutor.forCallbacks(executor), observer);
+		this.caller = new EntityCaller(network, settings, BoundedExecutor.forCallbacks(executor), observer,
+				node.notices(), this.timer);
 	}
 
 	/**
@@ -106,7 +112,7 @@ public final class EntityRuntime implements AutoCloseable {
 		}
 		if (!types.isEmpty() && !this.stopping) {
 			EntityHost host = new EntityHost(types, this.network, this.settings, this.executor, this.observer,
-					this.node);
+					this.node, this.timer);
 			this.stopServing = this.network.serve(host);
 			this.host = host;
 			host.start();
@@ -128,6 +134,10 @@ public final class EntityRuntime implements AutoCloseable {
 	public List<EntityStatistics> statistics() {
 		EntityHost host = this.host;
 		return (host != null) ? host.statistics() : List.of();
+	}
+
+	public Notices notices() {
+		return this.node.notices();
 	}
 
 	/**
@@ -159,6 +169,7 @@ public final class EntityRuntime implements AutoCloseable {
 	public synchronized void close() {
 		this.stopping = true;
 		this.caller.close();
+		this.timer.close();
 		EntityHost host = this.host;
 		if (host != null) {
 			Objects.requireNonNull(this.stopServing).run();

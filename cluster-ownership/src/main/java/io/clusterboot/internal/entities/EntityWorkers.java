@@ -77,13 +77,8 @@ final class EntityWorkers {
 		}
 		catch (RuntimeException | Error ex) {
 			onInternalFailure(ex);
-			this.alarm.setFor(now() + RETRY_MS);
+			this.alarm.setFor(Timer.now() + RETRY_MS);
 		}
-	}
-
-	/** Returns the monotonic time in ms. */
-	static long now() {
-		return Timer.now();
 	}
 
 	/** Passes an input to the state machines. */
@@ -125,7 +120,7 @@ final class EntityWorkers {
 		long dueAt;
 		List<Runnable> afterwards = List.of();
 		try {
-			long now = now();
+			long now = Timer.now();
 			result = input.apply(now);
 			start = !this.starting && this.mailboxes.hasNext(now);
 			if (start) {
@@ -183,7 +178,7 @@ final class EntityWorkers {
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			this.starting = false;
-			this.alarm.setFor(now() + RETRY_MS);
+			this.alarm.setFor(Timer.now() + RETRY_MS);
 			this.runner.notices.log(this.timer.isClosed() ? Level.DEBUG : Level.WARN, "entities.no-thread",
 					"No thread is available for entities: " + ex);
 		}

@@ -30,11 +30,12 @@ final class TurnRunner {
 
 	private static final Ended SOUND = new Ended(null);
 
-	final Notices notices = new Notices();
+	final Notices notices;
 
 	private final @Nullable MessageObserver observer;
 
-	TurnRunner(@Nullable MessageObserver observer) {
+	TurnRunner(@Nullable MessageObserver observer, Notices notices) {
+		this.notices = notices;
 		this.observer = observer;
 	}
 

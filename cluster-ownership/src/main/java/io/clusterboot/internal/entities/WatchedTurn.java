@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.WatchdogSettings;
 import io.clusterboot.internal.health.WatchedWork;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ record WatchedTurn(Turn turn, EntityInstance instance, EntityWorkers workers, Du
 
 	@Override
 	public Duration age() {
-		return Duration.ofMillis(EntityWorkers.now() - this.turn.startedAt());
+		return Duration.ofMillis(Timer.now() - this.turn.startedAt());
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.jobs.JobBoard.Presence;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.v1.JobCheckpoint;
 import io.clusterboot.internal.ownership.v1.JobDescription;
 import io.clusterboot.internal.ownership.v1.JobOutcome;
@@ -139,6 +140,11 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	@Override
 	public Duration leaderAge() {
 		return this.board.leaderAge();
+	}
+
+	@Override
+	public Notices notices() {
+		return NodeServices.of(this.cluster).notices();
 	}
 
 	@Override

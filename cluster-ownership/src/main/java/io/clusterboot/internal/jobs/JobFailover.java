@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.ownership.Ownership;
@@ -51,7 +51,7 @@ final class JobFailover {
 			FailureStreaks streaks = this.bySingleton.computeIfAbsent(status.singleton(),
 					(name) -> new FailureStreaks());
 			streaks.onEnded(job, failed);
-			streaks.due(now())
+			streaks.due(Timer.now())
 				.ifPresent((failing) -> this.board.read((board) -> board.successor(failing))
 					.ifPresent((next) -> move(status.singleton(), next, () -> onMoved(failing, next, streaks))));
 		}
@@ -63,7 +63,7 @@ final class JobFailover {
 	}
 
 	private synchronized void onMoved(String job, NodeAddress next, FailureStreaks streaks) {
-		if (streaks.onMoved(now())) {
+		if (streaks.onMoved(Timer.now())) {
 			Loggers.OWNERSHIP.warn("Job '{}' has failed at least {} times in a row on this member. It moves to {}", job,
 					FailureStreaks.LIMIT, next);
 		}
@@ -123,10 +123,6 @@ final class JobFailover {
 			Loggers.OWNERSHIP.debug("'{}' stays for now: {}", singleton, refusal.toString());
 			return null;
 		});
-	}
-
-	private static long now() {
-		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.logging.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ public interface JobReports {
 
 	/** Returns for how long this member has seen the present leader without a break. */
 	Duration leaderAge();
+
+	Notices notices();
 
 	/** The leader has confirmed a checkpoint of this member. */
 	void onCheckpoint(String singleton, long token, String checkpoint);

@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,10 +23,12 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.jobs.JobBoard.Batch;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.DaemonThreads;
 import io.clusterboot.internal.ownership.v1.JobUpdates;
 import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -74,6 +78,15 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private final Timer timer;
 
+	private final Alarm sending;
+
+	private final Alarm routine;
+
+	private final Alarm notification;
+
+	/** For listeners and for what follows a flush, which may wait for the application. */
+	private final Executor callbacks = new DaemonThreads("cluster-jobs").oneAtATime();
+
 	private final Runnable handler;
 
 	private final Runnable listHandler;
@@ -95,17 +108,12 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private ClusterState state;
 
-	private CompletableFuture<Void> flushed = new CompletableFuture<>();
-
-	private boolean sendPlanned;
-
-	private boolean routinePlanned;
+	/** Null while no flush waits. */
+	private @Nullable CompletableFuture<Void> flushed;
 
 	private boolean publishing;
 
-	private long sentAt = System.nanoTime();
-
-	private boolean notificationPlanned;
+	private long sentAt = Timer.now();
 
 	SharedJobBoard(Cluster cluster, Messenger messenger) {
 		this.cluster = cluster;
@@ -113,6 +121,9 @@ final class SharedJobBoard implements AutoCloseable {
 		this.state = cluster.state();
 		this.board = new JobBoard(this.state);
 		this.timer = NodeServices.of(cluster).newTimer();
+		this.sending = new Alarm(this.timer, guarded(this::send));
+		this.routine = new Alarm(this.timer, guarded(() -> change(JobBoard::hurry)));
+		this.notification = new Alarm(this.timer, guarded(this::notifyListeners));
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));
 		this.listHandler = messenger
 			.handle(HandlerRegistration.of(LIST_HANDLER, (message) -> read(JobBoard::ownJobs), String.class));
@@ -138,9 +149,8 @@ final class SharedJobBoard implements AutoCloseable {
 		updateState();
 		change.accept(this.board);
 		planSending();
-		if (this.board.takeCompositionChanged() && !this.notificationPlanned) {
-			this.notificationPlanned = true;
-			schedule(this::notifyListeners, NOTIFICATION_PAUSE_MS);
+		if (this.board.takeCompositionChanged()) {
+			this.notification.setFor(Timer.now() + NOTIFICATION_PAUSE_MS);
 		}
 	}
 
@@ -190,10 +200,7 @@ final class SharedJobBoard implements AutoCloseable {
 			if (causeOf(failure) instanceof InvalidSettingException) {
 				change(JobBoard::stopListing);
 			}
-			schedule(() -> {
-				change((board) -> this.publishing = false);
-				exchangeLists();
-			}, (failure != null) ? RETRY_MS : PAUSE_MS);
+			exchangeListsAfter((failure != null) ? RETRY_MS : PAUSE_MS, (board) -> this.publishing = false);
 		}, this.timer);
 	}
 
@@ -208,11 +215,15 @@ final class SharedJobBoard implements AutoCloseable {
 					Loggers.OWNERSHIP.debug("{} has not sent its jobs: {}", member, String.valueOf(failure));
 				}
 				// the member may have another list by now
-				schedule(() -> {
-					change((board) -> this.asked.remove(digest));
-					exchangeLists();
-				}, RETRY_MS);
+				exchangeListsAfter(RETRY_MS, (board) -> this.asked.remove(digest));
 			}, this.timer);
+	}
+
+	private void exchangeListsAfter(long delayMs, Consumer<JobBoard> change) {
+		this.timer.after(delayMs, guarded(() -> {
+			change(change);
+			exchangeLists();
+		}));
 	}
 
 	private static @Nullable Throwable causeOf(@Nullable Throwable failure) {
@@ -220,24 +231,18 @@ final class SharedJobBoard implements AutoCloseable {
 	}
 
 	private void planSending() {
-		if (!this.routinePlanned && this.board.defersChanges()) {
-			this.routinePlanned = true;
-			schedule(() -> change((board) -> {
-				this.routinePlanned = false;
-				board.hurry();
-			}), ROUTINE_MS);
+		if (this.board.defersChanges()) {
+			this.routine.setFor(Timer.now() + ROUTINE_MS);
 		}
-		if (!this.sendPlanned && !this.busy.containsAll(this.board.receivers())) {
-			this.sendPlanned = true;
-			schedule(this::send, PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.sentAt));
+		if (!this.busy.containsAll(this.board.receivers())) {
+			this.sending.setFor(this.sentAt + PAUSE_MS);
 		}
 	}
 
 	private void send() {
 		List<Batch> batches;
 		synchronized (this) {
-			this.sendPlanned = false;
-			this.sentAt = System.nanoTime();
+			this.sentAt = Timer.now();
 			batches = this.board.receivers().stream().filter(this.busy::add).map(this.board::take).toList();
 		}
 		for (Batch batch : batches) {
@@ -256,62 +261,66 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private void onAnswered(NodeId member) {
 		change((board) -> this.busy.remove(member));
-		completeFlush();
+		completeFlush(this.callbacks);
 	}
 
 	private void onFailed(Batch batch, @Nullable Throwable failure) {
 		Loggers.OWNERSHIP.debug("{} has not received the state of jobs: {}", batch.to(), String.valueOf(failure));
 		if (failure instanceof UndeliveredException undelivered && undelivered.reason() == Reason.NO_HANDLER) {
 			change((board) -> this.withoutBoard.add(batch.to()));
-			completeFlush();
+			completeFlush(this.callbacks);
 		}
 		else {
 			change((board) -> board.onFailed(batch));
-			schedule(() -> onAnswered(batch.to()), RETRY_MS);
+			this.timer.after(RETRY_MS, guarded(() -> onAnswered(batch.to())));
 		}
 	}
 
 	/** Completes when the reachable members have all updates, or after a short time. */
 	CompletableFuture<Void> flush() {
-		change(JobBoard::hurry);
-		CompletableFuture<Void> done = read((board) -> this.flushed).copy();
-		completeFlush();
+		CompletableFuture<Void> done;
+		synchronized (this) {
+			change(JobBoard::hurry);
+			this.flushed = Objects.requireNonNullElseGet(this.flushed, CompletableFuture::new);
+			done = this.flushed.copy();
+		}
+		completeFlush(Runnable::run);
 		return done.completeOnTimeout(null, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
 	}
 
-	private void completeFlush() {
+	private void completeFlush(Executor executor) {
 		CompletableFuture<Void> done;
 		synchronized (this) {
 			Set<NodeId> waiting = new HashSet<>(this.board.receivers());
 			waiting.addAll(this.busy);
 			waiting.removeAll(this.withoutBoard);
-			if (waiting.stream().map(this.state::member).flatMap(Optional::stream).anyMatch(Member::reachable)) {
+			done = this.flushed;
+			if (done == null
+					|| waiting.stream().map(this.state::member).flatMap(Optional::stream).anyMatch(Member::reachable)) {
 				return;
 			}
-			done = this.flushed;
-			this.flushed = new CompletableFuture<>();
+			this.flushed = null;
 		}
-		done.complete(null);
+		executor.execute(() -> done.complete(null));
 	}
 
 	private void notifyListeners() {
 		synchronized (this) {
-			this.notificationPlanned = false;
 			this.board.prune(Instant.now());
 		}
 		exchangeLists();
-		this.listeners.forEach(Runnable::run);
+		this.callbacks.execute(guarded(() -> this.listeners.forEach(Runnable::run)));
 	}
 
-	private void schedule(Runnable task, long delayMs) {
-		this.timer.after(delayMs, () -> {
+	private static Runnable guarded(Runnable task) {
+		return () -> {
 			try {
 				task.run();
 			}
 			catch (RuntimeException ex) {
 				Loggers.OWNERSHIP.warn("Could not update the state of jobs. The jobs themselves continue", ex);
 			}
-		});
+		};
 	}
 
 	@Override
@@ -320,6 +329,7 @@ final class SharedJobBoard implements AutoCloseable {
 		this.handler.run();
 		this.listHandler.run();
 		this.timer.close();
+		this.listeners.clear();
 	}
 
 }

@@ -9,7 +9,7 @@ import io.clusterboot.internal.jobs.schedule.RunRecord;
 import io.clusterboot.internal.jobs.schedule.RunRecord.Progress;
 import io.clusterboot.internal.jobs.schedule.Schedule;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,6 @@ public final class Timetable {
 
 	/** When the other members last confirmed a run. */
 	private Instant confirmedAt = Instant.EPOCH;
-
-	private boolean warnedOfFuture;
 
 	/**
 	 * Creates the timetable.
@@ -84,20 +82,19 @@ public final class Timetable {
 	}
 
 	/** Returns when the next run is due, while none is in progress; null for never. */
-	public @Nullable Instant due(RunLedger ledger, String job) {
+	public @Nullable Instant due(RunLedger ledger, String job, Notices notices) {
 		Instant now = now();
 		RunRecord found = ledger.get(this.schedule);
 		RunRecord record = this.policy.withoutFuture(found, now);
 		ledger.set(this.schedule, record);
 		this.ownedSince = this.ownedSince.isAfter(now) ? now : this.ownedSince;
 		Instant due = isRepeated(record) ? record.last() : this.policy.due(record, this.ownedSince, now);
-		boolean future = found.latest().isAfter(now.plus(SchedulePolicy.CLOCK_TOLERANCE));
-		if (future && !this.warnedOfFuture) {
-			Loggers.OWNERSHIP
-				.warn("The last run of job '{}' is recorded for {}, which is in the future. The clock of a "
-						+ "member is wrong, or was. The next run is due at {}", job, found.latest(), due);
+		if (found.latest().isAfter(now.plus(SchedulePolicy.CLOCK_TOLERANCE))) {
+			notices.warnOnce("ownership.run-in-future", job + found.latest(), "The last run of job '" + job
+					+ "' is recorded for " + found.latest()
+					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at "
+					+ due);
 		}
-		this.warnedOfFuture = future;
 		return due;
 	}
 

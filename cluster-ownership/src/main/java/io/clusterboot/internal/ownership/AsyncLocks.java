@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.LockNotAcquiredException;
@@ -21,6 +22,8 @@ final class AsyncLocks {
 
 	private final LockAttempts attempts;
 
+	private final Timer timer;
+
 	/** Completes the attempts. */
 	private final Executor callbacks = new CallbackThreads(false);
 
@@ -29,7 +32,8 @@ final class AsyncLocks {
 
 	private final AtomicInteger held = new AtomicInteger();
 
-	AsyncLocks(LockAttempts attempts) {
+	AsyncLocks(LockAttempts attempts, Timer timer) {
+		this.timer = timer;
 		this.attempts = attempts;
 	}
 
@@ -99,9 +103,8 @@ final class AsyncLocks {
 		}
 
 		private void checkAfter(long nanos, CompletableFuture<AsyncClusterLock> result) {
-			CompletableFuture<Void> timer = new CompletableFuture<>();
-			Future<?> unused = timer.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).thenRun(this::onChange);
-			unused = result.whenComplete((lock, failure) -> timer.cancel(false));
+			Future<?> check = AsyncLocks.this.timer.schedule(this::onChange, nanos, TimeUnit.NANOSECONDS);
+			Future<?> unused = result.whenComplete((lock, failure) -> check.cancel(false));
 		}
 
 		private void complete(CompletableFuture<AsyncClusterLock> result) {

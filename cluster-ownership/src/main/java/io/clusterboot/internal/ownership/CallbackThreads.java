@@ -23,16 +23,16 @@ final class CallbackThreads implements Executor {
 
 	private static final long CHECK_MS = 20;
 
+	/**
+	 * Not a timer of the node: a check may start hundreds of threads, and the callbacks
+	 * for the end of the node need it too.
+	 */
 	private final Executor later = CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
 	/** {@link #check} raises the core size, as the queue has no limit. */
 	@SuppressWarnings("ErroneousThreadPoolConstructorChecker")
 	private final ThreadPoolExecutor pool = new ThreadPoolExecutor(USUAL_THREADS, Integer.MAX_VALUE, IDLE_SECONDS,
-			TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-				Thread thread = new Thread(task, "cluster-lock");
-				thread.setDaemon(true);
-				return thread;
-			});
+			TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads("cluster-lock"));
 
 	private final AtomicBoolean watching = new AtomicBoolean();
 

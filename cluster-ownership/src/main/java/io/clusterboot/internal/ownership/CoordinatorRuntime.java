@@ -56,7 +56,7 @@ final class CoordinatorRuntime {
 	CoordinatorRuntime(ClusterRuntime cluster, Messenger messenger, Capacity capacity, Alarm alarm) {
 		this.cluster = cluster;
 		this.capacity = capacity;
-		this.outbox = new Outbox(messenger, alarm::setForNow);
+		this.outbox = new Outbox(messenger, cluster.services().notices(), alarm::setForNow);
 		this.alarm = alarm;
 		this.coordinator = new Coordinator(this.outbox::add, cluster::onTokensUsed, capacity, cluster.timeoutFactor());
 	}

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.AsyncClusterLock;
 import io.clusterboot.ownership.ClusterLock;
@@ -48,9 +48,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	private volatile long deadlockNanos;
 
-	private final AtomicBoolean warnedOfAsync = new AtomicBoolean();
-
-	private final AtomicBoolean warnedOfLimit = new AtomicBoolean();
+	private final Notices notices;
 
 	/**
 	 * Creates the locks of a node, on the thread that lets the node join afterwards.
@@ -59,7 +57,8 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	public DefaultClusterLocks(OwnershipRuntime runtime) {
 		this.start = new NodeStart(runtime::isJoining, System::nanoTime);
 		this.attempts = new LockAttempts(runtime, this.start);
-		this.async = new AsyncLocks(this.attempts);
+		this.async = new AsyncLocks(this.attempts, runtime.timer);
+		this.notices = runtime.notices();
 	}
 
 	/** Returns the start of this node, to which a framework reports its own one. */
@@ -131,9 +130,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	@Override
 	public CompletableFuture<AsyncClusterLock> acquireAsync(String name, Duration timeout) {
-		if (this.transactionLocks.get() != null && !this.warnedOfAsync.getAndSet(true)) {
-			Loggers.OWNERSHIP.warn("An asynchronous lock is requested in a transaction, and can be free before the "
-					+ "commit: '{}'. Use acquire, or begin the transaction under the lock", Printable.of(name));
+		if (this.transactionLocks.get() != null) {
+			this.notices.warnOnce("ownership.async-lock-in-transaction", "",
+					"An asynchronous lock is requested in a transaction, and can be free before the commit: '" + name
+							+ "'. Use acquire, or begin the transaction under the lock");
 		}
 		return this.async.acquire(LockName.checked(name), timeout);
 	}
@@ -208,12 +208,10 @@ public final class DefaultClusterLocks implements ClusterLocks {
 			return;
 		}
 		if (locks.size() >= MAX_KEPT) {
-			if (!this.warnedOfLimit.getAndSet(true)) {
-				Loggers.OWNERSHIP.warn(
-						"A transaction keeps {} locks, so further ones are free before its commit: '{}'. "
-								+ "Commit in smaller steps, or call closeNow if the locks do not guard its rows",
-						MAX_KEPT, Printable.of(claim.name().text()));
-			}
+			this.notices.warnOnce("ownership.too-many-kept-locks", "",
+					"A transaction keeps " + MAX_KEPT + " locks, so further ones are free before its commit: '"
+							+ claim.name()
+							+ "'. Commit in smaller steps, or call closeNow if the locks do not guard its rows");
 		}
 		else {
 			locks.add(claim);

@@ -2,13 +2,12 @@ package io.clusterboot.internal.ownership;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.v1.OwnershipDown;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -33,10 +32,13 @@ final class DownNotices {
 
 	private final Messenger messenger;
 
+	private final Timer timer;
+
 	private final Runnable handler;
 
 	/** Starts to pass the incarnations of this node that a command hits to a listener. */
-	DownNotices(ClusterRuntime cluster, Messenger messenger, LongConsumer listener) {
+	DownNotices(ClusterRuntime cluster, Messenger messenger, Timer timer, LongConsumer listener) {
+		this.timer = timer;
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, (message) -> {
@@ -70,7 +72,7 @@ final class DownNotices {
 
 	private void retry(NodeId downed, long until, @Nullable Throwable failure) {
 		if (this.cluster.now() < until) {
-			CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(() -> send(downed, until));
+			this.timer.after(RETRY_MS, () -> send(downed, until));
 		}
 		else if (failure != null) {
 			Loggers.OWNERSHIP.warn(

@@ -5,7 +5,6 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.ownership.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +17,6 @@ final class LockAttempts {
 	private final OwnershipRuntime runtime;
 
 	private final NodeStart start;
-
-	private final Notices notices = new Notices();
 
 	private final LongAdder count = new LongAdder();
 
@@ -57,10 +54,11 @@ final class LockAttempts {
 		abandon(claim);
 		if (Loggers.OWNERSHIP.isEnabledForLevel(refusal.level())) {
 			String lateness = (refusal == LockRefusal.NO_LEADER) ? Lateness.PROCESS.explainOr("") : "";
-			this.notices.log(refusal.level(), "ownership.lock-refused", refusal.name(),
-					refusal.describe(claim.name(), claim.waitedNanos(), claim.detail())
-							+ (lateness.isEmpty() ? "" : ". " + lateness),
-					null);
+			this.runtime.notices()
+				.log(refusal.level(), "ownership.lock-refused", refusal.name(),
+						refusal.describe(claim.name(), claim.waitedNanos(), claim.detail())
+								+ (lateness.isEmpty() ? "" : ". " + lateness),
+						null);
 		}
 		return refusal;
 	}

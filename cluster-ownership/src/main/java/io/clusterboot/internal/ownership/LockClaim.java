@@ -204,8 +204,9 @@ public final class LockClaim implements ClaimListener {
 		this.lost = true;
 		if (this.token != 0 && !this.released) {
 			interruptWork();
-			this.runtime.warnOfLoss("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
-					+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text()));
+			this.runtime.notices()
+				.warn("ownership.lock-lost", "Lock '" + this.name + "' is lost, because "
+						+ this.runtime.causeOfLoss(ClaimKind.LOCK, this.name.text()));
 		}
 		this.runtime.afterSession(this.onChange);
 	}
@@ -216,9 +217,10 @@ public final class LockClaim implements ClaimListener {
 		this.lost = true;
 		if (this.token != 0 && !this.released) {
 			interruptWork();
-			this.runtime.warnOfLoss("ownership.lock-not-resumed",
-					"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
-							+ "which cannot learn as many locks as this member holds. The older locks stay");
+			this.runtime.notices()
+				.warn("ownership.lock-not-resumed",
+						"Lock '" + this.name + "' is lost, because the new leader runs the first release, "
+								+ "which cannot learn as many locks as this member holds. The older locks stay");
 		}
 		this.runtime.afterSession(this.onChange);
 	}

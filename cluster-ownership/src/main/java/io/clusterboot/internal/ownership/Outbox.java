@@ -28,7 +28,7 @@ final class Outbox {
 
 	private final Runnable flushLater;
 
-	private final Notices notices = new Notices();
+	private final Notices notices;
 
 	private final Queue<Letter> letters = new ConcurrentLinkedQueue<>();
 
@@ -38,7 +38,8 @@ final class Outbox {
 	 * Creates an outbox.
 	 * @param flushLater makes another thread call {@link #flush} soon
 	 */
-	Outbox(Messenger messenger, Runnable flushLater) {
+	Outbox(Messenger messenger, Notices notices, Runnable flushLater) {
+		this.notices = notices;
 		this.messenger = messenger;
 		this.flushLater = flushLater;
 	}
@@ -70,18 +71,18 @@ final class Outbox {
 	private void send(NodeId to, Message message) {
 		try {
 			this.messenger.tell(to, OwnershipRuntime.HANDLER, MessageConverter.toWire(message), Map.of(), false,
-					(failure) -> onUndelivered(to, failure));
+					(failure) -> onUndelivered(to, message, failure));
 		}
 		catch (UndeliveredException ex) {
-			onUndelivered(to, ex);
+			onUndelivered(to, message, ex);
 		}
 	}
 
 	/** Returns true, as the protocol repeats the message: it is no dead letter. */
-	private boolean onUndelivered(NodeId to, UndeliveredException failure) {
+	private boolean onUndelivered(NodeId to, Message message, UndeliveredException failure) {
 		Reason reason = failure.reason();
 		if (reason == Reason.PAYLOAD_TOO_LARGE || reason == Reason.NOT_ENCODABLE || reason == Reason.QUEUE_FULL) {
-			this.notices.log(Level.WARN, "ownership.message-unsent", reason.name(),
+			this.notices.log(Level.WARN, "ownership.message-unsent", reason + message.getClass().getName(),
 					"A message about singletons and locks was not sent to " + to + ": " + failure.getMessage()
 							+ ". If that continues, their leases expire",
 					null);

@@ -73,8 +73,6 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final CompletableFuture<Void> leaving = new CompletableFuture<>();
 
-	private final Notices notices = new Notices();
-
 	private volatile boolean finishing;
 
 	private boolean finished;
@@ -84,7 +82,10 @@ public final class OwnershipRuntime implements AutoCloseable {
 
 	private final Outbox outbox;
 
-	private final Timer timer;
+	private final Timer leaseTimer;
+
+	/** For all other tasks, so that they cannot delay a renewal. */
+	final Timer timer;
 
 	private final Alarm alarm;
 
@@ -118,9 +119,10 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.capacity = capacity;
 		this.clock = new LeaseClock(cluster::now, System::currentTimeMillis);
 		this.lease = new LeaseCheck(cluster::now, System::currentTimeMillis, this::validFor);
-		this.timer = cluster.services().newTimerWithThread("cluster-ownership");
-		this.alarm = new Alarm(this.timer, cluster::now, this::tick);
-		this.outbox = new Outbox(messenger, this.alarm::setForNow);
+		this.timer = cluster.services().newTimer();
+		this.leaseTimer = cluster.services().newTimerWithThread("cluster-ownership");
+		this.alarm = new Alarm(this.leaseTimer, cluster::now, this::tick);
+		this.outbox = new Outbox(messenger, notices(), this.alarm::setForNow);
 		SessionOutput.Receiver receiver = new Receiver();
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
 				cluster.timeoutFactor(), (output) -> output.passTo(receiver));
@@ -138,7 +140,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		onAsk(OwnershipQuery.class, this.coordinator::onQuery);
 		onAsk(OwnershipMove.class, this.coordinator::onMove);
 		this.handler = messenger.handle(new HandlerRegistration(HANDLER, this.types, 1, true, this::onMessage));
-		this.downs = new DownNotices(cluster, messenger,
+		this.downs = new DownNotices(cluster, messenger, this.timer,
 				(incarnation) -> run((now) -> this.session.onDowned(incarnation, now)));
 		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.timer, this.alarm,
 				(delay) -> run((now) -> this.listeners.values().forEach((listener) -> listener.onDelay(delay))));
@@ -306,11 +308,8 @@ public final class OwnershipRuntime implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Warns of a lost lock. Thousands are lost at once, and their work must stop in time.
-	 */
-	void warnOfLoss(String notice, String message) {
-		this.notices.warn(notice, message);
+	Notices notices() {
+		return this.cluster.services().notices();
 	}
 
 	/** See {@link Session#isDowned}. */
@@ -416,6 +415,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.handler.run();
 		this.downs.close();
 		this.delays.close();
+		this.leaseTimer.close();
 		this.timer.close();
 		run((now) -> {
 			this.finished = true;

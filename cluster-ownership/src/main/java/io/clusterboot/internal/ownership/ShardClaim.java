@@ -73,8 +73,9 @@ public final class ShardClaim implements ClaimListener {
 
 	@Override
 	public void onRefused() {
-		this.runtime.warnOfLoss("ownership.shard-refused", "A shard of entities is not served: " + this.key
-				+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
+		this.runtime.notices()
+			.warn("ownership.shard-refused", "A shard of entities is not served: " + this.key
+					+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
 		onLost();
 	}
 

@@ -1,8 +1,7 @@
 package io.clusterboot.internal.ownership;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -48,7 +47,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	private final Consumer<SingletonClaim> onClosed;
 
 	/** Has a thread only while there is something to do. */
-	private final ThreadPoolExecutor tasks;
+	private final Executor tasks;
 
 	private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -79,11 +78,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		this.runtime = runtime;
 		this.events = events;
 		this.onClosed = onClosed;
-		this.tasks = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			Thread thread = new Thread(task, "cluster-singleton-" + Printable.of(key));
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.tasks = new DaemonThreads("cluster-singleton-" + Printable.of(key)).oneAtATime();
 	}
 
 	/** Claims the key, or gives it up after its running work until the next call. */
@@ -119,7 +114,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	 * the work, and their checkpoints do not arrive unless the groups meet.
 	 */
 	private void watchWitness(Listener waiting) {
-		CompletableFuture.delayedExecutor(WITNESS_CHECK_MS, TimeUnit.MILLISECONDS, this.tasks).execute(() -> {
+		this.runtime.timer.after(WITNESS_CHECK_MS, this.tasks, () -> {
 			ClusterState state = this.runtime.state();
 			if (waiting != this.listener || this.grant != null || state.leader() != null) {
 				return;
@@ -237,7 +232,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 			claim();
 		}
 		else {
-			CompletableFuture.delayedExecutor(pauseSeconds, TimeUnit.SECONDS, this.tasks).execute(this::claim);
+			this.runtime.timer.after(TimeUnit.SECONDS.toMillis(pauseSeconds), this.tasks, this::claim);
 		}
 	}
 

@@ -17,8 +17,13 @@ import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +33,18 @@ class EntityCallerTests implements EntityNetwork {
 
 	private final AtomicInteger redirects = new AtomicInteger();
 
+	private final Notices notices = new Notices();
+
+	private final Timer timer = new NodeServices(new Watchdog()).newTimer();
+
+	private Executor executor = ForkJoinPool.commonPool();
+
 	private boolean cutOff;
+
+	@AfterEach
+	void stop() {
+		this.timer.close();
+	}
 
 	@Test
 	void aCallInASplitFailsWithoutWaitingForItsTimeout() {
@@ -49,10 +65,29 @@ class EntityCallerTests implements EntityNetwork {
 		assertThat(callAfter(10)).succeedsWithin(Patience.LIMIT);
 	}
 
+	@Test
+	void aRepeatedCallCompletesOutsideTheTimer() {
+		CompletableFuture<Void> attached = new CompletableFuture<>();
+		this.timer.execute(attached::join);
+		CompletableFuture<String> thread = callAfter(3).thenApply((result) -> Thread.currentThread().getName());
+		attached.complete(null);
+		assertThat(thread).succeedsWithin(Patience.LIMIT).isNotEqualTo("cluster-timer");
+	}
+
+	@Test
+	void aLackOfThreadsDoesNotFailTheTimer() {
+		this.executor = (task) -> {
+			throw new OutOfMemoryError("unable to create native thread");
+		};
+		CompletableFuture<byte[]> call = callAfter(3);
+		EntityNodes.await(() -> this.notices.count("entities.no-thread") == 1);
+		assertThat(call).isNotDone();
+	}
+
 	private CompletableFuture<byte[]> callAfter(int redirects) {
 		this.redirects.set(redirects);
-		return new EntityCaller(this, new EntitySettings(Duration.ofHours(1), MailboxLimits.DEFAULT),
-				ForkJoinPool.commonPool(), null)
+		return new EntityCaller(this, new EntitySettings(Duration.ofHours(1), MailboxLimits.DEFAULT), this.executor,
+				null, this.notices, this.timer)
 			.call(new EntityCall(new EntityKey("Account", "a"), "run", new Arguments(List.of()), CallChain.NONE));
 	}
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
 import io.clusterboot.messaging.Messenger;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class OutboxTests {
 				return null;
 			});
 
-	private final Outbox outbox = new Outbox(this.messenger, () -> this.later.add(this.outbox::flush));
+	private final Outbox outbox = new Outbox(this.messenger, new Notices(), () -> this.later.add(this.outbox::flush));
 
 	@Test
 	void aCallEndsAfterItsTurnAndTheRestFollowsInOrder() {

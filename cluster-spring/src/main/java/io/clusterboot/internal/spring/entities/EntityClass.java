@@ -2,10 +2,10 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.beans.WrappingAdvice;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import org.aopalliance.aop.Advice;
@@ -27,7 +27,7 @@ final class EntityClass {
 
 	private final Map<CacheInterceptor, EntityCaching> caching = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final Notices notices;
 
 	final Class<?> type;
 
@@ -35,7 +35,8 @@ final class EntityClass {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans) {
+	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans, Notices notices) {
+		this.notices = notices;
 		this.type = definition.beanClass();
 		this.beanName = definition.beanName();
 		this.beans = beans;
@@ -80,11 +81,10 @@ final class EntityClass {
 	}
 
 	void warnOfWriteAfterRollback() {
-		if (!this.warned.getAndSet(true)) {
-			Loggers.ENTITIES.warn(
-					"An entity writes after its own rollback: {} begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit",
-					this.type.getName());
-		}
+		this.notices
+			.warnOnce("entities.write-after-rollback", this.beanName, "An entity writes after its own rollback: "
+					+ this.type.getName()
+					+ " begins another transaction in the same call, with fields that were not restored. Retry with an annotation or at the caller, or change fields after the commit");
 	}
 
 }

@@ -61,17 +61,18 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		node.hostAtStart(types);
 	}
 
-	private static EntityType read(EntityDefinition entity, CallerContext context, Codecs codecs,
+	private EntityType read(EntityDefinition entity, CallerContext context, Codecs codecs,
 			ConfigurableListableBeanFactory beans) {
 		Class<?> type = entity.annotation().value();
 		Map<String, EntityMethod> methods = new HashMap<>();
 		for (Operation operation : EntityInterface.operations(type, codecs)) {
 			operation.service().checkImplementation(entity.beanClass());
 			operation.exceptions().check();
-			methods.put(operation.name(), new HostedMethod(operation, context));
+			methods.put(operation.name(), new HostedMethod(operation, context, this.runtime.notices()));
 		}
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
-		SingletonSupplier<EntityClass> shared = SingletonSupplier.of(() -> new EntityClass(entity, beans));
+		SingletonSupplier<EntityClass> shared = SingletonSupplier
+			.of(() -> new EntityClass(entity, beans, this.runtime.notices()));
 		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> shared.obtain().create(active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,

@@ -13,21 +13,14 @@ import io.clusterboot.internal.spring.entities.EntityInterface.Style;
 import io.clusterboot.internal.spring.messaging.Coroutines;
 import io.clusterboot.internal.spring.messaging.Invocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 import org.springframework.util.ReflectionUtils;
 
 /** Invokes a method on the instances of an entity, through their proxies. */
-final class HostedMethod implements EntityMethod {
+record HostedMethod(Operation operation, CallerContext context, Notices notices) implements EntityMethod {
 
-	private final Operation operation;
-
-	private final CallerContext context;
-
-	private final Notices notices = new Notices();
-
-	HostedMethod(Operation operation, CallerContext context) {
-		this.context = context;
-		this.operation = operation;
+	HostedMethod {
 		ReflectionUtils.makeAccessible(operation.method());
 	}
 
@@ -61,10 +54,11 @@ final class HostedMethod implements EntityMethod {
 	@Override
 	public @Nullable Object inContext(EntityCall call, Callable<@Nullable Object> work) throws Exception {
 		if (!call.context().keySet().equals(this.context.keys())) {
-			this.notices.warn("entities.context-differs",
+			this.notices.log(Level.WARN, "entities.context-differs", this.operation.name(),
 					"Members list different context for entities: a caller of " + call.method() + " has "
 							+ Printable.of(call.context().keySet().toString()) + ", and this host has "
-							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY);
+							+ this.context.keys() + ". Only common keys travel. Align " + CallerContext.PROPERTY,
+					null);
 		}
 		return this.context.call(call.context(), work);
 	}

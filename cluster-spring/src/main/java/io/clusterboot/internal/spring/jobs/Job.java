@@ -260,7 +260,7 @@ final class Job {
 		for (Timetable timetable : this.timetables) {
 			// a single run would be lost if it were skipped
 			boolean waits = timetable.schedule().policy() instanceof OncePolicy && isPaused(tenure);
-			Instant time = waits ? null : timetable.due(tenure.ledger(), this.names.shown());
+			Instant time = waits ? null : timetable.due(tenure.ledger(), this.names.shown(), this.reports.notices());
 			if (time != null && (next == null || time.isBefore(next.time()))) {
 				next = new Due(timetable, time, false);
 			}

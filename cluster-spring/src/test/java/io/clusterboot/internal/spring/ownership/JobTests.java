@@ -18,6 +18,7 @@ import io.clusterboot.internal.jobs.schedule.CronPolicy;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
 import io.clusterboot.internal.spring.jobs.ScheduledCall;
@@ -77,6 +78,7 @@ class JobTests {
 
 	@BeforeEach
 	void keepCopiesOfCheckpoints() {
+		given(this.reports.notices()).willReturn(new Notices());
 		given(this.reports.watch(any())).willReturn(mock(Runnable.class));
 		given(this.reports.collectCheckpoints("job")).willReturn(CompletableFuture.completedFuture(null));
 		given(this.reports.copyOfCheckpoint("job")).willAnswer((call) -> Optional.ofNullable(this.copy));
