@@ -142,7 +142,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.handler = messenger.handle(new HandlerRegistration(HANDLER, this.types, 1, true, this::onMessage));
 		this.downs = new DownNotices(cluster, messenger, this.timer,
 				(incarnation) -> run((now) -> this.session.onDowned(incarnation, now)));
-		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.timer, this.alarm,
+		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.leaseTimer, this.alarm,
 				(delay) -> run((now) -> this.listeners.values().forEach((listener) -> listener.onDelay(delay))));
 		cluster.setKeysFree(this.coordinator::areKeysFree);
 		this.subscription = cluster.subscribe(this::onEvent);
