@@ -11,7 +11,7 @@ import io.clusterboot.messaging.MessagingSettings;
 public record Capacity(int maxPayloadBytes) {
 
 	/** The capacity with default settings. */
-	static final Capacity DEFAULT = new Capacity(MessagingSettings.DEFAULT.maxPayloadBytes());
+	public static final Capacity DEFAULT = new Capacity(MessagingSettings.DEFAULT.maxPayloadBytes());
 
 	/** How many locks a process may hold or wait for. */
 	static final int MAX_LOCKS = 25_000;

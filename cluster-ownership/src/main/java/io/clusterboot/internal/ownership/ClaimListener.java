@@ -20,14 +20,13 @@ public interface ClaimListener {
 		return null;
 	}
 
-	/** Comes directly before {@link #onGranted}. */
-	default void onVacancy(Vacancy vacancy) {
-	}
+	/** This process now owns the key, and may start its work. */
+	void onGranted(Message.Grant grant);
 
-	/** See {@link SessionOutput.Granted}. */
-	void onGranted(long token, Checkpoint checkpoint, boolean released);
-
-	/** See {@link SessionOutput.Waiting}. */
+	/**
+	 * Another process owns the key of a new claim, so the claim has to wait.
+	 * @param owner null if the leader has not named it
+	 */
 	default void onWaiting(Message.@Nullable KeyState owner) {
 	}
 
@@ -35,14 +34,23 @@ public interface ClaimListener {
 	default void onDelay(KeyDelay delay) {
 	}
 
-	/** See {@link SessionOutput.Recalled}. */
+	/**
+	 * The key must be released soon, because it shall move to another process. Running
+	 * work may end first.
+	 */
 	default void onRecalled() {
 	}
 
-	/** See {@link SessionOutput.Lost}. */
+	/**
+	 * This process no longer owns the key. Its work must be interrupted, and the claim
+	 * must be released when it has ended.
+	 */
 	void onLost();
 
-	/** The process has no room for the lock. See also {@link SessionOutput.Refused}. */
+	/**
+	 * The process has no room for the lock. That includes the reports that the leader
+	 * needs. The claim ends as after {@link #onLost}.
+	 */
 	default void onRefused() {
 		onLost();
 	}
@@ -51,9 +59,11 @@ public interface ClaimListener {
 	 * This node stops. The claim gets no key from now on, and work that still runs must
 	 * be interrupted.
 	 */
-	void onStopped();
+	default void onStopped() {
+		onLost();
+	}
 
-	/** See {@link SessionOutput.BackedUp}. */
+	/** The next owner will know the checkpoint with this number. */
 	default void onBackedUp(long checkpoint) {
 	}
 

@@ -3,7 +3,7 @@ package io.clusterboot.internal.ownership;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * Lists all claims in each renewal, for a leader of the first release. Such a leader
@@ -20,18 +20,18 @@ final class CompleteReporter extends Reporter {
 
 	private final LocalClaims claims;
 
-	private final Consumer<SessionOutput> output;
+	private final LongFunction<ClaimListener> listeners;
 
 	/** The locks that were given up, and whose work may still run. */
 	private List<LocalClaim> excess = List.of();
 
 	private long excessUntil;
 
-	CompleteReporter(Sender sender, Capacity capacity, LocalClaims claims, Consumer<SessionOutput> output) {
+	CompleteReporter(Sender sender, Capacity capacity, LocalClaims claims, LongFunction<ClaimListener> listeners) {
 		this.sender = sender;
 		this.capacity = capacity;
 		this.claims = claims;
-		this.output = output;
+		this.listeners = listeners;
 	}
 
 	@Override
@@ -64,7 +64,7 @@ final class CompleteReporter extends Reporter {
 		this.excessUntil = now + Lease.STOP_TIMEOUT;
 		for (LocalClaim claim : this.excess) {
 			if (this.claims.lose(claim)) {
-				this.output.accept(new SessionOutput.Refused(claim.number));
+				this.listeners.apply(claim.number).onRefused();
 			}
 			if (!claim.isOwner()) {
 				this.claims.remove(claim);

@@ -108,18 +108,14 @@ public final class Coordinator {
 
 	private long requestAt;
 
-	/** Creates a coordinator with the capacity of the default settings. */
-	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, int timeoutFactor) {
-		this(output, tokensUsed, Capacity.DEFAULT, timeoutFactor);
-	}
-
 	/**
 	 * Creates the coordinator of a node.
 	 * @param output sends messages to sessions
 	 * @param tokensUsed is notified from time to time of the highest token, so that the
 	 * {@linkplain KeyTerm#tokenLimit limit} rises
 	 */
-	Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, Capacity capacity, int timeoutFactor) {
+	public Coordinator(BiConsumer<NodeId, Message> output, LongConsumer tokensUsed, Capacity capacity,
+			int timeoutFactor) {
 		this.lease = new Lease(timeoutFactor);
 		this.watch = new ProcessWatch(this.lease);
 		this.backups = new Backups(timeoutFactor);

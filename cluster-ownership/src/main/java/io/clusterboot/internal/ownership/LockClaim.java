@@ -182,13 +182,9 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	@Override
-	public void onVacancy(Vacancy vacancy) {
-		this.verdict = this.timeout.judge(vacancy, this.waiting, waitedNanos());
-	}
-
-	@Override
-	public void onGranted(long token, Checkpoint checkpoint, boolean released) {
-		this.token = token;
+	public void onGranted(Message.Grant grant) {
+		this.verdict = this.timeout.judge(grant.vacancy(), this.waiting, waitedNanos());
+		this.token = grant.token();
 		this.runtime.afterSession(this.onChange);
 	}
 

@@ -123,9 +123,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.leaseTimer = cluster.services().newTimerWithThread("cluster-ownership");
 		this.alarm = new Alarm(this.leaseTimer, cluster::now, this::tick);
 		this.outbox = new Outbox(messenger, notices(), this.alarm::setForNow);
-		SessionOutput.Receiver receiver = new Receiver();
+
 		this.session = new Session(ThreadLocalRandom.current().nextLong(), cluster::startedAt, capacity,
-				cluster.timeoutFactor(), (output) -> output.passTo(receiver));
+				cluster.timeoutFactor(), this.outbox::add, this::listener);
 		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
 		onTell(OwnershipRegistration.class, this::onRegistration);
 		route(MessageConverter.ANSWER, byte[].class, (message) -> {
@@ -422,21 +422,6 @@ public final class OwnershipRuntime implements AutoCloseable {
 			this.listeners.values().forEach(ClaimListener::onStopped);
 		});
 		this.released.complete(null);
-	}
-
-	/** Runs inside the lock, so that messages and listeners keep their order. */
-	private final class Receiver implements SessionOutput.Receiver {
-
-		@Override
-		public void send(NodeId to, Message.Report report) {
-			OwnershipRuntime.this.outbox.add(to, report);
-		}
-
-		@Override
-		public ClaimListener listener(long claim) {
-			return OwnershipRuntime.this.listener(claim);
-		}
-
 	}
 
 }

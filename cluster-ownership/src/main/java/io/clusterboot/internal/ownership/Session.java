@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -34,7 +35,10 @@ public final class Session {
 
 	private final LongSupplier startedAt;
 
-	private final Consumer<SessionOutput> output;
+	private final BiConsumer<NodeId, Message> output;
+
+	/** Finds the listener of a claim by its number. */
+	private final LongFunction<ClaimListener> listeners;
 
 	private final Capacity capacity;
 
@@ -101,11 +105,6 @@ public final class Session {
 	/** When this session last asked the present leader for a registration. */
 	private long appliedAt = Validity.NEVER;
 
-	/** Creates a session with the capacity of the default settings. */
-	public Session(long process, LongSupplier startedAt, int timeoutFactor, Consumer<SessionOutput> output) {
-		this(process, startedAt, Capacity.DEFAULT, timeoutFactor, output);
-	}
-
 	/**
 	 * Creates a session.
 	 * @param process the id of the process, different from that of any other process
@@ -113,15 +112,16 @@ public final class Session {
 	 * joined
 	 * @param output receives the outputs in order
 	 */
-	Session(long process, LongSupplier startedAt, Capacity capacity, int timeoutFactor,
-			Consumer<SessionOutput> output) {
+	public Session(long process, LongSupplier startedAt, Capacity capacity, int timeoutFactor,
+			BiConsumer<NodeId, Message> output, LongFunction<ClaimListener> listeners) {
 		this.timeoutFactor = timeoutFactor;
 		this.watch = new ProcessWatch(new Lease(timeoutFactor));
 		this.process = process;
 		this.startedAt = startedAt;
 		this.capacity = capacity;
 		this.output = output;
-		this.reporter = new CompleteReporter(this::report, capacity, this.claims, output);
+		this.listeners = listeners;
+		this.reporter = new CompleteReporter(this::report, capacity, this.claims, listeners);
 	}
 
 	/** Whether the lease is valid, so that the owner of a key may start new work. */
@@ -201,7 +201,7 @@ public final class Session {
 			if (claim.isOwner() && !claim.downed && (present || claim.since <= this.rejoinedAt)) {
 				this.downed.add(claim, now + this.timeoutFactor * Lease.GRACE_PERIOD);
 				if (this.claims.lose(claim)) {
-					this.output.accept(new SessionOutput.Lost(claim.number));
+					this.listeners.apply(claim.number).onLost();
 				}
 			}
 		}
@@ -291,7 +291,7 @@ public final class Session {
 				this.reporter = new BatchReporter(this::report, this.capacity, this.reporter, this.claims);
 			}
 			else if (!(this.reporter instanceof CompleteReporter)) {
-				this.reporter = new CompleteReporter(this::report, this.capacity, this.claims, this.output);
+				this.reporter = new CompleteReporter(this::report, this.capacity, this.claims, this.listeners);
 			}
 		}
 		if (from.equals(this.coordinator)) {
@@ -355,7 +355,7 @@ public final class Session {
 		LocalClaim claim = this.claims.get(number);
 		if (claim != null) {
 			if (this.claims.lose(claim)) {
-				this.output.accept(new SessionOutput.Lost(number));
+				this.listeners.apply(number).onLost();
 			}
 			end(claim);
 		}
@@ -377,8 +377,7 @@ public final class Session {
 		else if (!claim.isOwner()) {
 			this.claims.grant(claim, grant, now);
 			this.reportAt = Math.min(this.reportAt, this.reportedAt + renewalInterval());
-			this.output.accept(new SessionOutput.Granted(claim.number, claim.token, grant.checkpoint(),
-					grant.released(), grant.vacancy()));
+			this.listeners.apply(claim.number).onGranted(grant);
 		}
 	}
 
@@ -389,7 +388,7 @@ public final class Session {
 			LocalClaim claim = this.claims.get(number);
 			if (claim != null && !claim.isOwner() && !claim.waits) {
 				claim.waits = true;
-				this.output.accept(new SessionOutput.Waiting(number, owners.get(claim.id())));
+				this.listeners.apply(number).onWaiting(owners.get(claim.id()));
 			}
 		}
 	}
@@ -398,7 +397,7 @@ public final class Session {
 		LocalClaim claim = this.claims.get(number);
 		if (claim != null && claim.isOwner() && !claim.recalled) {
 			claim.recalled = true;
-			this.output.accept(new SessionOutput.Recalled(number));
+			this.listeners.apply(number).onRecalled();
 		}
 	}
 
@@ -409,7 +408,7 @@ public final class Session {
 			}
 			if (claim.isOwner()) {
 				if (state.backedUp() && state.checkpoint().token() == claim.token) {
-					this.output.accept(new SessionOutput.BackedUp(claim.number, state.checkpoint().number()));
+					this.listeners.apply(claim.number).onBackedUp(state.checkpoint().number());
 				}
 			}
 			else {
@@ -458,7 +457,7 @@ public final class Session {
 		if (now >= this.interruptAt && !this.claims.working().isEmpty()) {
 			for (LocalClaim claim : List.copyOf(this.claims.working())) {
 				this.claims.lose(claim);
-				this.output.accept(new SessionOutput.Lost(claim.number));
+				this.listeners.apply(claim.number).onLost();
 			}
 		}
 		if (now >= this.abandonAt && !this.claims.lost().isEmpty()) {
@@ -558,10 +557,10 @@ public final class Session {
 			List<Message.Release> released, Message.@Nullable Position position, long now) {
 		long startedAt = this.startedAt.getAsLong();
 		this.reportedAt = now;
-		this.output.accept(new SessionOutput.Send(to,
+		this.output.accept(to,
 				new Message.Report(this.process, registration, ++this.reports, now, this.highest, now - startedAt,
 						now - Math.max(startedAt, this.rejoinedAt), Math.max(now, this.watch.formerOwnersUntil()) - now,
-						Lease.END, complete, claims, released, position)));
+						Lease.END, complete, claims, released, position));
 		return this.reports;
 	}
 

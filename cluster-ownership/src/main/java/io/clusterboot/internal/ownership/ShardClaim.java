@@ -60,8 +60,8 @@ public final class ShardClaim implements ClaimListener {
 	}
 
 	@Override
-	public void onGranted(long token, Checkpoint checkpoint, boolean released) {
-		this.token = token;
+	public void onGranted(Message.Grant grant) {
+		this.token = grant.token();
 		this.runtime.afterSession(this.onChange);
 	}
 
@@ -76,11 +76,6 @@ public final class ShardClaim implements ClaimListener {
 		this.runtime.notices()
 			.warn("ownership.shard-refused", "A shard of entities is not served: " + this.key
 					+ ". This member holds too many locks. Release some, or raise clusterboot.messaging.max-payload-size on all nodes");
-		onLost();
-	}
-
-	@Override
-	public void onStopped() {
 		onLost();
 	}
 

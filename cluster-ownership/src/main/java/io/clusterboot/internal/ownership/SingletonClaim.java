@@ -391,8 +391,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		}
 
 		@Override
-		public void onGranted(long token, Checkpoint checkpoint, boolean released) {
-			Grant granted = new Grant(token, checkpoint.text(), released);
+		public void onGranted(Message.Grant grant) {
+			Grant granted = new Grant(grant.token(), grant.checkpoint().text(), grant.released());
 			this.granted = granted;
 			SingletonClaim.this.tasks.execute(() -> begin(this, granted));
 		}

@@ -280,7 +280,9 @@ class OwnershipProtocolTests {
 	@Test
 	void aProcessThatJoinsAgainReportsThatItsNodeHasForgottenTheMembers() {
 		List<Message.Report> reports = new ArrayList<>();
-		Session session = new Session(1, () -> 0, 1, (output) -> reports.add(((SessionOutput.Send) output).report()));
+		Session session = new Session(1, () -> 0, Capacity.DEFAULT, 1,
+				(to, report) -> reports.add((Message.Report) report),
+				(claim) -> SessionOutput.recorder(claim, new ArrayList<>()));
 		session.claim(SINGLETON, "job", 1000);
 		session.onState(memberWith(1), 2000);
 		session.onState(memberWith(2), 50_000);

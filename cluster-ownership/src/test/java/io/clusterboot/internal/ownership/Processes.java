@@ -314,15 +314,10 @@ final class Processes {
 
 		Process(int number, long startedAt) {
 			this.session = new Session(number, () -> startedAt, Processes.this.capacity, Processes.this.factor,
-					(output) -> {
-						if (output instanceof SessionOutput.Send send) {
-							this.sent++;
-							send(number, send.to(), send.report());
-						}
-						else {
-							this.outputs.add(output);
-						}
-					});
+					(to, message) -> {
+						this.sent++;
+						send(number, to, message);
+					}, (claim) -> SessionOutput.recorder(claim, this.outputs));
 			this.coordinator = new Coordinator((to, message) -> {
 				this.sent++;
 				send(number, to, message);

@@ -11,12 +11,13 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.ownership.AbandonedLease;
+import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.ClaimKind;
+import io.clusterboot.internal.ownership.ClaimListener;
 import io.clusterboot.internal.ownership.Coordinator;
 import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.internal.ownership.Session;
-import io.clusterboot.internal.ownership.SessionOutput;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +73,8 @@ final class SimulatedProcess {
 		this.number = node.process();
 		long startedAt = node.monotonicTime();
 		int factor = node.settings().timeoutFactor();
-		this.session = new Session(id, () -> startedAt, factor, this::perform);
-		this.coordinator = new Coordinator(this::send, node::onTokensUsed, factor);
+		this.session = new Session(id, () -> startedAt, Capacity.DEFAULT, factor, this::send, this::listener);
+		this.coordinator = new Coordinator(this::send, node::onTokensUsed, Capacity.DEFAULT, factor);
 		node.setKeysFree(this.coordinator::areKeysFree);
 		AbandonedLease lease = new AbandonedLease(factor);
 		node.onLeaseRead((reading, took) -> input(
@@ -226,39 +227,53 @@ final class SimulatedProcess {
 		}
 	}
 
-	private void perform(SessionOutput output) {
-		if (output instanceof SessionOutput.Send send) {
-			send(send.to(), send.report());
-		}
-		else if (output instanceof SessionOutput.Granted granted) {
-			onGranted(granted);
-		}
-		else if (output instanceof SessionOutput.Recalled recalled) {
-			after(this.random.nextInt(MAX_STOP_MS), () -> end(recalled.claim()));
-		}
-		else if (output instanceof SessionOutput.Lost lost) {
-			Work work = this.works.get(lost.claim());
-			if (work != null) {
-				work.interrupted = true;
-				this.interruptions++;
-				after(this.random.nextInt(MAX_STOP_MS), () -> end(lost.claim()));
+	private ClaimListener listener(long claim) {
+		return new ClaimListener() {
+
+			@Override
+			public void onGranted(Message.Grant grant) {
+				SimulatedProcess.this.onGranted(grant);
 			}
+
+			@Override
+			public void onRecalled() {
+				endSoon(claim);
+			}
+
+			@Override
+			public void onLost() {
+				interrupt(claim);
+			}
+
+		};
+	}
+
+	private void interrupt(long claim) {
+		Work work = this.works.get(claim);
+		if (work != null) {
+			work.interrupted = true;
+			this.interruptions++;
+			endSoon(claim);
 		}
 	}
 
-	private void onGranted(SessionOutput.Granted granted) {
-		Work work = this.works.get(granted.claim());
+	private void endSoon(long claim) {
+		after(this.random.nextInt(MAX_STOP_MS), () -> end(claim));
+	}
+
+	private void onGranted(Message.Grant granted) {
+		Work work = this.works.get(granted.number());
 		if (work == null) {
 			throw new IllegalStateException("A grant for an unknown claim");
 		}
 		work.token = granted.token();
 		this.simulation.onGranted(this, work.key, granted.token());
 		if (work.kind == ClaimKind.LOCK) {
-			after(this.random.nextInt(MAX_LOCK_MS), () -> end(granted.claim()));
+			after(this.random.nextInt(MAX_LOCK_MS), () -> end(granted.number()));
 			return;
 		}
 		if (this.random.nextBoolean()) {
-			this.session.record(granted.claim(), String.valueOf(granted.token()), this.node.monotonicTime());
+			this.session.record(granted.number(), String.valueOf(granted.token()), this.node.monotonicTime());
 		}
 		if (this.simulation.isSteady()) {
 			return;
@@ -269,7 +284,7 @@ final class SimulatedProcess {
 				this.simulation.move(work.key, null);
 			}
 			else {
-				end(granted.claim());
+				end(granted.number());
 			}
 		});
 	}

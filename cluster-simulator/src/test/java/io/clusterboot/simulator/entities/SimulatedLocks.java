@@ -5,11 +5,12 @@ import java.util.Map;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.entities.protocol.ShardLock;
+import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.ClaimKind;
+import io.clusterboot.internal.ownership.ClaimListener;
 import io.clusterboot.internal.ownership.Coordinator;
 import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.Session;
-import io.clusterboot.internal.ownership.SessionOutput;
 
 /** The session and the coordinator of a process. */
 final class SimulatedLocks {
@@ -26,8 +27,9 @@ final class SimulatedLocks {
 		this.process = process;
 		long startedAt = process.now();
 		int factor = process.node.settings().timeoutFactor();
-		this.session = new Session(process.simulation.random.nextLong(), () -> startedAt, factor, this::perform);
-		this.coordinator = new Coordinator(this::send, process.node::onTokensUsed, factor);
+		this.session = new Session(process.simulation.random.nextLong(), () -> startedAt, Capacity.DEFAULT, factor,
+				this::send, this.claims::get);
+		this.coordinator = new Coordinator(this::send, process.node::onTokensUsed, Capacity.DEFAULT, factor);
 		process.node.setKeysFree(this.coordinator::areKeysFree);
 	}
 
@@ -44,20 +46,6 @@ final class SimulatedLocks {
 	/** Whether the lock with a token has a valid lease. */
 	boolean holds(long token) {
 		return this.claims.values().stream().anyMatch((lock) -> lock.token == token && lock.isHeld());
-	}
-
-	private void perform(SessionOutput output) {
-		if (output instanceof SessionOutput.Send send) {
-			send(send.to(), send.report());
-		}
-		else if (output instanceof SessionOutput.Granted granted) {
-			this.claims.get(granted.claim()).token = granted.token();
-			this.process.wake();
-		}
-		else if (output instanceof SessionOutput.Lost lost) {
-			this.claims.get(lost.claim()).lost = true;
-			this.process.wake();
-		}
 	}
 
 	private void send(NodeId to, Message message) {
@@ -80,7 +68,7 @@ final class SimulatedLocks {
 		}
 	}
 
-	private final class Lock implements ShardLock {
+	private final class Lock implements ShardLock, ClaimListener {
 
 		private final long number;
 
@@ -90,6 +78,18 @@ final class SimulatedLocks {
 
 		private Lock(long number) {
 			this.number = number;
+		}
+
+		@Override
+		public void onGranted(Message.Grant grant) {
+			this.token = grant.token();
+			SimulatedLocks.this.process.wake();
+		}
+
+		@Override
+		public void onLost() {
+			this.lost = true;
+			SimulatedLocks.this.process.wake();
 		}
 
 		@Override
