@@ -2,61 +2,49 @@ package io.clusterboot.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.feature.NodeServices;
-import io.clusterboot.internal.health.Watchdog;
-import io.clusterboot.internal.health.WatchedWork;
-import io.clusterboot.internal.jobs.JobBoard.Presence;
-import io.clusterboot.internal.jobs.RunReport.Outcome;
-import io.clusterboot.internal.logging.Notices;
-import io.clusterboot.internal.ownership.v1.JobCheckpoint;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobOutcome;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.ClusterState;
+import io.clusterboot.NodeId;
+import io.clusterboot.NotPrimaryException;
+import io.clusterboot.internal.jobs.JobCommandException.Reason;
+import io.clusterboot.internal.jobs.JobStatus.State;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.ownership.v1.JobCommandRequest;
+import io.clusterboot.internal.ownership.v1.JobCommandResponse;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.Ownership;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what the jobs of this member do on the board that all members share, and reads
- * it for operators.
+ * The jobs as operators see them. It reads the board that all members share, takes
+ * commands to the owner of their job, and receives them there.
  */
-public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCloseable {
+public final class DefaultClusterJobs implements ClusterJobs, AutoCloseable {
 
-	private static final int MAX_DETAIL_LENGTH = 200;
+	private static final String HANDLER = "clusterboot.jobs.command";
+
+	/** Longer than the owner waits for the confirmation of a checkpoint. */
+	private static final Duration TIMEOUT = Duration.ofMillis(4500);
 
 	private final Cluster cluster;
 
-	private final Watchdog watchdog;
+	private final Messenger messenger;
 
 	private final SharedJobBoard board;
 
-	private final JobCommands commands;
+	private final JobCommandHandler handler;
 
-	private final CheckpointQueries checkpoints;
+	private final JobReports reports;
 
-	private final JobFailover failover;
-
-	private final String application;
-
-	private final Set<WatchedWork> watchedRuns = ConcurrentHashMap.newKeySet();
-
-	private final AtomicBoolean watched = new AtomicBoolean();
-
-	private final long startedAt = System.currentTimeMillis();
+	private final Runnable registration;
 
 	/**
 	 * Creates the board of a node, before the node joins its cluster.
@@ -65,12 +53,21 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	public DefaultClusterJobs(Cluster cluster, Messenger messenger, Ownership ownership, JobCommandHandler handler,
 			String application) {
 		this.cluster = cluster;
-		this.watchdog = NodeServices.of(cluster).watchdog();
+		this.messenger = messenger;
 		this.board = new SharedJobBoard(cluster, messenger);
-		this.commands = new JobCommands(cluster, messenger, this.board, handler);
-		this.checkpoints = new CheckpointQueries(cluster, messenger, this.board);
-		this.failover = new JobFailover(this.board, ownership);
-		this.application = application;
+		this.reports = new JobReports(cluster, this.board, ownership, application);
+		this.handler = handler;
+		this.registration = messenger.handle(HandlerRegistration.of(HANDLER, this::onRequest, JobCommandRequest.class));
+	}
+
+	/** Returns the side of the board on which the jobs of this member write. */
+	public JobReports reports() {
+		return this.reports;
+	}
+
+	/** Completes when the other members know of the last runs, or after a short time. */
+	public CompletableFuture<Void> flush() {
+		return this.board.flush();
 	}
 
 	@Override
@@ -85,11 +82,6 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 	}
 
 	@Override
-	public CompletableFuture<Void> execute(JobCommand command, String name) {
-		return this.commands.send(command, name);
-	}
-
-	@Override
 	public void onJobsChanged(Runnable action) {
 		AtomicReference<List<String>> known = new AtomicReference<>(this.board.read(JobBoard::names));
 		this.board.onChange(() -> {
@@ -100,192 +92,102 @@ public final class DefaultClusterJobs implements ClusterJobs, JobReports, AutoCl
 		});
 	}
 
-	/** Runs an action when the result of {@link #removedSingletons} may have changed. */
-	public void onMembersChanged(Runnable action) {
-		this.board.onChange(action);
-	}
-
-	/**
-	 * Returns the singletons whose jobs a deployment has removed: no member has them, and
-	 * this member would, if it had the code of the replicas that started before it.
-	 * @param roles the roles of this member
-	 * @param disabled the singletons whose schedules are disabled on this member. They
-	 * count even if no member has reported them, as a member of the first release does
-	 * not
-	 */
-	public Set<String> removedSingletons(Set<String> roles, Set<String> disabled) {
-		boolean listed = this.board.read(JobBoard::knowsAllLists);
-		Map<String, Presence> known = this.board.read(JobBoard::singletons);
-		Set<String> removed = new HashSet<>(disabled);
-		known.forEach((singleton, presence) -> {
-			JobDescription last = presence.description();
-			boolean successor = last.getApplication().equals(this.application)
-					&& last.getMemberStarted() < this.startedAt
-					&& (last.getRole().isEmpty() || roles.contains(last.getRole()));
-			if (successor && !presence.present()) {
-				removed.add(singleton);
-			}
-			else {
-				removed.remove(singleton);
-			}
-		});
-		return (listed && isReadByAllMembers()) ? removed : Set.of();
-	}
-
 	@Override
-	public boolean isReadByAllMembers() {
-		return this.cluster.state().allSupport(Capability.JOBS);
-	}
-
-	@Override
-	public Duration leaderAge() {
-		return this.board.leaderAge();
-	}
-
-	@Override
-	public Notices notices() {
-		return NodeServices.of(this.cluster).notices();
-	}
-
-	@Override
-	public boolean hasOtherMember(String singleton) {
-		return this.board.read((board) -> board.hasOtherMember(singleton));
-	}
-
-	@Override
-	public CompletableFuture<Void> collectCheckpoints(String singleton) {
-		return this.checkpoints.collect(singleton);
-	}
-
-	@Override
-	public Optional<String> copyOfCheckpoint(String singleton) {
-		return this.board.read((board) -> board.checkpoint(singleton)).map(JobCheckpoint::getText);
-	}
-
-	@Override
-	public void onCheckpoint(String singleton, long token, String checkpoint) {
-		this.board.change((board) -> board.saveCheckpoint(singleton, token, checkpoint));
-	}
-
-	/** Completes when the other members know of the last runs, or after a short time. */
-	public CompletableFuture<Void> flush() {
-		return this.board.flush();
-	}
-
-	@Override
-	public void onDeclared(String job, String singleton, String role, boolean canRun) {
-		JobDescription description = JobDescription.newBuilder()
-			.setSingleton(singleton)
-			.setRole(role)
-			.setApplication(this.application)
-			.setMemberStarted(this.startedAt)
-			.build();
-		this.board.change((board) -> board.declare(job, relation(canRun), description));
-	}
-
-	private static JobRelation relation(boolean canRun) {
-		return canRun ? JobRelation.JOB_RELATION_CAN_RUN : JobRelation.JOB_RELATION_HAS;
-	}
-
-	@Override
-	public void onWithdrawn(String job) {
-		this.failover.forget(job);
-		this.board.change((board) -> board.disown(job, JobRelation.JOB_RELATION_NONE));
-	}
-
-	@Override
-	public void onOwned(String job, long token) {
-		this.board.change((board) -> board.own(job, token));
-	}
-
-	@Override
-	public void onReleased(String job, boolean canRun) {
-		this.failover.forget(job);
-		this.board.change((board) -> board.disown(job, relation(canRun)));
-	}
-
-	@Override
-	public void onPlanned(String job, String schedule, @Nullable Instant nextRun, boolean paused) {
-		this.board.change((board) -> board.plan(job, schedule, nextRun, paused, Instant.now()));
-		// the check reads the timer under the lock of the job, so after it is set
-		this.watchdog.onWork();
-	}
-
-	@Override
-	public void onStarted(String job, long token, Instant due, Instant started, boolean manual) {
-		this.board.change((board) -> board.add(job,
-				run(token, due).setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
-					.setStarted(started.toEpochMilli())
-					.setManual(manual)));
-	}
-
-	@Override
-	public Optional<Duration> longestSuccess(String job) {
-		return job(job).stream()
-			.flatMap((status) -> status.runs().stream())
-			.filter((run) -> run.outcome() == Outcome.SUCCEEDED)
-			.map(RunReport::duration)
-			.filter(Objects::nonNull)
-			.max(Duration::compareTo);
-	}
-
-	@Override
-	public Runnable watch(WatchedWork run) {
-		this.watchedRuns.add(run);
-		this.watchdog.onWork();
-		return () -> this.watchedRuns.remove(run);
-	}
-
-	@Override
-	public void watchWaits(WaitingJobs singleton) {
-		this.failover.watchWaits(singleton);
-		if (this.watched.compareAndSet(false, true)) {
-			this.watchdog.afterEachCheck(() -> this.watchdog.expectWorkIn(this.failover.checkWaits()));
-			this.watchdog.watchWork(this.watchedRuns::stream);
+	public CompletableFuture<Void> execute(JobCommand command, String name) {
+		try {
+			JobStatus job = find(name);
+			NodeId owner = owner(command, job);
+			JobCommandRequest request = JobCommandRequest.newBuilder()
+				.setCommand(command.name())
+				.setSingleton(job.singleton())
+				.setName(name)
+				.build();
+			return this.messenger
+				.<JobCommandResponse>ask(owner, HANDLER, request, Map.of(), JobCommandResponse.class, TIMEOUT)
+				.handle((response, failure) -> {
+					if (failure != null) {
+						throw new JobCommandException(Reason.UNCONFIRMED,
+								"The owner " + owner.address()
+										+ " has not confirmed the command, which may still take effect: "
+										+ failure.getMessage());
+					}
+					if (response != null && !response.getReason().isEmpty()) {
+						throw new JobCommandException(Reason.valueOf(response.getReason()), response.getMessage());
+					}
+					return null;
+				});
+		}
+		catch (JobCommandException | NotPrimaryException ex) {
+			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
-	@Override
-	public void onSlow(String job, String detail) {
-		this.board.change((board) -> board.amend(job, (run) -> run.setDetail(shorten(detail))));
-	}
-
-	@Override
-	public void onEnded(String job, Outcome outcome, Duration duration, String detail) {
-		JobOutcome result = switch (outcome) {
-			case RUNNING -> JobOutcome.JOB_OUTCOME_RUNNING;
-			case SUCCEEDED -> JobOutcome.JOB_OUTCOME_SUCCEEDED;
-			case FAILED -> JobOutcome.JOB_OUTCOME_FAILED;
-			case INTERRUPTED -> JobOutcome.JOB_OUTCOME_INTERRUPTED;
-			case SKIPPED -> JobOutcome.JOB_OUTCOME_SKIPPED;
-		};
-		this.board.change((board) -> board.amend(job,
-				(run) -> run.setOutcome(result).setDuration(duration.toMillis()).setDetail(shorten(detail))));
-		this.failover.onEnded(job, outcome == Outcome.FAILED);
-	}
-
-	@Override
-	public void onSkipped(String job, long token, Instant due, String reason) {
-		this.board.change((board) -> board.add(job,
-				run(token, due).setOutcome(JobOutcome.JOB_OUTCOME_SKIPPED).setDetail(shorten(reason))));
-	}
-
-	private static JobRunState.Builder run(long token, Instant due) {
-		return JobRunState.newBuilder().setToken(token).setDue(due.toEpochMilli());
-	}
-
-	private static String shorten(String text) {
-		if (text.length() <= MAX_DETAIL_LENGTH) {
-			return text;
+	private JobStatus find(String name) {
+		List<JobStatus> jobs = this.board.read((board) -> board.find(name, Instant.now()));
+		if (jobs.isEmpty()) {
+			throw new JobCommandException(Reason.UNKNOWN_JOB, "There is no job '" + name + "'");
 		}
-		int end = MAX_DETAIL_LENGTH - 3;
-		return text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end) + "...";
+		return jobs.stream().filter((job) -> job.owner() != null).findFirst().orElse(jobs.get(0));
+	}
+
+	private NodeId owner(JobCommand command, JobStatus job) {
+		ClusterState state = this.cluster.state();
+		refusePauseDuringUpdate(command, state);
+		if (state.leader() == null) {
+			throw new NotPrimaryException("There is no leader at the moment");
+		}
+		return this.board.read((board) -> Optional.ofNullable(board.owner(job.name())))
+			.orElseThrow(() -> new JobCommandException(Reason.REFUSED, withoutOwner(job, state)));
+	}
+
+	private static void refusePauseDuringUpdate(JobCommand command, ClusterState state) {
+		if (command == JobCommand.PAUSE) {
+			state.members()
+				.stream()
+				.filter((member) -> !member.supports(Capability.JOBS))
+				.findFirst()
+				.ifPresent((member) -> {
+					throw new JobCommandException(Reason.REFUSED, member.address()
+							+ " runs an earlier release of Cluster Boot, which would ignore the pause. Update all members first");
+				});
+		}
+	}
+
+	private static String withoutOwner(JobStatus job, ClusterState state) {
+		if (job.state() == State.NO_OWNER) {
+			return "'" + job.name() + "' has no owner at the moment" + (state.allSupport(Capability.JOBS)
+					? ". Try again" : ", or its owner runs an earlier release of Cluster Boot");
+		}
+		return "No member can run '" + job.name() + "'"
+				+ (job.role().isEmpty() ? "" : ", which needs the role '" + job.role() + "'");
+	}
+
+	private JobCommandResponse onRequest(IncomingMessage message) {
+		JobCommandRequest request = (JobCommandRequest) message.payload();
+		try {
+			JobCommand command = JobCommand.valueOf(request.getCommand());
+			refusePauseDuringUpdate(command, this.cluster.state());
+			this.handler.execute(command, request.getSingleton(), request.getName());
+			Loggers.OWNERSHIP.info("Job '{}' {} by a command at {}", request.getName(), switch (command) {
+				case RUN -> "was started";
+				case PAUSE -> "was paused";
+				case RESUME -> "was resumed";
+			}, message.sender().address());
+			// so that the member that was asked shows the result
+			this.board.flush().join();
+			return JobCommandResponse.getDefaultInstance();
+		}
+		catch (JobCommandException ex) {
+			return JobCommandResponse.newBuilder()
+				.setReason(ex.getReason().name())
+				.setMessage(String.valueOf(ex.getMessage()))
+				.build();
+		}
 	}
 
 	@Override
 	public void close() {
-		this.commands.close();
-		this.checkpoints.close();
+		this.registration.run();
 		this.board.close();
 	}
 

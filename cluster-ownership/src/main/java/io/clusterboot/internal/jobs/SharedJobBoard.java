@@ -16,7 +16,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
+import io.clusterboot.Capability;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.InvalidSettingException;
@@ -48,6 +50,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	private static final String LIST_HANDLER = "clusterboot.jobs.list";
 
+	private static final String CHECKPOINT_HANDLER = "clusterboot.jobs.checkpoint";
+
 	/**
 	 * How long routine changes wait. It is no whole number of seconds, or members would
 	 * see a job only at the moments at which it starts.
@@ -66,6 +70,8 @@ final class SharedJobBoard implements AutoCloseable {
 
 	/** A broken connection fails an update at once, so this only spares a slow member. */
 	private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(30);
+
+	private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(3);
 
 	/** How long a member that stops waits until the others have its last runs. */
 	private static final long FLUSH_TIMEOUT_MS = 1000;
@@ -87,9 +93,7 @@ final class SharedJobBoard implements AutoCloseable {
 	/** For listeners and for what follows a flush, which may wait for the application. */
 	private final Executor callbacks = new DaemonThreads("cluster-jobs").oneAtATime();
 
-	private final Runnable handler;
-
-	private final Runnable listHandler;
+	private final List<Runnable> registrations;
 
 	private final Cluster.Subscription subscription;
 
@@ -124,9 +128,12 @@ final class SharedJobBoard implements AutoCloseable {
 		this.sending = new Alarm(this.timer, guarded(this::send));
 		this.routine = new Alarm(this.timer, guarded(() -> change(JobBoard::hurry)));
 		this.notification = new Alarm(this.timer, guarded(this::notifyListeners));
-		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class));
-		this.listHandler = messenger
-			.handle(HandlerRegistration.of(LIST_HANDLER, (message) -> read(JobBoard::ownJobs), String.class));
+		this.registrations = Stream
+			.of(HandlerRegistration.of(HANDLER, this::onUpdates, JobUpdates.class),
+					HandlerRegistration.of(LIST_HANDLER, (message) -> read(JobBoard::ownJobs), String.class),
+					HandlerRegistration.of(CHECKPOINT_HANDLER, this::onCheckpointQuery, String.class))
+			.map(messenger::handle)
+			.toList();
 		this.subscription = cluster.subscribe((event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
 				change((board) -> {
@@ -174,6 +181,39 @@ final class SharedJobBoard implements AutoCloseable {
 	private String onUpdates(IncomingMessage message) {
 		change((board) -> board.onUpdates(message.sender(), (JobUpdates) message.payload()));
 		return "";
+	}
+
+	/**
+	 * Asks the other members for their {@link CheckpointCopies}, as a member that has
+	 * just joined can become an owner before they have told it anything. Completes when
+	 * each reachable member has answered or failed to.
+	 */
+	CompletableFuture<Void> collectCheckpoints(String singleton) {
+		ClusterState state = this.cluster.state();
+		return CompletableFuture.allOf(state.members()
+			.stream()
+			.filter((member) -> member.reachable() && member.supports(Capability.JOBS)
+					&& !member.id().equals(state.self()))
+			.map((member) -> askForCheckpoint(member.id(), singleton))
+			.toArray(CompletableFuture[]::new));
+	}
+
+	private CompletableFuture<Void> askForCheckpoint(NodeId member, String singleton) {
+		return this.messenger
+			.<JobUpdates>ask(member, CHECKPOINT_HANDLER, singleton, Map.of(), JobUpdates.class, CHECKPOINT_TIMEOUT)
+			.thenAccept((answer) -> change((board) -> board.onUpdates(member, answer)))
+			.exceptionally((failure) -> {
+				// as a node without Spring, which has no copies
+				Loggers.OWNERSHIP.debug("{} has not sent its checkpoint of '{}': {}", member, singleton,
+						String.valueOf(failure));
+				return null;
+			});
+	}
+
+	private JobUpdates onCheckpointQuery(IncomingMessage message) {
+		JobUpdates.Builder answer = JobUpdates.newBuilder();
+		read((board) -> board.checkpoint((String) message.payload())).ifPresent(answer::addCheckpoints);
+		return answer.build();
 	}
 
 	/** Publishes the list of this member, and asks for those that it does not know. */
@@ -326,8 +366,7 @@ final class SharedJobBoard implements AutoCloseable {
 	@Override
 	public void close() {
 		this.subscription.close();
-		this.handler.run();
-		this.listHandler.run();
+		this.registrations.forEach(Runnable::run);
 		this.timer.close();
 		this.listeners.clear();
 	}

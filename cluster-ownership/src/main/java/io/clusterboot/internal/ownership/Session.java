@@ -213,8 +213,8 @@ public final class Session {
 	}
 
 	/**
-	 * Records a checkpoint. {@link SessionOutput.BackedUp} follows when it outlives this
-	 * process.
+	 * Records a checkpoint. {@link ClaimListener#onBackedUp} follows when it outlives
+	 * this process.
 	 * @return the number of the checkpoint; 0 if this process does not own the key
 	 */
 	public long record(long number, String checkpoint, long now) {

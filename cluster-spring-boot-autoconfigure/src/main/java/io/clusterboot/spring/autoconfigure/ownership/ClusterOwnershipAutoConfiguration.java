@@ -76,7 +76,7 @@ public final class ClusterOwnershipAutoConfiguration {
 	@Bean
 	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterHolder node, ClusterSettings settings,
 			OwnershipServices services, DefaultClusterJobs jobs, ContextEnd end, ShutdownSequence shutdown) {
-		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs, end,
+		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs.reports(), end,
 				shutdown::workTimeout);
 	}
 

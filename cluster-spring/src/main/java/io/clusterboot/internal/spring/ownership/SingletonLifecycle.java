@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.jobs.DefaultClusterJobs;
+import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.spring.membership.ContextEnd;
@@ -29,7 +29,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	private final Cluster cluster;
 
-	private final DefaultClusterJobs jobs;
+	private final JobReports jobs;
 
 	private final ContextEnd end;
 
@@ -44,7 +44,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 	private volatile boolean awaited;
 
 	public SingletonLifecycle(Singletons singletons, Cluster cluster, ClusterSettings settings,
-			DefaultOwnership ownership, DefaultClusterJobs jobs, ContextEnd end, Supplier<Duration> timeout) {
+			DefaultOwnership ownership, JobReports jobs, ContextEnd end, Supplier<Duration> timeout) {
 		this.singletons = singletons;
 		this.node = new Singletons.Node(new SingletonClaims(ownership), settings.roles(), jobs);
 		this.cluster = cluster;

@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +20,7 @@ import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
-import io.clusterboot.internal.spring.jobs.JobDefinition;
-import io.clusterboot.internal.spring.jobs.ScheduledCall;
-import io.clusterboot.internal.spring.jobs.SpringCron;
+import io.clusterboot.internal.spring.ownership.TestSingleton;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.JobRun;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +70,7 @@ class JobTests {
 
 	private String copy;
 
-	private Singleton owner;
+	private TestSingleton owner;
 
 	private Claim claim = new Claim(0, "", true);
 
@@ -435,7 +433,7 @@ class JobTests {
 	}
 
 	private void declare(SchedulePolicy... policies) {
-		this.owner = new Singleton("job", "", true);
+		this.owner = new TestSingleton();
 		Runnable task = () -> {
 			this.runs.add(JobRun.current().dueTime().toString().substring(14, 19));
 			this.jobs.add(JobRun.current().job());

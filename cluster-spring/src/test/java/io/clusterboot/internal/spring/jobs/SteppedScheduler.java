@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.ownership;
+package io.clusterboot.internal.spring.jobs;
 
 import java.time.Clock;
 import java.time.Duration;
