@@ -1,8 +1,16 @@
 /**
- * The protocol by which processes own keys, such as singletons and locks. It has two
- * state machines. Each process has a {@code Session}, which claims keys and knows whether
- * its lease is valid. The leader of the cluster has a {@code Coordinator}, which grants
- * each key to one process at a time. {@code Message} lists what they tell each other.
+ * Gives each key, such as a singleton or a lock, to one process at a time. The leader
+ * grants keys under leases, and an owner stops before its lease can end at the leader.
+ * <p>
+ * The rules are two state machines, and {@code Message} lists what they tell each other.
+ * Each process has a {@code Session}, which claims keys and knows whether its
+ * {@code Lease} is valid. The leader has a {@code Coordinator}, which grants a key of
+ * which it knows no owner only when its {@code Succession} allows it.
+ * <p>
+ * {@code OwnershipRuntime} and {@code CoordinatorRuntime} connect them with messages and
+ * with the thread of the leases. Each claim has a {@code ClaimListener}: a
+ * {@code SingletonClaim} of {@code DefaultOwnership}, a {@code LockClaim} of
+ * {@code DefaultClusterLocks}, or a {@code ShardClaim} of entities.
  */
 @NullMarked
 package io.clusterboot.internal.ownership;
