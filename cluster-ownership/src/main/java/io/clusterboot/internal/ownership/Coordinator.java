@@ -354,11 +354,7 @@ public final class Coordinator {
 			}
 			return;
 		}
-		if (!isEveryOwnerKnown(now)) {
-			this.postponed.add(key);
-			return;
-		}
-		RemoteClaim next = hasToken() ? key.next((session) -> isAlive(session, now)) : null;
+		RemoteClaim next = (isEveryOwnerKnown(now) && hasToken()) ? key.next((session) -> isAlive(session, now)) : null;
 		if (next == null) {
 			this.postponed.add(key);
 			return;

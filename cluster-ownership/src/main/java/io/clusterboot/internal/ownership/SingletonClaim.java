@@ -65,7 +65,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	/** The thread that calls the owner; null if none does. */
 	private @Nullable Thread running;
 
-	private boolean closing;
+	private volatile boolean closing;
 
 	/** Used by the tasks only. */
 	private boolean standby;
@@ -95,7 +95,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	}
 
 	private void claim() {
-		if (!isClosing() && !this.standby && this.listener == null) {
+		if (!this.closing && !this.standby && this.listener == null) {
 			Listener listener = new Listener();
 			this.listener = listener;
 			this.number = this.runtime.claim(ClaimKind.SINGLETON, this.key, this.inherited, listener);
@@ -128,12 +128,8 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 		});
 	}
 
-	private synchronized boolean isClosing() {
-		return this.closing;
-	}
-
 	private void begin(Listener claim, Grant granted) {
-		if (claim != this.listener || isClosing() || granted.lost) {
+		if (claim != this.listener || this.closing || granted.lost) {
 			return;
 		}
 		this.grant = granted;
@@ -224,7 +220,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 
 	private void claimAgain(long pauseSeconds) {
 		this.listener = null;
-		if (isClosing()) {
+		if (this.closing) {
 			this.onClosed.accept(this);
 			this.closed.complete(null);
 		}
@@ -338,14 +334,9 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	@Override
 	public void close() {
 		CompletableFuture<Void> end = stop();
-		if (!isCalledByOwner()) {
+		if (runningThread() != Thread.currentThread()) {
 			end.join();
 		}
-	}
-
-	/** Whether the owner ends its own claim, which then ends after its method. */
-	private synchronized boolean isCalledByOwner() {
-		return this.running == Thread.currentThread();
 	}
 
 	/** What a claim is for. */

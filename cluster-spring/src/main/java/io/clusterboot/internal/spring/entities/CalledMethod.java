@@ -18,19 +18,7 @@ import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the calls of one method, and turns their answers into its return type. */
-final class CalledMethod {
-
-	private final Operation operation;
-
-	private final ServiceMethod service;
-
-	private final EntityNode node;
-
-	CalledMethod(Operation operation, EntityNode node) {
-		this.operation = operation;
-		this.service = operation.service();
-		this.node = node;
-	}
+record CalledMethod(Operation operation, ServiceMethod service, EntityNode node) {
 
 	@Nullable Object invoke(EntityKey entity, @Nullable Object[] arguments) throws Throwable {
 		return switch (this.operation.style()) {

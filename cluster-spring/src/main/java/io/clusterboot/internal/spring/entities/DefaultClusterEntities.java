@@ -54,7 +54,7 @@ public final class DefaultClusterEntities implements ClusterEntities {
 		Map<Method, CalledMethod> methods = new HashMap<>();
 		for (Operation operation : EntityInterface.operations(type, this.codecs)) {
 			operation.service().checkClient();
-			CalledMethod called = new CalledMethod(operation, this.node);
+			CalledMethod called = new CalledMethod(operation, operation.service(), this.node);
 			// a proxy may pass any declaration of a method that is inherited twice
 			ReflectionUtils.doWithMethods(type, (method) -> methods.put(method, called),
 					(method) -> method.getName().equals(operation.method().getName())

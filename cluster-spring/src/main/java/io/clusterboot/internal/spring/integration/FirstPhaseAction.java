@@ -6,16 +6,7 @@ import org.springframework.context.SmartLifecycle;
  * Runs an action in the first phase of each start of a context. Without
  * {@code autoStartup}, only {@code context.start()} runs it.
  */
-final class FirstPhaseAction implements SmartLifecycle {
-
-	private final boolean autoStartup;
-
-	private final Runnable action;
-
-	FirstPhaseAction(boolean autoStartup, Runnable action) {
-		this.autoStartup = autoStartup;
-		this.action = action;
-	}
+record FirstPhaseAction(boolean autoStartup, Runnable action) implements SmartLifecycle {
 
 	@Override
 	public void start() {

@@ -26,20 +26,11 @@ import org.springframework.integration.support.context.NamedComponent;
  * Finds a {@link Role @Role} on a bean method that has no effect. Spring Integration
  * reads it only in addition to a messaging annotation.
  */
-final class RoleAnnotations {
+record RoleAnnotations(ListableBeanFactory beans, SmartLifecycleRoleController controller) {
 
 	private static final List<Class<? extends Annotation>> MESSAGING = List.of(Aggregator.class, BridgeFrom.class,
 			BridgeTo.class, Filter.class, InboundChannelAdapter.class, Router.class, ServiceActivator.class,
 			Splitter.class, Transformer.class);
-
-	private final ListableBeanFactory beans;
-
-	private final SmartLifecycleRoleController controller;
-
-	RoleAnnotations(ListableBeanFactory beans, SmartLifecycleRoleController controller) {
-		this.beans = beans;
-		this.controller = controller;
-	}
 
 	/** Fails for an ignored annotation, unless its bean has the role in another way. */
 	void check() {

@@ -23,19 +23,7 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
  * The components that Spring Integration has in one role: its endpoints, and other
  * lifecycle beans that the application has added.
  */
-final class RoleEndpoints {
-
-	private final String role;
-
-	private final SmartLifecycleRoleController controller;
-
-	private final ListableBeanFactory beans;
-
-	RoleEndpoints(String role, SmartLifecycleRoleController controller, ListableBeanFactory beans) {
-		this.role = role;
-		this.controller = controller;
-		this.beans = beans;
-	}
+record RoleEndpoints(String role, SmartLifecycleRoleController controller, ListableBeanFactory beans) {
 
 	/**
 	 * Keeps the context from starting the endpoints, and intercepts their polls. Calling
