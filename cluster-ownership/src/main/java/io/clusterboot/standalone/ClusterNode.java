@@ -71,6 +71,9 @@ public final class ClusterNode implements AutoCloseable {
 		GrpcTransport transport = new GrpcTransport(tls, (server) -> {
 		}, (channel) -> {
 		}, from.messaging.maxPayloadBytes());
+		if (!from.directWrites) {
+			transport.disableDirectWrites();
+		}
 		try {
 			this.cluster = new ClusterRuntime(from.settings, transport, from.leaseStore);
 		}
@@ -201,6 +204,8 @@ public final class ClusterNode implements AutoCloseable {
 
 		private boolean insecure;
 
+		private boolean directWrites = true;
+
 		private @Nullable LeaseStore leaseStore;
 
 		private Builder(ClusterSettings settings) {
@@ -245,6 +250,17 @@ public final class ClusterNode implements AutoCloseable {
 		 */
 		public Builder insecure() {
 			this.insecure = true;
+			return this;
+		}
+
+		/**
+		 * Sets whether a thread may write a small message to the socket itself, which is
+		 * faster and uses internals of Netty. Otherwise gRPC writes all messages.
+		 * @param directWrites true by default
+		 * @return this builder
+		 */
+		public Builder directWrites(boolean directWrites) {
+			this.directWrites = directWrites;
 			return this;
 		}
 

@@ -113,6 +113,16 @@ class ClusterNodeTests {
 	}
 
 	@Test
+	void directWritesCanBeSwitchedOff() {
+		ClusterSettings settings = ClusterSettings.builder().address(ANY_PORT).build();
+		try (ClusterNode usual = ClusterNode.start(settings);
+				ClusterNode without = ClusterNode.builder(settings).directWrites(false).start()) {
+			assertThat(List.of(usual, without)).extracting("cluster.transport.sockets.hidden")
+				.containsExactly(false, true);
+		}
+	}
+
+	@Test
 	@Tag("long")
 	@Tag("turn-transport")
 	void nodesWithASecretFormAClusterThatAnotherNameCannotJoin() throws Exception {

@@ -44,6 +44,8 @@ class ClusterTransportConfiguration {
 
 	private static final String MAX_PAYLOAD_SIZE = "clusterboot.messaging.max-payload-size";
 
+	private static final String DIRECT_WRITES = "clusterboot.direct-writes";
+
 	@Bean
 	static SecretSetup clusterSecretSetup(Environment environment) {
 		return new SecretSetup(environment);
@@ -69,11 +71,13 @@ class ClusterTransportConfiguration {
 		};
 		Consumer<NettyChannelBuilder> channels = (channel) -> channelCustomizers.orderedStream()
 			.forEach((customizer) -> customizer.customize(channel));
+		boolean directWrites = Binder.get(environment).bind(DIRECT_WRITES, Boolean.class).orElse(true);
 		int payloadBytes = maxPayloadBytes(environment);
 		GrpcTransport transport = (secrets != null) ? new GrpcTransport(setup.keys(secrets, settings.name()),
 				setup.executor(), servers, channels, payloadBytes)
 				: new GrpcTransport(certificates, servers, channels, payloadBytes);
-		if (serverCustomizers.stream().findAny().isPresent() || channelCustomizers.stream().findAny().isPresent()) {
+		if (!directWrites || serverCustomizers.stream().findAny().isPresent()
+				|| channelCustomizers.stream().findAny().isPresent()) {
 			transport.disableDirectWrites();
 		}
 		if (tls != null) {

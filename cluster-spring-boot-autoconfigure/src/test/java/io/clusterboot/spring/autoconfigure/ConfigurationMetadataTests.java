@@ -60,7 +60,7 @@ class ConfigurationMetadataTests {
 	private static List<String> properties() {
 		List<String> names = new ArrayList<>();
 		collectAll(names, new TreeMap<>());
-		names.add("clusterboot.preferred-networks");
+		names.addAll(List.of("clusterboot.preferred-networks", "clusterboot.direct-writes"));
 		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
 		names.addAll(List.of("clusterboot.events.strict-content", "clusterboot.transactions.reactor-hook"));
 		// Used by conditions only.

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -82,6 +82,8 @@ final class DirectWriter {
 	 * @param onReady is called on the event loop when the writer is {@link #isReady
 	 * ready} again
 	 * @return null if the stream is not open, or its window is unusually small
+	 * @throws IllegalStateException if the connection is not built as expected. gRPC can
+	 * then go on writing, as after a {@link LinkageError}
 	 */
 	static @Nullable DirectWriter of(SocketStream stream, Runnable onReady) {
 		Channel channel = stream.context().channel();
@@ -92,11 +94,14 @@ final class DirectWriter {
 		Connection connection = channel.attr(CONNECTION).get();
 		if (connection == null) {
 			connection = new Connection(stream);
-			channel.attr(CONNECTION).set(connection);
 		}
 		DirectWriter writer = new DirectWriter(stream, connection, onReady);
 		connection.writers.add(writer);
+		// the first turn tries the internals of Netty, while the pipeline is unchanged
 		writer.socket.takeTurn();
+		if (channel.attr(CONNECTION).setIfAbsent(connection) == null) {
+			writer.socket.share();
+		}
 		return writer;
 	}
 
@@ -211,8 +216,11 @@ final class DirectWriter {
 		private Connection(SocketStream first) {
 			this.windows = first.http2().encoder().flowController();
 			this.whole = first.http2().connection().connectionStream();
-			this.socket = new SharedSocket((NioSocketChannel) first.context().channel(), this::prepareForSenders);
-			this.socket.share(first.context().name());
+			this.socket = new SharedSocket(first.context(), this::prepareForSenders);
+			// its interface does not promise that a window can be made smaller
+			if (this.windows.getClass() != DefaultHttp2RemoteFlowController.class) {
+				throw new IllegalStateException("The flow control is " + this.windows.getClass().getName());
+			}
 		}
 
 		private void prepareForSenders() {

@@ -164,11 +164,11 @@ abstract class PeerStream {
 	 */
 	final void seekWriter() {
 		SocketStream stream = (this.writer == null) ? this.side.socketStream() : null;
-		if (stream != null) {
+		if (stream != null && !stream.sockets().isHidden()) {
 			long written = this.writtenByGrpc;
 			this.loop.execute(() -> {
 				if (this.writer == null && !this.sendingStopped && written == this.writtenByGrpc) {
-					this.writer = DirectWriter.of(stream, this::onWriterReady);
+					this.writer = stream.sockets().unlessHidden(() -> DirectWriter.of(stream, this::onWriterReady));
 				}
 			});
 		}

@@ -17,9 +17,11 @@ import io.clusterboot.internal.logging.Loggers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelOutboundHandler;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -48,6 +50,9 @@ final class SharedSocket extends ChannelDuplexHandler {
 
 	private final SocketChannel socket;
 
+	/** The name of the handler above TLS. */
+	private final String protocol;
+
 	/** Null for plain text. */
 	private final @Nullable SSLEngine engine;
 
@@ -68,26 +73,45 @@ final class SharedSocket extends ChannelDuplexHandler {
 
 	/**
 	 * Prepares to share a socket whose TLS handshake is complete.
+	 * @param protocol the handler above TLS
 	 * @param afterTurn lets the protocol decide what other threads may write. The event
 	 * loop runs it under the lock, at the end of each of its turns
+	 * @throws IllegalStateException if other threads would write past an unknown handler
 	 */
-	SharedSocket(NioSocketChannel channel, Runnable afterTurn) {
-		SslHandler tls = channel.pipeline().get(SslHandler.class);
-		this.channel = channel;
-		this.socket = (SocketChannel) channel.unsafe().ch();
-		this.engine = (tls != null) ? tls.engine() : null;
+	SharedSocket(ChannelHandlerContext protocol, Runnable afterTurn) {
+		this.channel = (NioSocketChannel) protocol.channel();
+		this.socket = (SocketChannel) this.channel.unsafe().ch();
+		this.protocol = protocol.name();
+		this.engine = findEngine(protocol);
 		this.afterTurn = afterTurn;
+	}
+
+	/** Any other handler may change the bytes, as TLS of another kind would. */
+	private static @Nullable SSLEngine findEngine(ChannelHandlerContext protocol) {
+		SSLEngine engine = null;
+		for (ChannelHandler handler : protocol.pipeline().toMap().values()) {
+			if (handler.equals(protocol.handler())) {
+				break;
+			}
+			if (engine == null && handler.getClass() == SslHandler.class) {
+				engine = ((SslHandler) handler).engine();
+			}
+			else if (handler instanceof ChannelOutboundHandler
+					&& !(handler instanceof UnverifiedConnections.Connection)) {
+				throw new IllegalStateException("The socket has the handler " + handler.getClass().getName());
+			}
+		}
+		return engine;
 	}
 
 	/**
 	 * Starts to share the socket, in a task of its own, because the event loop may be
 	 * within a read that has not taken the lock.
-	 * @param protocol the name of the handler above TLS
 	 */
-	void share(String protocol) {
+	void share() {
 		this.channel.eventLoop().execute(() -> {
 			if (this.channel.isActive()) {
-				this.channel.pipeline().addFirst(this.belowTls).addBefore(protocol, null, this);
+				this.channel.pipeline().addFirst(this.belowTls).addBefore(this.protocol, null, this);
 				WriteBuffer.provide();
 				takeTurn();
 			}
@@ -160,8 +184,8 @@ final class SharedSocket extends ChannelDuplexHandler {
 	private void endTurn() {
 		try {
 			ChannelOutboundBuffer waiting = this.channel.unsafe().outboundBuffer();
-			this.idle = !this.closing && this.belowTls.context != null && waiting != null
-					&& waiting.totalPendingWriteBytes() == 0 && (this.engine == null
+			this.idle = waiting != null && waiting.totalPendingWriteBytes() == 0 && !this.closing
+					&& this.belowTls.context != null && (this.engine == null
 							|| this.engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING);
 			this.afterTurn.run();
 		}

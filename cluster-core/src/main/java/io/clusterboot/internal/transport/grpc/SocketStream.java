@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param context the place of the HTTP/2 handler in the pipeline of the socket
  * @param stream the stream
+ * @param sockets the sockets of the node
  */
-record SocketStream(ChannelHandlerContext context, Http2Stream stream) {
+record SocketStream(ChannelHandlerContext context, Http2Stream stream, Sockets sockets) {
 
 	private static final AttributeKey<Http2Connection.PropertyKey> SEEN = AttributeKey.valueOf(SocketStream.class,
 			"seen");
@@ -28,11 +29,12 @@ record SocketStream(ChannelHandlerContext context, Http2Stream stream) {
 	 * called for each stream of a socket, so it is the only one with headers that no
 	 * earlier call has seen.
 	 * @return null if the stream is not certain
+	 * @throws IllegalStateException if gRPC reads in another way
 	 */
-	static @Nullable SocketStream beingRead(NioSocketChannel socket) {
+	static @Nullable SocketStream beingRead(NioSocketChannel socket, Sockets sockets) {
 		ChannelHandlerContext context = socket.pipeline().context(Http2ConnectionHandler.class);
 		if (context == null || !socket.eventLoop().inEventLoop()) {
-			return null;
+			throw new IllegalStateException("Netty's handler of HTTP/2 does not read the headers");
 		}
 		Http2Connection connection = ((Http2ConnectionHandler) context.handler()).connection();
 		if (socket.attr(SEEN).get() == null) {
@@ -51,7 +53,7 @@ record SocketStream(ChannelHandlerContext context, Http2Stream stream) {
 		catch (Http2Exception ex) {
 			throw new IllegalStateException("Only the visitor can fail", ex);
 		}
-		return (unseen.size() == 1) ? new SocketStream(context, unseen.get(0)) : null;
+		return (unseen.size() == 1) ? new SocketStream(context, unseen.get(0), sockets) : null;
 	}
 
 	Http2ConnectionHandler http2() {

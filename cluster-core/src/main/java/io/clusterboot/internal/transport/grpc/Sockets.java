@@ -3,7 +3,9 @@ package io.clusterboot.internal.transport.grpc;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
+import io.clusterboot.internal.logging.Notices;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.netty.channel.ChannelHandler;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class Sockets extends ChannelInboundHandlerAdapter {
 
 	private final Map<Addresses, NioSocketChannel> open = new ConcurrentHashMap<>();
+
+	private final Notices notices = new Notices();
 
 	private volatile boolean hidden;
 
@@ -49,20 +53,43 @@ final class Sockets extends ChannelInboundHandlerAdapter {
 		context.fireChannelRead(accepted);
 	}
 
-	/** No further stream finds its socket. */
+	/** No further stream gets a {@link DirectWriter}. */
 	void hide() {
 		this.hidden = true;
+	}
+
+	boolean isHidden() {
+		return this.hidden;
+	}
+
+	/**
+	 * Takes a step towards a {@link DirectWriter}. If it fails, Netty or gRPC is not as
+	 * expected, and the sockets are hidden.
+	 * @return null if they are hidden
+	 */
+	<T> @Nullable T unlessHidden(Supplier<@Nullable T> step) {
+		try {
+			return isHidden() ? null : step.get();
+		}
+		catch (LinkageError | RuntimeException ex) {
+			hide();
+			this.notices.warnOnce("network.direct-writes-off", "",
+					"Direct writes are off, because Netty or gRPC is not as expected: " + ex
+							+ ". gRPC writes the messages instead, which is slower. "
+							+ "Use the versions that Spring Boot manages, or set clusterboot.direct-writes=false");
+			return null;
+		}
 	}
 
 	/** See {@link SocketStream#beingRead}. */
 	@Nullable SocketStream identifyStream(Attributes stream) {
 		NioSocketChannel socket = find(stream);
-		return (socket != null) ? SocketStream.beingRead(socket) : null;
+		return (socket != null) ? unlessHidden(() -> SocketStream.beingRead(socket, this)) : null;
 	}
 
-	/** Returns the socket of a stream; null if it is unknown or hidden. */
+	/** Returns the socket of a stream; null if it is unknown. */
 	@Nullable NioSocketChannel find(Attributes stream) {
-		return this.hidden ? null : this.open.get(
+		return this.open.get(
 				new Addresses(stream.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), stream.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
 	}
 

@@ -230,7 +230,7 @@ final class UnverifiedConnections {
 	}
 
 	/** Enforces the limits of a connection, from its first byte on. */
-	private final class Connection extends ChannelDuplexHandler {
+	final class Connection extends ChannelDuplexHandler {
 
 		private final String host;
 

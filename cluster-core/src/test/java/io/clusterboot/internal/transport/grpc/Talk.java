@@ -36,6 +36,14 @@ final class Talk implements AutoCloseable {
 		this.accepting = new End(new GrpcTransport(tls, server, channel));
 	}
 
+	/** Prepares a further conversation on the connection of an open one. */
+	Talk(Talk open) {
+		this.dialling = new End(open.dialling.transport);
+		this.dialling.id = open.dialling.id;
+		this.accepting = new End(open.accepting.transport);
+		this.accepting.id = open.accepting.id;
+	}
+
 	/** Opens the conversation, and sends one message each way. */
 	Talk open(int windowBytes) throws InterruptedException {
 		this.accepting.transport.conversations().serve((hello, pending) -> {
@@ -88,13 +96,18 @@ final class Talk implements AutoCloseable {
 
 		private final AtomicInteger forTheLoop = new AtomicInteger();
 
+		private @Nullable NodeId id;
+
 		private End(GrpcTransport transport) {
 			this.transport = transport;
 		}
 
 		private NodeId bind() {
-			return new NodeId(this.transport.bind(new NodeAddress("127.0.0.1", 0), "127.0.0.1", 0, (input) -> {
-			}), 1);
+			if (this.id == null) {
+				this.id = new NodeId(this.transport.bind(new NodeAddress("127.0.0.1", 0), "127.0.0.1", 0, (input) -> {
+				}), 1);
+			}
+			return this.id;
 		}
 
 		Conversation conversation() {

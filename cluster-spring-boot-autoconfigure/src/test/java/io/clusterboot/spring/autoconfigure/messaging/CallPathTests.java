@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 
+import io.clusterboot.internal.transport.grpc.GrpcTransport;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessageObserver;
@@ -74,6 +75,16 @@ class CallPathTests {
 					}
 					assertThat(interceptor.frames).hasValueGreaterThan(100);
 				});
+	}
+
+	@Test
+	void propertySwitchesDirectWritesOff() {
+		TwoNodes.run(this.host, this.caller.withPropertyValues("clusterboot.direct-writes=false"), (first, second) -> {
+			assertThat(second.getBean(Echo.class).echo("a")).isEqualTo("a");
+			assertThat(List.of(first.getBean(GrpcTransport.class), second.getBean(GrpcTransport.class)))
+				.extracting("sockets.hidden")
+				.containsExactly(false, true);
+		});
 	}
 
 	private static ApplicationContextRunner node() {
