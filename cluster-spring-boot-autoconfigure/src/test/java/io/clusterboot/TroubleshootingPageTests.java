@@ -50,8 +50,8 @@ class TroubleshootingPageTests {
 	void pageListsEachWarningAndError() throws IOException {
 		List<Pattern> listed = listedLines();
 		assertThat(loggedLines()).hasSizeGreaterThan(20)
-			.allSatisfy((line) -> assertThat(listed).as("not in %s: %s", PAGE, line)
-				.anyMatch((pattern) -> pattern.matcher(line).lookingAt()));
+.filteredOn((line) -> listed.stream().noneMatch((pattern) -> pattern.matcher(line).lookingAt()))
+.as("not in %s", PAGE).isEmpty();
 	}
 
 	@Test
@@ -59,7 +59,7 @@ class TroubleshootingPageTests {
 		Set<String> ids = new TreeSet<>();
 		for (String source : sources()) {
 			ENGINE_NOTICE.matcher(source).results().forEach((id) -> ids.add("membership." + id.group(1)));
-			if (!source.contains("class LegacyProperties")) {
+			if (!source.contains(" LegacyProperties(")) {
 				Pattern.compile("\"(" + ID + ")\"").matcher(source).results().forEach((id) -> ids.add(id.group(1)));
 			}
 		}
