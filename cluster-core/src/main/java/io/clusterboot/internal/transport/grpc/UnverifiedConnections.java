@@ -23,6 +23,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Limits what a peer can do before its handshake is accepted: the number of its
@@ -120,7 +121,7 @@ final class UnverifiedConnections {
 
 	/** Logs a refusal. */
 	void report(Refusal kind, @Nullable SocketAddress remote, String reason) {
-		this.notices.warn(kind.notice(), kind.topic() + " from " + remote + ": " + reason);
+		this.notices.log(Level.WARN, kind.notice(), kind.topic() + " from " + remote + ": " + reason);
 	}
 
 	/** Adds to the reason of a timeout that this process was late, if it was. */
