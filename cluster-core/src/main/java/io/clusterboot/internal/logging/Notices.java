@@ -76,7 +76,12 @@ public final class Notices {
 
 	/** Warns once for each subject, of something that only a new version can mend. */
 	public void warnOnce(String id, String subject, String message) {
-		notice(id).write(new Kind(Level.WARN, subject), Long.MAX_VALUE, message, null);
+		logOnce(Level.WARN, id, subject, message);
+	}
+
+	/** Writes one line for each subject. */
+	public void logOnce(Level level, String id, String subject, String message) {
+		notice(id).write(new Kind(level, subject), Long.MAX_VALUE, message, null);
 	}
 
 	/** Returns the number of lines with an id, including suppressed ones. */

@@ -9,14 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import org.jspecify.annotations.Nullable;
-
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicListener;
 import io.clusterboot.topics.TopicSubscription;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One {@link Topic} of a node. It is subscribed to for as long as it has listeners.
@@ -189,6 +189,16 @@ public final class DefaultTopic<T> implements Topic<T> {
 	/** Lets {@link #currentAsOfNanos} advance each second for a time. */
 	public void stayEager(Duration time) {
 		this.runtime.stayEager(time.toMillis());
+	}
+
+	/** Returns the notices of the node. */
+	public Notices notices() {
+		return this.runtime.notices;
+	}
+
+	/** Passes a task to a worker after a delay, unless the topics are closed before. */
+	public void after(long delayMs, Executor worker, Runnable task) {
+		this.runtime.handOver(delayMs, worker, task);
 	}
 
 	public synchronized TopicStatistics statistics() {

@@ -4,11 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.logging.Notices;
 
 import org.springframework.util.PatternMatchUtils;
 
@@ -19,13 +17,14 @@ final class CacheNames {
 
 	private final List<String> entries;
 
-	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+	private final Notices notices;
 
 	private volatile Set<String> ofAnnotations = Set.of();
 
 	private volatile boolean derived;
 
-	CacheNames(Collection<String> entries) {
+	CacheNames(Collection<String> entries, Notices notices) {
+		this.notices = notices;
 		this.entries = entries.stream().distinct().toList();
 	}
 
@@ -62,12 +61,12 @@ final class CacheNames {
 	void onUnlisted(String name, Predicate<String> used) {
 		for (String entry : this.entries) {
 			if ((this.derived || lettersOf(name).contains(lettersOf(entry))) && !this.ofAnnotations.contains(name)
-					&& !used.test(entry) && this.reported.add(entry)) {
-				Loggers.MESSAGING.warn(
-						"Listed cache is not the one in use: '{}'. So far, the application has not used it, but asks "
-								+ "for '{}', whose evictions stay on this member. If it derives its names, list a "
-								+ "pattern in {}, such as '*{}*'.",
-						entry, Printable.of(name), ClusterCaches.PROPERTY, entry.replace("*", ""));
+					&& !used.test(entry)) {
+				this.notices.warnOnce("messaging.cache-name-derived", entry,
+						"Listed cache is not the one in use: '" + entry
+								+ "'. So far, the application has not used it, but asks for '" + name
+								+ "', whose evictions stay on this member. If it derives its names, list a pattern in "
+								+ ClusterCaches.PROPERTY + ", such as '*" + entry.replace("*", "") + "*'.");
 			}
 		}
 	}

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 import io.clusterboot.Cluster;
@@ -71,6 +70,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private final StalenessBound bound;
 
+	/** The caches exist before the node does. */
 	private final Notices notices = new Notices();
 
 	private final Set<String> changedBeforeConnecting = new HashSet<>();
@@ -98,10 +98,10 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private boolean waitedForWarmUp;
 
-	private final AtomicBoolean warnsOfAcls = new AtomicBoolean(true);
+	private volatile boolean aclCacheObserved;
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
-		this.names = new CacheNames(names);
+		this.names = new CacheNames(names, this.notices);
 		this.maxStaleness = maxStaleness;
 		this.maxAge = maxAge;
 		this.bound = new StalenessBound(maxStaleness, maxAge, this);
@@ -140,7 +140,7 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private SharedCache share(String name) {
 		this.bound.locked(() -> this.caches.computeIfAbsent(name,
-				(key) -> new SharedCache(name, this.bound.cover(), this.keys, this)));
+				(key) -> new SharedCache(name, this.bound.cover(this.notices), this.keys, this)));
 		return Objects.requireNonNull(this.caches.get(name));
 	}
 
@@ -178,16 +178,16 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	}
 
 	void onAclCacheObserved() {
-		this.warnsOfAcls.set(false);
+		this.aclCacheObserved = true;
 	}
 
 	@Override
 	public void onAcl(String cache) {
-		if (this.warnsOfAcls.getAndSet(false)) {
-			Loggers.MESSAGING
-				.warn("A withdrawn permission can stay in force for up to {}: cache '{}'. Its AclCache is no "
-						+ "bean, and skips the eviction of an ACL that this member lacks. Declare the SpringCacheBasedAclCache "
-						+ "as a bean.", MAX_AGE_PROPERTY, Printable.of(cache));
+		if (!this.aclCacheObserved) {
+			this.notices.warnOnce("messaging.acl-cache-unobserved", "",
+					"A withdrawn permission can stay in force for up to " + MAX_AGE_PROPERTY + ": cache '" + cache
+							+ "'. Its AclCache is no bean, and skips the eviction of an ACL that this member lacks. "
+							+ "Declare the SpringCacheBasedAclCache as a bean.");
 		}
 	}
 

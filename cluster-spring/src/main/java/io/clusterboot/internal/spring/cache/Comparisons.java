@@ -2,10 +2,7 @@ package io.clusterboot.internal.spring.cache;
 
 import java.lang.ref.WeakReference;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import org.jspecify.annotations.Nullable;
 
@@ -14,24 +11,7 @@ import org.jspecify.annotations.Nullable;
  * members evict each other. So a member keeps the same value, and evicts another one only
  * at the end of the bound. Where no comparison is possible, the put counts as a load.
  */
-final class Comparisons {
-
-	private final AtomicBoolean warned = new AtomicBoolean();
-
-	private final String name;
-
-	private final CoveredCache local;
-
-	private final Keys keys;
-
-	private final SharedCache.Others others;
-
-	Comparisons(String name, CoveredCache local, Keys keys, SharedCache.Others others) {
-		this.name = name;
-		this.local = local;
-		this.keys = keys;
-		this.others = others;
-	}
+record Comparisons(String name, CoveredCache local, Keys keys, SharedCache.Others others) {
 
 	/** Returns what announces a put, once its transaction has ended; null for nothing. */
 	@Nullable Runnable prepare(Object key, @Nullable Object value) {
@@ -52,11 +32,11 @@ final class Comparisons {
 	}
 
 	private @Nullable Runnable skip(String reason) {
-		if (this.others.canRace() && !this.warned.getAndSet(true)) {
-			Loggers.MESSAGING.warn(
-					"A put after a miss counts as a load, and stays on this member: cache '{}'. It cannot "
-							+ "be compared, because {}. That is correct for a load. After a write, call evict.",
-					Printable.of(this.name), reason);
+		if (this.others.canRace()) {
+			this.local.notices.warnOnce("messaging.cache-put-uncompared", this.name,
+					"A put after a miss counts as a load, and stays on this member: cache '" + this.name
+							+ "'. It cannot be compared, because " + reason
+							+ ". That is correct for a load. After a write, call evict.");
 		}
 		return null;
 	}

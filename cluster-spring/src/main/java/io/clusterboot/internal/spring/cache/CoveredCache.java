@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.cache.AgeLimit.Expiry;
 import io.clusterboot.internal.spring.cache.Reviews.Review;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ import org.springframework.cache.Cache.ValueWrapper;
 final class CoveredCache {
 
 	private static final long APPLY_TIMEOUT_MS = 1000;
+
+	final Notices notices;
 
 	private final StalenessBound bound;
 
@@ -59,7 +62,8 @@ final class CoveredCache {
 
 	private @Nullable Review clearing;
 
-	CoveredCache(StalenessBound bound, AgeLimit ageLimit, long clearedAt) {
+	CoveredCache(StalenessBound bound, AgeLimit ageLimit, long clearedAt, Notices notices) {
+		this.notices = notices;
 		this.bound = bound;
 		this.ageLimit = ageLimit;
 		this.clearedAt = clearedAt;
@@ -91,7 +95,7 @@ final class CoveredCache {
 		if (target == null) {
 			this.targets.removeIf((other) -> other.cache().refersTo(null));
 			target = new Target(new WeakReference<>(cache),
-					CacheProviders.viewsOf(cache, new NativeWatch(cache.getName(), this::enforceBound)));
+					CacheProviders.viewsOf(cache, new NativeWatch(cache.getName(), this::enforceBound, this.notices)));
 			this.targets.add(0, target);
 		}
 		return target;

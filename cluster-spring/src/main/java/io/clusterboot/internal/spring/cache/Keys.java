@@ -5,10 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.logging.Notices;
+import org.slf4j.event.Level;
 
 /**
  * The keys of one cache. During a rolling update, another member may build them in
@@ -26,13 +25,12 @@ final class Keys {
 	/** Those of the keys that this member has loaded or evicted. */
 	private final Set<String> shapes = ConcurrentHashMap.newKeySet();
 
-	private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
-
-	private final AtomicBoolean reportedFormats = new AtomicBoolean();
+	private final Notices notices;
 
 	private volatile String formats = "";
 
-	Keys(String cache, KeyCodec codec) {
+	Keys(String cache, KeyCodec codec, Notices notices) {
+		this.notices = notices;
 		this.cache = cache;
 		this.codec = codec;
 	}
@@ -56,10 +54,10 @@ final class Keys {
 		String own = this.formats;
 		boolean differ = !own.isEmpty() && !own.equals(other)
 				&& other.startsWith(own.substring(0, own.indexOf(':') + 1));
-		if (differ && !this.reportedFormats.getAndSet(true)) {
-			Loggers.MESSAGING
-				.info("Another member has other key expressions for a cache: '{}'. While replicas differ in "
-						+ "clusterboot.app-version, its evictions clear the cache.", Printable.of(this.cache));
+		if (differ) {
+			this.notices.logOnce(Level.INFO, "messaging.cache-keys-differ", this.cache,
+					"Another member has other key expressions for a cache: '" + this.cache
+							+ "'. While replicas differ in clusterboot.app-version, its evictions clear the cache.");
 		}
 		return differ;
 	}
@@ -79,11 +77,12 @@ final class Keys {
 		learn(key);
 		Optional<String> text = this.codec.encode(key);
 		// The application cannot change the keys of ACLs
-		if (text.isEmpty() && !AclCaches.isOfAcls(key) && this.reported.add(key.getClass())) {
-			Loggers.MESSAGING.warn("Cannot send a key of cache '{}': {}. The other members clear the whole cache "
-					+ "instead. Use keys of up to {} characters that consist of texts, numbers, UUIDs, dates, enums, "
-					+ "records and lists. In Kotlin, annotate a data class with @JvmRecord.", Printable.of(this.cache),
-					key.getClass().getName(), KeyCodec.MAX_LENGTH);
+		if (text.isEmpty() && !AclCaches.isOfAcls(key)) {
+			String subject = "cache '" + this.cache + "': " + key.getClass().getName();
+			this.notices.warnOnce("messaging.cache-key-unsendable", subject, "Cannot send a key of " + subject
+					+ ". The other members clear the whole cache instead. Use keys of up to " + KeyCodec.MAX_LENGTH
+					+ " characters that consist of texts, numbers, UUIDs, dates, enums, records and lists. "
+					+ "In Kotlin, annotate a data class with @JvmRecord.");
 		}
 		return text.orElse(CacheMessage.ALL_KEYS);
 	}

@@ -1,10 +1,8 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.logging.Notices;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -18,23 +16,12 @@ import org.springframework.core.NativeDetector;
  * Spring's {@code getNativeCache} is final, so the native cache itself is a proxy. A
  * native image cannot create it.
  */
-final class NativeWatch {
+record NativeWatch(String name, Runnable beforeUse, Notices notices) {
 
 	/** They neither change an entry nor list the keys, as for meters. */
 	private static final Set<String> HARMLESS = Set.of("get", "getIfPresent", "getAllPresent", "containsKey", "size",
 			"estimatedSize", "mappingCount", "isEmpty", "stats", "policy", "cleanUp", "getName", "getCacheManager",
 			"getConfiguration", "isClosed", "toString");
-
-	private final String name;
-
-	private final Runnable beforeUse;
-
-	private final AtomicBoolean warned = new AtomicBoolean();
-
-	NativeWatch(String name, Runnable beforeUse) {
-		this.name = Printable.of(name);
-		this.beforeUse = beforeUse;
-	}
 
 	/**
 	 * Returns a proxy of a native cache.
@@ -64,11 +51,12 @@ final class NativeWatch {
 
 	private @Nullable Object invoke(MethodInvocation call, Object nativeCache) throws Throwable {
 		String method = call.getMethod().getName();
-		if (!HARMLESS.contains(method) && !this.warned.getAndSet(true)) {
-			Loggers.MESSAGING.warn("Changes through the native cache stay on this member: cache '{}', method {}. "
-					+ "So does an eviction that is skipped because a key is absent here. The other members serve the "
-					+ "old value for up to {}. To evict by a part of a key, use Cache.clear().", this.name, method,
-					ClusterCaches.MAX_AGE_PROPERTY);
+		if (!HARMLESS.contains(method)) {
+			this.notices.warnOnce("messaging.native-cache-changed", this.name + nativeCache.getClass(),
+					"Changes through the native cache stay on this member: cache '" + this.name + "', method " + method
+							+ ". So does an eviction that is skipped because a key is absent here. "
+							+ "The other members serve the old value for up to " + ClusterCaches.MAX_AGE_PROPERTY
+							+ ". To evict by a part of a key, use Cache.clear().");
 		}
 		this.beforeUse.run();
 		return AopUtils.invokeJoinpointUsingReflection(nativeCache, call.getMethod(), call.getArguments());

@@ -3,8 +3,6 @@ package io.clusterboot.internal.spring.cache;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
@@ -36,14 +34,12 @@ final class SharedCache {
 
 	private final Comparisons comparisons;
 
-	private final AtomicBoolean reportedCondition = new AtomicBoolean();
-
 	private final AtomicBoolean clearingWaits = new AtomicBoolean();
 
 	SharedCache(String name, CoveredCache local, KeyCodec codec, Others others) {
 		this.name = name;
 		this.local = local;
-		this.keys = new Keys(name, codec);
+		this.keys = new Keys(name, codec, local.notices);
 		this.others = others;
 		this.loads = new Loads(this, local);
 		this.comparisons = new Comparisons(name, local, this.keys, others);
@@ -173,12 +169,11 @@ final class SharedCache {
 	}
 
 	void reportConditionalEviction() {
-		if (!this.reportedCondition.getAndSet(true)) {
-			Loggers.MESSAGING
-				.warn("An eviction follows a hit of its key: cache '{}'. If the code skips it where the key "
-						+ "is absent, the other members serve the old value for up to {}. Evict without that check.",
-						Printable.of(this.name), ClusterCaches.MAX_AGE_PROPERTY);
-		}
+		this.local.notices
+			.warnOnce("messaging.eviction-after-hit", this.name, "An eviction follows a hit of its key: cache '"
+					+ this.name
+					+ "'. If the code skips it where the key is absent, the other members serve the old value for up to "
+					+ ClusterCaches.MAX_AGE_PROPERTY + ". Evict without that check.");
 	}
 
 	/** Tells the others of a change of a region, which has applied it here. */

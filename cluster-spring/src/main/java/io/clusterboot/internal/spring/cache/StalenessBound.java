@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +67,9 @@ final class StalenessBound {
 	 * Adds a cache. A transaction that is older than the last gap stores nothing in it.
 	 * The caller holds the lock.
 	 */
-	CoveredCache cover() {
-		CoveredCache cache = new CoveredCache(this, new AgeLimit(this.maxAgeNanos, nowNanos()), this.distrustedAt);
+	CoveredCache cover(Notices notices) {
+		CoveredCache cache = new CoveredCache(this, new AgeLimit(this.maxAgeNanos, nowNanos()), this.distrustedAt,
+				notices);
 		this.caches.add(cache);
 		return cache;
 	}

@@ -3,10 +3,7 @@ package io.clusterboot.internal.spring.events;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
@@ -24,14 +21,12 @@ final class AfterCommit {
 
 	private final DefaultTopic<?> topic;
 
-	private final Notices notices = new Notices();
-
-	private final AtomicBoolean warnsOfReactor;
+	private final boolean warnsOfReactor;
 
 	AfterCommit(DefaultTopic<?> topic, ApplicationContext context) {
 		this.topic = topic;
-		this.warnsOfReactor = new AtomicBoolean(ReactiveTransactions.arePossibleWith(context)
-				&& !context.getEnvironment().containsProperty(ReactiveTransactions.HOOK_PROPERTY));
+		this.warnsOfReactor = ReactiveTransactions.arePossibleWith(context)
+				&& !context.getEnvironment().containsProperty(ReactiveTransactions.HOOK_PROPERTY);
 	}
 
 	/**
@@ -48,10 +43,12 @@ final class AfterCommit {
 		if (transaction != null) {
 			transaction.join(Stage.EVENTS, this, PendingEvents::new, (pending) -> pending.events.add(event));
 		}
-		else if (this.warnsOfReactor.get() && this.warnsOfReactor.getAndSet(false)) {
-			Loggers.MESSAGING.warn("A @ClusterWide event is sent at once, even from inside a reactive transaction. "
-					+ "To send it after the commit, use TransactionalEventPublisher, or set {}=true. "
-					+ "The value false ends this warning", ReactiveTransactions.HOOK_PROPERTY);
+		else if (this.warnsOfReactor) {
+			this.topic.notices()
+				.warnOnce("messaging.event-in-reactive-transaction", "",
+						"A @ClusterWide event is sent at once, even from inside a reactive transaction. "
+								+ "To send it after the commit, use TransactionalEventPublisher, or set "
+								+ ReactiveTransactions.HOOK_PROPERTY + "=true. The value false ends this warning");
 		}
 		return transaction != null;
 	}
@@ -88,17 +85,19 @@ final class AfterCommit {
 					this.events.forEach(Runnable::run);
 				}
 				else if (outcome == Outcome.UNKNOWN && !this.events.isEmpty()) {
-					AfterCommit.this.notices.warn("messaging.events-unknown-outcome",
-							"Events of a transaction were not sent: " + this.events.size()
-									+ " events. Its outcome is unknown. The other members are notified of a gap. "
-									+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
+					AfterCommit.this.topic.notices()
+						.warn("messaging.events-unknown-outcome", "Events of a transaction were not sent: "
+								+ this.events.size()
+								+ " events. Its outcome is unknown. The other members are notified of a gap. "
+								+ "A transactional method that a transactional listener calls needs REQUIRES_NEW");
 					AfterCommit.this.topic.sendGap();
 				}
 			}
 			catch (UndeliveredException ex) {
-				AfterCommit.this.notices.warn("messaging.event-after-leave",
-						"A @ClusterWide event was not sent, because this node left before the commit. "
-								+ "The other members are notified of a gap: " + ex.getMessage());
+				AfterCommit.this.topic.notices()
+					.warn("messaging.event-after-leave",
+							"A @ClusterWide event was not sent, because this node left before the commit. "
+									+ "The other members are notified of a gap: " + ex.getMessage());
 			}
 			finally {
 				this.release.run();

@@ -8,7 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.logging.Notices;
 
 /**
  * Decides whether an event of an unknown type is a gap. The replicas of one build find
@@ -22,12 +23,9 @@ final class UnknownTypes {
 
 	private static final Map<String, String> UNDECLARED = Map.of(HEADER, "");
 
-	/** Other members choose the names, so their number needs a limit. */
-	private static final int MAX_WARNINGS = 1000;
-
 	private final Set<Class<?>> declared = ConcurrentHashMap.newKeySet();
 
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final Notices notices;
 
 	private final Map<String, String> own;
 
@@ -38,6 +36,7 @@ final class UnknownTypes {
 	UnknownTypes(String application, Cluster cluster, List<ListenerSignature> signatures) {
 		this.own = Map.of(HEADER, application.isEmpty() ? "application" : application);
 		this.cluster = cluster;
+		this.notices = NodeServices.of(cluster).notices();
 		this.signatures = signatures;
 	}
 
@@ -53,13 +52,11 @@ final class UnknownTypes {
 		String application = headers.get(HEADER);
 		boolean loss = ((application != null) ? application.equals(this.own.get(HEADER)) : mayBeReplica(publisher))
 				&& this.signatures.stream().anyMatch((each) -> this.declared.stream().anyMatch(each::accepts));
-		if (this.warned.size() < MAX_WARNINGS && this.warned.add(loss + type)) {
-			Loggers.MESSAGING.warn("Skipped a @ClusterWide event of an unknown type: '{}' from {}. {}",
-					type.replaceAll("\\p{Cntrl}", "?"), publisher.address(),
-					loss ? "The publisher seems to run another version of this application, so such events cause gaps"
-							: "It does not seem to be meant for this member, so it is no gap. "
-									+ "If the class has another name here, add @MessageName");
-		}
+		this.notices.warnOnce("messaging.event-of-unknown-type", loss + type,
+				"Skipped a @ClusterWide event of an unknown type: '" + type + "' from " + publisher.address() + ". "
+						+ (loss ? "The publisher seems to run another version of this application, so such events cause gaps"
+								: "It does not seem to be meant for this member, so it is no gap. "
+										+ "If the class has another name here, add @MessageName"));
 		return loss;
 	}
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
@@ -22,7 +21,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.GenericTypes;
 import io.clusterboot.internal.spring.messaging.Differences.Difference;
 import io.clusterboot.internal.topics.IncompleteMessageException;
@@ -76,7 +75,7 @@ final class ExactJsonCodec implements MessageCodec {
 	private static final String REMEDY = ". Declare the exact type of the field and a format that keeps its value, "
 			+ "or mark it as transient or with @JsonIgnore";
 
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final Notices notices = new Notices();
 
 	private final JsonMapper mapper;
 
@@ -174,10 +173,11 @@ final class ExactJsonCodec implements MessageCodec {
 			throw new IllegalArgumentException(best.problem() + REMEDY, best.cause());
 		}
 		if (best.loss() == Loss.CERTAIN) {
-			warnOnce("An event or message is sent, but arrives changed", type, best.problem() + REMEDY);
+			warnOnce("messaging.json-changed", "An event or message is sent, but arrives changed", type,
+					best.problem() + REMEDY);
 		}
 		else if (best.loss() == Loss.POSSIBLE) {
-			warnOnce("A field of an event or message is not sent", type,
+			warnOnce("messaging.json-field-unsent", "A field of an event or message is not sent", type,
 					best.problem() + ". Add an accessor, or mark it as transient");
 		}
 		return best.json();
@@ -243,7 +243,7 @@ final class ExactJsonCodec implements MessageCodec {
 			}
 		}
 		catch (RuntimeException ex) {
-			warnOnce("A change of an event or message would go unnoticed", type,
+			warnOnce("messaging.json-unchecked", "A change of an event or message would go unnoticed", type,
 					"A getter fails on the receiver: " + ex);
 			return message;
 		}
@@ -264,8 +264,8 @@ final class ExactJsonCodec implements MessageCodec {
 			throw new IncompleteMessageException("it lacks " + describe(lacking) + ". They receive the rest", message);
 		}
 		if (!unknown.isEmpty()) {
-			warnOnce("An event or message has more properties than its class", type,
-					"The listeners receive it without " + describe(unknown));
+			warnOnce("messaging.json-unknown-properties", "An event or message has more properties than its class",
+					type, "The listeners receive it without " + describe(unknown));
 		}
 		return message;
 	}
@@ -307,10 +307,8 @@ final class ExactJsonCodec implements MessageCodec {
 		return found;
 	}
 
-	private void warnOnce(String what, Type type, String reason) {
-		if (this.warned.add(what + type.getTypeName())) {
-			Loggers.MESSAGING.warn("{}: {}. {}", what, type.getTypeName(), reason);
-		}
+	private void warnOnce(String id, String what, Type type, String reason) {
+		this.notices.warnOnce(id, type.getTypeName(), what + ": " + type.getTypeName() + ". " + reason);
 	}
 
 	private enum Loss {

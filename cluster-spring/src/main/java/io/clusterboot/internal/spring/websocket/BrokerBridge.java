@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
@@ -57,8 +56,6 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 
 	private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
-	private final Notices notices = new Notices();
-
 	/** The local sessions. The registry lacks those without a user. */
 	private final Set<String> sessions = ConcurrentHashMap.newKeySet();
 
@@ -78,9 +75,9 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 		this.broker = simpleBroker(context);
 		this.registry = context.getBean(UserRegistryPostProcessor.class);
 		this.users = context.getBean(UserDestinationMessageHandler.class);
-		this.destinations = new SharedDestinations(patterns, matcher(this.broker), this.broker.getDestinationPrefixes(),
-				userPrefix(this.users));
 		this.topic = topics.toOthers(topicName("clusterboot.websocket.", context), new BrokerMessageFormat());
+		this.destinations = new SharedDestinations(patterns, matcher(this.broker), this.broker.getDestinationPrefixes(),
+				userPrefix(this.users), this.topic.notices());
 		this.events = context;
 	}
 
@@ -191,9 +188,10 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 		catch (UndeliveredException ex) {
 			String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
 			if (ex.reason() == Reason.STOPPED) {
-				this.notices.log(Level.INFO, "messaging.websocket-after-leave",
-						"WebSocket message reaches only the browsers of this node: " + destination
-								+ ". The node has left the cluster");
+				this.topic.notices()
+					.log(Level.INFO, "messaging.websocket-after-leave",
+							"WebSocket message reaches only the browsers of this node: " + destination
+									+ ". The node has left the cluster");
 				return true;
 			}
 			if (channel instanceof ExecutorSubscribableChannel direct && direct.getExecutor() == null) {
@@ -201,8 +199,9 @@ public final class BrokerBridge implements ExecutorChannelInterceptor, TopicList
 			}
 			// This is a thread of the executor, so an exception would not reach the
 			// sender.
-			this.notices.warn("messaging.websocket-dropped",
-					"Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
+			this.topic.notices()
+				.warn("messaging.websocket-dropped",
+						"Dropped a WebSocket message: " + destination + ". " + ex.getMessage());
 			return false;
 		}
 		return true;

@@ -4,19 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.logging.Loggers;
-import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
-import io.clusterboot.topics.Topic;
 import org.slf4j.event.Level;
 
 import org.springframework.context.ApplicationContext;
@@ -39,19 +36,19 @@ public final class LoginSockets {
 	/** Finds a logout during the handshake, once the handshake has saved its session. */
 	private static final Duration FIRST_CHECK = Duration.ofSeconds(1);
 
-	private final Notices notices = new Notices();
-
 	private final Map<WebSocketSession, Login> sockets = new ConcurrentHashMap<>();
 
 	private final SessionRepository<?> repository;
 
 	private final Duration interval;
 
+	private final DefaultTopic<Object> topic;
+
 	private final Executor closings;
 
 	private final Executor checks;
 
-	private LoginSockets(Duration interval, ApplicationContext context) {
+	private LoginSockets(Duration interval, DefaultClusterTopics topics, ApplicationContext context) {
 		if (interval.compareTo(FIRST_CHECK) < 0 || interval.compareTo(Duration.ofMinutes(10)) > 0) {
 			throw new InvalidSettingException("clusterboot.websocket.session-check-interval",
 					"must be between 1s and 10m");
@@ -60,6 +57,8 @@ public final class LoginSockets {
 			throw new InvalidSettingException(PROPERTY, "needs a SessionRepository of Spring Session");
 		});
 		this.interval = interval;
+		// One topic for all applications, as they may share their sessions.
+		this.topic = topics.toOthers("clusterboot.logouts", topics.formatOf(List.of(String.class)));
 		Executor threads = context.getBean(MessageThreads.class).executor();
 		this.closings = new BoundedExecutor(threads, 16);
 		this.checks = new BoundedExecutor(threads, 1);
@@ -67,23 +66,21 @@ public final class LoginSockets {
 
 	/** Watches the sockets of an application. Call this when all singletons exist. */
 	public static void connect(Duration interval, DefaultClusterTopics topics, ApplicationContext context) {
-		LoginSockets sockets = new LoginSockets(interval, context);
+		LoginSockets sockets = new LoginSockets(interval, topics, context);
 		new SocketEndpoints(sockets).connect(context);
-		// One topic for all applications, as they may share their sessions.
-		Topic<Object> topic = topics.toOthers("clusterboot.logouts", topics.formatOf(List.of(String.class)));
-		topic.subscribe(sockets::closeAll);
-		context.getBean(SessionRepositoryPostProcessor.class).listener = (id) -> sockets.announce(Login.hashOf(id),
-				topic);
+		sockets.topic.subscribe(sockets::closeAll);
+		context.getBean(SessionRepositoryPostProcessor.class).listener = (id) -> sockets.announce(Login.hashOf(id));
 	}
 
-	private void announce(String hash, Topic<Object> topic) {
+	private void announce(String hash) {
 		closeAll(hash);
 		try {
-			topic.publish(hash);
+			this.topic.publish(hash);
 		}
 		catch (UndeliveredException ex) {
-			this.notices.log(Level.INFO, "messaging.logout-unsent",
-					"Other members notice a logout at their next check: " + ex.getMessage());
+			this.topic.notices()
+				.log(Level.INFO, "messaging.logout-unsent",
+						"Other members notice a logout at their next check: " + ex.getMessage());
 		}
 	}
 
@@ -97,7 +94,7 @@ public final class LoginSockets {
 	}
 
 	private void checkAfter(Duration delay, WebSocketSession socket) {
-		CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, this.checks).execute(() -> {
+		this.topic.after(delay.toMillis(), this.checks, () -> {
 			Login login = this.sockets.get(socket);
 			if (login != null) {
 				check(socket, login);
@@ -113,8 +110,9 @@ public final class LoginSockets {
 			}
 		}
 		catch (RuntimeException ex) {
-			this.notices.warn("messaging.session-check-failed", "Cannot check the HTTP session of a WebSocket: "
-					+ ex.toString().replace(login.id(), "***") + ". The socket stays open until its next check");
+			this.topic.notices()
+				.warn("messaging.session-check-failed", "Cannot check the HTTP session of a WebSocket: "
+						+ ex.toString().replace(login.id(), "***") + ". The socket stays open until its next check");
 		}
 	}
 

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.Cluster;
@@ -18,9 +17,9 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.BoundedExecutor;
+import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
-import io.clusterboot.topics.Topic;
 import io.clusterboot.topics.TopicGapEvent;
 import io.clusterboot.topics.TopicListener;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ final class SessionExchange implements TopicListener<Object> {
 
 	private final Cluster cluster;
 
-	private final Topic<Object> topic;
+	private final DefaultTopic<Object> topic;
 
 	private final int partBytes;
 
@@ -66,7 +65,7 @@ final class SessionExchange implements TopicListener<Object> {
 
 	private volatile Map<Key, Map<String, String>> published = Map.of();
 
-	SessionExchange(SimpUserRegistry local, Cluster cluster, Topic<Object> topic, int maxPayloadBytes,
+	SessionExchange(SimpUserRegistry local, Cluster cluster, DefaultTopic<Object> topic, int maxPayloadBytes,
 			Executor executor) {
 		this.local = local;
 		this.cluster = cluster;
@@ -92,10 +91,8 @@ final class SessionExchange implements TopicListener<Object> {
 
 	void schedule(Update update) {
 		if (this.due.getAndUpdate((old) -> (old != null && old.compareTo(update) > 0) ? old : update) == null) {
-			CompletableFuture
-				.delayedExecutor(MIN_DELAY_MS + this.published.size() / SESSIONS_PER_MS, TimeUnit.MILLISECONDS,
-						this.worker)
-				.execute(() -> publish(Objects.requireNonNull(this.due.getAndSet(null))));
+			this.topic.after(MIN_DELAY_MS + this.published.size() / SESSIONS_PER_MS, this.worker,
+					() -> publish(Objects.requireNonNull(this.due.getAndSet(null))));
 		}
 	}
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.logging.Notices;
 
 import org.springframework.util.AntPathMatcher;
 import org.springframework.util.PathMatcher;
@@ -34,7 +34,7 @@ final class SharedDestinations {
 
 	private final Set<String> matched = ConcurrentHashMap.newKeySet();
 
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final Notices notices;
 
 	private final List<String> prefixes;
 
@@ -48,8 +48,9 @@ final class SharedDestinations {
 	 * @param userPrefix the prefix of user destinations, which ends with a slash
 	 * @throws InvalidSettingException if a pattern cannot match
 	 */
-	SharedDestinations(List<String> patterns, PathMatcher matcher, Collection<String> brokerPrefixes,
-			String userPrefix) {
+	SharedDestinations(List<String> patterns, PathMatcher matcher, Collection<String> brokerPrefixes, String userPrefix,
+			Notices notices) {
+		this.notices = notices;
 		this.userPrefix = userPrefix;
 		this.prefixes = brokerPrefixes.isEmpty() ? List.of("")
 				: Stream.concat(brokerPrefixes.stream(), Stream.of(userPrefix)).toList();
@@ -121,10 +122,11 @@ final class SharedDestinations {
 				: Stream.of(destination);
 		boolean meant = rule.matches(sent) || (!this.matched.contains(rule.pattern())
 				&& forms.anyMatch((form) -> SLASHES.match(rule.loose(), loosely(form))));
-		if (meant && this.warned.add(rule.pattern())) {
-			Loggers.MESSAGING.warn("WebSocket messages reach only the browsers of this node: {}. '{}' in {} does not "
-					+ "match this destination. If they should reach all members, list it, or a pattern that ends with /**",
-					listable, rule.pattern(), BrokerBridge.PROPERTY);
+		if (meant) {
+			this.notices.warnOnce("messaging.websocket-destination-unlisted", rule.pattern(),
+					"WebSocket messages reach only the browsers of this node: " + listable + ". '" + rule.pattern()
+							+ "' in " + BrokerBridge.PROPERTY + " does not match this destination. "
+							+ "If they should reach all members, list it, or a pattern that ends with /**");
 		}
 	}
 

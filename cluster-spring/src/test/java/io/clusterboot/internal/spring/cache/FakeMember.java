@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 
 import org.springframework.cache.Cache;
@@ -35,7 +36,7 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	private boolean cutOff;
 
 	SharedCache share(Cache cache) {
-		SharedCache shared = new SharedCache(cache.getName(), this.bound.cover(), new KeyCodec(), this);
+		SharedCache shared = new SharedCache(cache.getName(), this.bound.cover(new Notices()), new KeyCodec(), this);
 		shared.local().addTarget(cache);
 		return shared;
 	}

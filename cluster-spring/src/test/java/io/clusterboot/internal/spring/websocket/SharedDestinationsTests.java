@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.websocket;
 import java.util.List;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.logging.Notices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,26 +111,29 @@ class SharedDestinationsTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void warnsOfTheDefaultPrefixIfUsersHaveAnother(CapturedOutput output) {
-		assertThat(new SharedDestinations(List.of("/user/**"), new AntPathMatcher(), List.of(), "/private/")
-			.containsOrWarn("/private/ann/queue/a")).isFalse();
+		assertThat(
+				new SharedDestinations(List.of("/user/**"), new AntPathMatcher(), List.of(), "/private/", new Notices())
+					.containsOrWarn("/private/ann/queue/a"))
+			.isFalse();
 		assertThat(output).contains("/private/queue/a. '/user/**' in");
 	}
 
 	@Test
 	void followsABrokerWhosePrefixesHaveDotsAndNoSlash() {
-		assertThat(new SharedDestinations(List.of("/topic"), new AntPathMatcher("."), List.of("topic."), "/user/")
+		assertThat(new SharedDestinations(List.of("/topic"), new AntPathMatcher("."), List.of("topic."), "/user/",
+				new Notices())
 			.contains("topic.price.eur")).isTrue();
 	}
 
 	@Test
 	void brokerWithoutPrefixesAcceptsEachPattern() {
-		assertThat(new SharedDestinations(List.of("news"), new AntPathMatcher(), List.of(), "/user/").contains("news"))
-			.isTrue();
+		assertThat(new SharedDestinations(List.of("news"), new AntPathMatcher(), List.of(), "/user/", new Notices())
+			.contains("news")).isTrue();
 	}
 
 	private static SharedDestinations destinations(String separator, String pattern) {
 		return new SharedDestinations(List.of(pattern), new AntPathMatcher(separator), List.of("/topic", "/queue/"),
-				"/user/");
+				"/user/", new Notices());
 	}
 
 }
