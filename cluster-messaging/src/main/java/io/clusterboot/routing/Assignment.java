@@ -33,22 +33,18 @@ final class Assignment {
 	/** The index of each worker's member. */
 	private final int[] places;
 
-	private Assignment(List<NodeId> members, PoolSettings settings) {
-		this.members = members;
+	/** Creates the assignment for some members, sorted by id. */
+	Assignment(List<NodeId> members, PoolSettings settings) {
+		this.members = List.copyOf(members);
 		this.settings = settings;
 		this.places = new int[settings.maxTotal()];
 		Arrays.fill(this.places, NOWHERE);
 		place();
 	}
 
-	/** Returns the assignment for some members, sorted by id. */
-	static Assignment of(List<NodeId> members, PoolSettings settings) {
-		return new Assignment(List.copyOf(members), settings);
-	}
-
 	/** Returns this assignment if nothing changed, or the one for other members. */
 	Assignment next(List<NodeId> present, PoolSettings pool) {
-		return (this.members.equals(present) && this.settings.equals(pool)) ? this : of(present, pool);
+		return (this.members.equals(present) && this.settings.equals(pool)) ? this : new Assignment(present, pool);
 	}
 
 	/** Returns the member that runs a worker; null if there is no room for it. */

@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of an answer
  */
-final class GatheringAsk<T> implements WaitingRoom.PendingSend {
-
-	private final CompletableFuture<GatheredAnswers<T>> gathered = new CompletableFuture<>();
+final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 
 	private final Map<NodeId, @Nullable T> answers = new HashMap<>();
 
@@ -28,38 +26,13 @@ final class GatheringAsk<T> implements WaitingRoom.PendingSend {
 
 	private final AskRequest<T> request;
 
-	private final Router router;
-
-	/** Monotonic ns. */
-	private final long begin;
-
-	/** Whether the request waited for the first routee. */
-	private volatile boolean waited;
-
 	GatheringAsk(AskRequest<T> request, Router router) {
+		super(router);
 		this.request = request;
-		this.router = router;
-		this.begin = router.environment.clock().getAsLong();
-	}
-
-	CompletableFuture<GatheredAnswers<T>> gathered() {
-		return this.gathered;
 	}
 
 	@Override
-	public boolean run() {
-		this.waited = true;
-		// a cancelled request is not sent
-		return this.gathered.isDone() || ask();
-	}
-
-	@Override
-	public void failed(RuntimeException failure) {
-		this.gathered.completeExceptionally(failure);
-	}
-
-	/** Asks; returns false if there is no routee. */
-	boolean ask() {
+	boolean send() {
 		Routees present = this.router.present();
 		if (present.isEmpty()) {
 			return false;
@@ -67,11 +40,11 @@ final class GatheringAsk<T> implements WaitingRoom.PendingSend {
 		for (Routee away : present.away().values()) {
 			add(away.id(), null, new UndeliveredException(Reason.NOT_CONNECTED, away.id() + " is unreachable"));
 		}
-		long elapsed = this.router.environment.clock().getAsLong() - this.begin;
-		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsed));
+
+		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsedNanos()));
 		List<CompletableFuture<?>> replies = new ArrayList<>();
 		present.list().forEach((routee) -> replies.add(ask(routee, left)));
-		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(this::end);
+		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(() -> end(all(), null));
 		return true;
 	}
 
@@ -91,17 +64,6 @@ final class GatheringAsk<T> implements WaitingRoom.PendingSend {
 		}
 		else {
 			this.failures.put(member, RetryDecision.cause(failure));
-		}
-	}
-
-	private void end() {
-		GatheredAnswers<T> all = all();
-		if (this.waited) {
-			// callbacks of the future must not delay other waiting messages
-			this.router.environment.executor().execute(() -> this.gathered.complete(all));
-		}
-		else {
-			this.gathered.complete(all);
 		}
 	}
 

@@ -23,20 +23,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the answer
  */
-final class RoutedAsk<T> implements WaitingRoom.PendingSend {
+final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 
 	private static final long FIRST_PAUSE_MS = 50;
 
 	private static final long LONGEST_PAUSE_MS = 500;
 
-	private final CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
-
 	private final AskRequest<T> request;
-
-	private final Router router;
-
-	/** Monotonic ns. */
-	private final long begin;
 
 	/** The routees that did not handle the request. */
 	private final Set<Routee.Key> lost = ConcurrentHashMap.newKeySet();
@@ -45,34 +38,14 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 
 	private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_PAUSE_MS);
 
-	/** Whether the request waited for the first routee. */
-	private volatile boolean waited;
-
 	RoutedAsk(AskRequest<T> request, Router router) {
+		super(router);
 		this.request = request;
-		this.router = router;
-		this.begin = router.environment.clock().getAsLong();
 		this.retriesLeft = new AtomicInteger(request.idempotent() ? router.settings().retries() : 0);
 	}
 
-	CompletableFuture<@Nullable T> answer() {
-		return this.answer;
-	}
-
 	@Override
-	public boolean run() {
-		this.waited = true;
-		// a cancelled request is not sent
-		return this.answer.isDone() || ask();
-	}
-
-	@Override
-	public void failed(RuntimeException failure) {
-		this.answer.completeExceptionally(failure);
-	}
-
-	/** Asks; returns false if there is no routee. */
-	boolean ask() {
+	boolean send() {
 		Routees present = this.router.present().without(this.lost);
 		if (present.isEmpty()) {
 			return false;
@@ -81,7 +54,7 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 			if (failure == null) {
 				end(value, null);
 			}
-			else if (!this.answer.isDone()) {
+			else if (!this.result.isDone()) {
 				onFailure(failure);
 			}
 		});
@@ -107,7 +80,7 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 	}
 
 	private CompletableFuture<@Nullable T> askOne(Routee routee) {
-		long left = this.request.timeout().toNanos() - elapsed();
+		long left = this.request.timeout().toNanos() - elapsedNanos();
 		if (left <= 0) {
 			return CompletableFuture
 				.failedFuture(new UndeliveredException(Reason.TIMEOUT, "router '" + this.router.settings().name()
@@ -138,7 +111,7 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 		RetryDecision decision = RetryDecision.of(failure);
 		boolean again = decision == RetryDecision.RETRY
 				|| (decision == RetryDecision.RETRY_IF_IDEMPOTENT && this.retriesLeft.getAndDecrement() > 0);
-		if (!again || (!ask() && !askLater(failure))) {
+		if (!again || (!send() && !askLater(failure))) {
 			end(null, failure);
 		}
 	}
@@ -152,39 +125,16 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 		boolean misnamed = settings.pool() == null && RetryDecision.isWithoutHandler(failure);
 		long limit = Math.min(settings.awaitMembers().toNanos(), this.request.timeout().toNanos());
 		Duration pause = Duration.ofMillis(this.backoff.next(LONGEST_PAUSE_MS));
-		if (misnamed || elapsed() + pause.toNanos() > limit) {
+		if (misnamed || elapsedNanos() + pause.toNanos() > limit) {
 			return false;
 		}
 		this.router.environment.delayedTasks().after(pause, () -> {
 			this.lost.clear();
-			if (!this.answer.isDone() && !ask() && !askLater(failure)) {
+			if (!this.result.isDone() && !send() && !askLater(failure)) {
 				end(null, failure);
 			}
 		});
 		return true;
-	}
-
-	private long elapsed() {
-		return this.router.environment.clock().getAsLong() - this.begin;
-	}
-
-	private void end(@Nullable T value, @Nullable Throwable failure) {
-		if (this.waited) {
-			// callbacks of the answer must not delay other waiting messages
-			this.router.environment.executor().execute(() -> complete(value, failure));
-		}
-		else {
-			complete(value, failure);
-		}
-	}
-
-	private void complete(@Nullable T value, @Nullable Throwable failure) {
-		if (failure == null) {
-			this.answer.complete(value);
-		}
-		else {
-			this.answer.completeExceptionally(RetryDecision.cause(failure));
-		}
 	}
 
 	/**
@@ -221,7 +171,7 @@ final class RoutedAsk<T> implements WaitingRoom.PendingSend {
 		private CompletableFuture<@Nullable T> askOneByOne() {
 			this.first.whenComplete((value, failed) -> this.nextAttempt.cancel());
 			askNext();
-			RoutedAsk.this.answer.whenComplete((value, failed) -> this.first.cancel(false));
+			RoutedAsk.this.result.whenComplete((value, failed) -> this.first.cancel(false));
 			return this.first;
 		}
 

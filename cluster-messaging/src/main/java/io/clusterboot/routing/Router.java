@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
@@ -114,9 +113,23 @@ public final class Router implements AutoCloseable {
 			if (this.waitingRoom.isEmpty() && send(payload, headers, key)) {
 				return CompletableFuture.completedFuture(null);
 			}
-			BufferedTell tell = new BufferedTell(this, payload, headers, key, new CompletableFuture<>());
+			PendingSend<Void> tell = new PendingSend<>(this) {
+				@Override
+				boolean send() {
+					try {
+						if (!Router.this.send(payload, headers, key)) {
+							return false;
+						}
+						end(null, null);
+					}
+					catch (RuntimeException ex) {
+						end(null, ex);
+					}
+					return true;
+				}
+			};
 			await(tell, payload, headers, this.settings.awaitMembers());
-			return tell.sent();
+			return tell.result;
 		}
 		catch (UndeliveredException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -136,14 +149,7 @@ public final class Router implements AutoCloseable {
 	 */
 	public <T> CompletableFuture<@Nullable T> ask(AskRequest<T> request) {
 		checkKey(request.key());
-		RoutedAsk<T> ask = new RoutedAsk<>(request, this);
-		try {
-			ask(request, ask::ask, ask);
-			return ask.answer();
-		}
-		catch (UndeliveredException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+		return ask(request, new RoutedAsk<>(request, this));
 	}
 
 	/**
@@ -161,23 +167,22 @@ public final class Router implements AutoCloseable {
 			throw new IllegalStateException("Router '" + this.settings.name()
 					+ "' sends to a pool, and answers are gathered by member: use a router without a pool");
 		}
-		GatheringAsk<T> ask = new GatheringAsk<>(request, this);
-		try {
-			ask(request, ask::ask, ask);
-			return ask.gathered();
-		}
-		catch (UndeliveredException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+		return ask(request, new GatheringAsk<>(request, this));
 	}
 
 	/** Asks now, or later if there is no routee yet. */
-	private void ask(AskRequest<?> request, BooleanSupplier now, WaitingRoom.PendingSend later) {
-		if (this.closed) {
-			throw this.waitingRoom.stopped();
+	private <R extends @Nullable Object> CompletableFuture<R> ask(AskRequest<?> request, PendingSend<R> ask) {
+		try {
+			if (this.closed) {
+				throw this.waitingRoom.stopped();
+			}
+			if (!this.waitingRoom.isEmpty() || !ask.send()) {
+				await(ask, request.payload(), request.headers(), request.timeout());
+			}
+			return ask.result;
 		}
-		if (!this.waitingRoom.isEmpty() || !now.getAsBoolean()) {
-			await(later, request.payload(), request.headers(), request.timeout());
+		catch (UndeliveredException ex) {
+			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
@@ -188,7 +193,7 @@ public final class Router implements AutoCloseable {
 		}
 	}
 
-	private void await(WaitingRoom.PendingSend send, Object payload, Map<String, String> headers, Duration most) {
+	private void await(PendingSend<?> send, Object payload, Map<String, String> headers, Duration most) {
 		this.waitingRoom.enter(send, this.sender.weight(payload, headers), most);
 		// the first routee may have appeared in the meantime
 		openIfAny();
@@ -331,37 +336,6 @@ public final class Router implements AutoCloseable {
 	 */
 	public record AskRequest<T>(Object payload, Map<String, String> headers, @Nullable Object key, Type reply,
 			Duration timeout, boolean idempotent) {
-	}
-
-	/**
-	 * A message that waits for the first routee.
-	 *
-	 * @param sent completes when the message is accepted for sending
-	 */
-	private record BufferedTell(Router router, Object payload, Map<String, String> headers, @Nullable Object key,
-			CompletableFuture<Void> sent) implements WaitingRoom.PendingSend {
-
-		@Override
-		public boolean run() {
-			Executor executor = this.router.environment.executor();
-			try {
-				// a cancelled message is not sent
-				if (!this.sent.isDone() && !this.router.send(this.payload, this.headers, this.key)) {
-					return false;
-				}
-				executor.execute(() -> this.sent.complete(null));
-			}
-			catch (RuntimeException ex) {
-				executor.execute(() -> this.sent.completeExceptionally(ex));
-			}
-			return true;
-		}
-
-		@Override
-		public void failed(RuntimeException failure) {
-			this.sent.completeExceptionally(failure);
-		}
-
 	}
 
 }

@@ -14,27 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RouterSettings {
 
-	private final String name;
-
-	private final RoutingStrategy strategy;
-
-	private final String handler;
-
-	private final @Nullable String role;
-
-	private final Locality locality;
-
-	private final boolean weaklyUp;
-
-	private final Duration awaitMembers;
-
-	private final Duration slowStart;
-
-	private final Duration tailChoppingInterval;
-
-	private final int retries;
-
-	private final @Nullable PoolSettings pool;
+	/** A copy that never changes. */
+	private final Builder values;
 
 	private RouterSettings(Builder from) {
 		String prefix = "clusterboot.routers." + from.name + ".";
@@ -51,17 +32,7 @@ public final class RouterSettings {
 		if (from.pool != null) {
 			from.pool.check(prefix);
 		}
-		this.name = from.name;
-		this.strategy = from.strategy;
-		this.handler = from.handler;
-		this.role = from.role;
-		this.locality = from.locality;
-		this.weaklyUp = from.weaklyUp;
-		this.awaitMembers = from.awaitMembers;
-		this.slowStart = from.slowStart;
-		this.tailChoppingInterval = from.tailChoppingInterval;
-		this.retries = from.retries;
-		this.pool = from.pool;
+		this.values = new Builder(from);
 	}
 
 	/**
@@ -80,42 +51,42 @@ public final class RouterSettings {
 	 * @return a builder
 	 */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/**
 	 * Returns the name in error messages and meters.
 	 */
 	public String name() {
-		return this.name;
+		return this.values.name;
 	}
 
 	/**
 	 * Returns how the router chooses routees.
 	 */
 	public RoutingStrategy strategy() {
-		return this.strategy;
+		return this.values.strategy;
 	}
 
 	/**
 	 * Returns the name of the handler on the routees.
 	 */
 	public String handler() {
-		return this.handler;
+		return this.values.handler;
 	}
 
 	/**
 	 * Returns the role of the routees; null for all members.
 	 */
 	public @Nullable String role() {
-		return this.role;
+		return this.values.role;
 	}
 
 	/**
 	 * Returns whether routees may be at this node, at other nodes or at both.
 	 */
 	public Locality locality() {
-		return this.locality;
+		return this.values.locality;
 	}
 
 	/**
@@ -123,21 +94,21 @@ public final class RouterSettings {
 	 * UP is reachable.
 	 */
 	public boolean weaklyUp() {
-		return this.weaklyUp;
+		return this.values.weaklyUp;
 	}
 
 	/**
 	 * Returns how long a message waits for the first routee.
 	 */
 	public Duration awaitMembers() {
-		return this.awaitMembers;
+		return this.values.awaitMembers;
 	}
 
 	/**
 	 * Returns how long a routee that was unreachable gets less than its full share.
 	 */
 	public Duration slowStart() {
-		return this.slowStart;
+		return this.values.slowStart;
 	}
 
 	/**
@@ -145,7 +116,7 @@ public final class RouterSettings {
 	 * routee.
 	 */
 	public Duration tailChoppingInterval() {
-		return this.tailChoppingInterval;
+		return this.values.tailChoppingInterval;
 	}
 
 	/**
@@ -153,7 +124,7 @@ public final class RouterSettings {
 	 * first one is lost.
 	 */
 	public int retries() {
-		return this.retries;
+		return this.values.retries;
 	}
 
 	/**
@@ -161,27 +132,27 @@ public final class RouterSettings {
 	 * has the handler.
 	 */
 	public @Nullable PoolSettings pool() {
-		return this.pool;
+		return this.values.pool;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof RouterSettings that && values().equals(that.values()));
+		return this == other || (other instanceof RouterSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "RouterSettings" + values();
+		return "RouterSettings" + asList();
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.name, this.strategy, this.handler, this.role, this.locality, this.weaklyUp,
-				this.awaitMembers, this.slowStart, this.tailChoppingInterval, this.retries, this.pool);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(name(), strategy(), handler(), role(), locality(), weaklyUp(), awaitMembers(), slowStart(),
+				tailChoppingInterval(), retries(), pool());
 	}
 
 	/**
@@ -217,7 +188,7 @@ public final class RouterSettings {
 			this.handler = handler;
 		}
 
-		private Builder(RouterSettings from) {
+		private Builder(Builder from) {
 			this.name = from.name;
 			this.strategy = from.strategy;
 			this.handler = from.handler;

@@ -69,7 +69,7 @@ final class WaitingRoom {
 	 * @param most the maximum time to wait, if the settings do not contain a shorter one
 	 * @throws UndeliveredException if there is no room, or the router does not wait
 	 */
-	void enter(PendingSend send, int weight, Duration most) {
+	void enter(PendingSend<?> send, int weight, Duration most) {
 		Duration awaitMembers = this.settings.awaitMembers();
 		Duration timeout = (most.compareTo(awaitMembers) < 0) ? most : awaitMembers;
 		if (awaitMembers.isZero() || (this.roleMissed && this.roleUnknown.getAsBoolean())) {
@@ -107,13 +107,13 @@ final class WaitingRoom {
 
 	private void sendAll() {
 		Waiting next = first();
-		while (next != null && next.send.run()) {
+		while (next != null && next.send.sendAfterWaiting()) {
 			remove(next);
 			next.timeoutTask.cancel();
 			next = first();
 		}
 		if (next != null && isOver(next)) {
-			next.send.failed(this.closed ? stopped() : noRoutee(next.timeout));
+			next.send.result.completeExceptionally(this.closed ? stopped() : noRoutee(next.timeout));
 			open();
 		}
 	}
@@ -152,7 +152,7 @@ final class WaitingRoom {
 							+ "Messages to it fail at once until there is such a member",
 					this.settings.role(), this.settings.name());
 		}
-		waiting.send.failed(noRoutee(waiting.timeout));
+		waiting.send.result.completeExceptionally(noRoutee(waiting.timeout));
 	}
 
 	private synchronized boolean remove(Waiting waiting) {
@@ -174,7 +174,7 @@ final class WaitingRoom {
 		}
 		all.forEach((waiting) -> {
 			waiting.timeoutTask.cancel();
-			waiting.send.failed(stopped());
+			waiting.send.result.completeExceptionally(stopped());
 		});
 	}
 
@@ -201,24 +201,9 @@ final class WaitingRoom {
 		};
 	}
 
-	/** A message that waits. */
-	interface PendingSend {
-
-		/**
-		 * Sends the message, on the executor. Must not run callbacks of users, which
-		 * could delay all other messages.
-		 * @return false if there is no routee
-		 */
-		boolean run();
-
-		/** Called if there was no routee in time, or the router was closed. */
-		void failed(RuntimeException failure);
-
-	}
-
 	private static final class Waiting {
 
-		private final PendingSend send;
+		private final PendingSend<?> send;
 
 		private final int weight;
 
@@ -230,7 +215,7 @@ final class WaitingRoom {
 
 		private boolean overdue;
 
-		private Waiting(PendingSend send, int weight, Duration timeout) {
+		private Waiting(PendingSend<?> send, int weight, Duration timeout) {
 			this.send = send;
 			this.weight = weight;
 			this.timeout = timeout;

@@ -121,7 +121,7 @@ public final class WorkerPool implements AutoCloseable {
 	 */
 	public List<Integer> workers() {
 		ClusterState state = this.cluster.state();
-		Assignment places = Assignment.of(Routees.hosts(state, this.settings), this.pool);
+		Assignment places = new Assignment(Routees.hosts(state, this.settings), this.pool);
 		return IntStream.range(0, this.pool.maxTotal())
 			.filter((number) -> state.self().equals(places.host(number)))
 			.boxed()

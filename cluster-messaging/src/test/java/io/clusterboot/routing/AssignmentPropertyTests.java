@@ -27,7 +27,7 @@ class AssignmentPropertyTests {
 	}
 
 	private static Map<Integer, NodeId> places(List<NodeId> members, PoolSettings pool) {
-		Assignment assignment = Assignment.of(members, pool);
+		Assignment assignment = new Assignment(members, pool);
 		Map<Integer, NodeId> places = new HashMap<>();
 		for (int worker = 0; worker < pool.maxTotal(); worker++) {
 			NodeId host = assignment.host(worker);
@@ -109,7 +109,7 @@ class AssignmentPropertyTests {
 		for (int i = 1; i <= count; i++) {
 			grown = grown.next(members(i), pool);
 		}
-		Assignment atOnce = Assignment.of(members(count), pool);
+		Assignment atOnce = new Assignment(members(count), pool);
 		for (int worker = 0; worker < maxTotal; worker++) {
 			assertThat(Objects.equals(grown.host(worker), atOnce.host(worker))).isTrue();
 		}
@@ -118,7 +118,7 @@ class AssignmentPropertyTests {
 
 	@Example
 	void noWorkerIsAssignedWithoutMembers() {
-		@Nullable NodeId host = Assignment.of(List.of(), new PoolSettings(5, 10)).host(3);
+		@Nullable NodeId host = new Assignment(List.of(), new PoolSettings(5, 10)).host(3);
 		assertThat(host).isNull();
 	}
 
