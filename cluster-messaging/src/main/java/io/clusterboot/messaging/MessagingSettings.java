@@ -22,19 +22,8 @@ public final class MessagingSettings {
 	/** The default settings. */
 	public static final MessagingSettings DEFAULT = builder().build();
 
-	private final int maxPayloadBytes;
-
-	private final int queueBytes;
-
-	private final int windowBytes;
-
-	private final int maxOutstandingAsks;
-
-	private final Duration askTimeout;
-
-	private final Duration connectTimeout;
-
-	private final WhenFull whenFull;
+	/** A copy that never changes. */
+	private final Builder values;
 
 	private MessagingSettings(Builder from) {
 		between("clusterboot.messaging.max-payload-size", from.maxPayloadBytes, KIB, MAX_PAYLOAD_BYTES);
@@ -44,13 +33,7 @@ public final class MessagingSettings {
 		between("clusterboot.messaging.ask-timeout", from.askTimeout.toMillis(), 1, Duration.ofHours(1).toMillis());
 		between("clusterboot.messaging.connect-timeout", from.connectTimeout.toMillis(), 100,
 				Duration.ofMinutes(1).toMillis());
-		this.maxPayloadBytes = from.maxPayloadBytes;
-		this.queueBytes = from.queueBytes;
-		this.windowBytes = from.windowBytes;
-		this.maxOutstandingAsks = from.maxOutstandingAsks;
-		this.askTimeout = from.askTimeout;
-		this.connectTimeout = from.connectTimeout;
-		this.whenFull = from.whenFull;
+		this.values = new Builder(from);
 	}
 
 	/**
@@ -66,14 +49,14 @@ public final class MessagingSettings {
 	 * @return a builder
 	 */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/**
 	 * Returns the largest payload of a message.
 	 */
 	public int maxPayloadBytes() {
-		return this.maxPayloadBytes;
+		return this.values.maxPayloadBytes;
 	}
 
 	/**
@@ -81,7 +64,7 @@ public final class MessagingSettings {
 	 * member, and of the answers to a member.
 	 */
 	public int queueBytes() {
-		return this.queueBytes;
+		return this.values.queueBytes;
 	}
 
 	/**
@@ -89,7 +72,7 @@ public final class MessagingSettings {
 	 * Further ones wait at the member.
 	 */
 	public int windowBytes() {
-		return this.windowBytes;
+		return this.values.windowBytes;
 	}
 
 	/**
@@ -97,48 +80,48 @@ public final class MessagingSettings {
 	 * answer.
 	 */
 	public int maxOutstandingAsks() {
-		return this.maxOutstandingAsks;
+		return this.values.maxOutstandingAsks;
 	}
 
 	/**
 	 * Returns the timeout of an ask without a timeout of its own.
 	 */
 	public Duration askTimeout() {
-		return this.askTimeout;
+		return this.values.askTimeout;
 	}
 
 	/**
 	 * Returns how long messages wait for a connection to a member.
 	 */
 	public Duration connectTimeout() {
-		return this.connectTimeout;
+		return this.values.connectTimeout;
 	}
 
 	/**
 	 * Returns what a sender does if the queue is full.
 	 */
 	public WhenFull whenFull() {
-		return this.whenFull;
+		return this.values.whenFull;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof MessagingSettings that && values().equals(that.values()));
+		return this == other || (other instanceof MessagingSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "MessagingSettings" + values();
+		return "MessagingSettings" + asList();
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.maxPayloadBytes, this.queueBytes, this.windowBytes, this.maxOutstandingAsks,
-				this.askTimeout, this.connectTimeout, this.whenFull);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(maxPayloadBytes(), queueBytes(), windowBytes(), maxOutstandingAsks(), askTimeout(),
+				connectTimeout(), whenFull());
 	}
 
 	/**
@@ -163,7 +146,7 @@ public final class MessagingSettings {
 		private Builder() {
 		}
 
-		private Builder(MessagingSettings from) {
+		private Builder(Builder from) {
 			this.maxPayloadBytes = from.maxPayloadBytes;
 			this.queueBytes = from.queueBytes;
 			this.windowBytes = from.windowBytes;

@@ -70,7 +70,7 @@ public class ClusterTemplate implements DisposableBean {
 	 * @return the target
 	 */
 	public MemberTarget anyMember() {
-		return new MemberTarget(new AnyMember(null), this.defaults);
+		return new MemberTarget(new AnyMember(this, null), this.defaults);
 	}
 
 	/**
@@ -79,7 +79,7 @@ public class ClusterTemplate implements DisposableBean {
 	 * @return the target
 	 */
 	public MemberTarget anyMember(String role) {
-		return new MemberTarget(new AnyMember(role), this.defaults);
+		return new MemberTarget(new AnyMember(this, role), this.defaults);
 	}
 
 	/**
@@ -88,7 +88,7 @@ public class ClusterTemplate implements DisposableBean {
 	 * @return the target
 	 */
 	public MemberTarget member(NodeAddress address) {
-		return new MemberTarget(new OneMember(address), this.defaults);
+		return new MemberTarget(new OneMember(this.cluster, this.messenger, address), this.defaults);
 	}
 
 	/**
@@ -133,38 +133,24 @@ public class ClusterTemplate implements DisposableBean {
 	private record Destination(@Nullable String role, String handler, RoutingStrategy strategy) {
 	}
 
-	private final class AnyMember implements MemberTarget.Receiver {
-
-		private final @Nullable String role;
-
-		private AnyMember(@Nullable String role) {
-			this.role = role;
-		}
-
+	private record AnyMember(ClusterTemplate template, @Nullable String role) implements MemberTarget.Receiver {
 		@Override
 		public CompletableFuture<Void> send(String handler, Object payload, Map<String, String> headers) {
-			return router(this.role, handler, RoutingStrategy.ROUND_ROBIN).tell(payload, headers, null);
+			return this.template.router(this.role, handler, RoutingStrategy.ROUND_ROBIN).tell(payload, headers, null);
 		}
 
 		@Override
 		public <T> CompletableFuture<@Nullable T> ask(String handler, AskRequest<T> question) {
-			return router(this.role, handler, RoutingStrategy.ROUND_ROBIN).ask(question);
+			return this.template.router(this.role, handler, RoutingStrategy.ROUND_ROBIN).ask(question);
 		}
-
 	}
 
-	private final class OneMember implements MemberTarget.Receiver {
-
-		private final NodeAddress address;
-
-		private OneMember(NodeAddress address) {
-			this.address = address;
-		}
-
+	private record OneMember(Cluster cluster, Messenger messenger,
+			NodeAddress address) implements MemberTarget.Receiver {
 		@Override
 		public CompletableFuture<Void> send(String handler, Object payload, Map<String, String> headers) {
 			try {
-				ClusterTemplate.this.messenger.tell(id(), handler, payload, headers);
+				this.messenger.tell(id(), handler, payload, headers);
 				return CompletableFuture.completedFuture(null);
 			}
 			catch (UndeliveredException ex) {
@@ -175,8 +161,8 @@ public class ClusterTemplate implements DisposableBean {
 		@Override
 		public <T> CompletableFuture<@Nullable T> ask(String handler, AskRequest<T> question) {
 			try {
-				return ClusterTemplate.this.messenger.ask(id(), handler, question.payload(), question.headers(),
-						question.reply(), question.timeout());
+				return this.messenger.ask(id(), handler, question.payload(), question.headers(), question.reply(),
+						question.timeout());
 			}
 			catch (UndeliveredException ex) {
 				return CompletableFuture.failedFuture(ex);
@@ -184,13 +170,12 @@ public class ClusterTemplate implements DisposableBean {
 		}
 
 		private NodeId id() {
-			return ClusterTemplate.this.cluster.state()
+			return this.cluster.state()
 				.member(this.address)
 				.map(Member::id)
 				.orElseThrow(() -> new UndeliveredException(Reason.NO_SUCH_MEMBER,
 						this.address + " is not a member of the cluster"));
 		}
-
 	}
 
 }

@@ -168,16 +168,12 @@ final class Backlog {
 	/** Removes and returns the messages that meet a condition. */
 	List<QueuedMessage> removeIf(Predicate<QueuedMessage> condition) {
 		List<QueuedMessage> removed = new ArrayList<>();
-		this.held.values().forEach((messages) -> move(messages, condition, removed));
+		Predicate<QueuedMessage> moves = condition.and(removed::add);
+		this.held.values().forEach((messages) -> messages.removeIf(moves));
 		this.held.values().removeIf(Deque::isEmpty);
-		move(this.arrivals, condition, removed);
+		this.arrivals.removeIf(moves);
 		removed.forEach(this::free);
 		return removed;
-	}
-
-	private static void move(Deque<QueuedMessage> from, Predicate<QueuedMessage> condition, List<QueuedMessage> to) {
-		from.stream().filter(condition).forEachOrdered(to::add);
-		from.removeIf(condition);
 	}
 
 	boolean isEmpty() {

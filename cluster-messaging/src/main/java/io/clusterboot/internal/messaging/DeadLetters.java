@@ -1,12 +1,10 @@
 package io.clusterboot.internal.messaging;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,7 +32,7 @@ final class DeadLetters {
 
 	private final List<Consumer<? super MessageUndeliveredEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	private final Map<Reason, LongAdder> counts = new ConcurrentHashMap<>();
+	private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);
 
 	private final AtomicInteger pending = new AtomicInteger();
 
@@ -53,8 +51,7 @@ final class DeadLetters {
 	}
 
 	long count(Reason reason) {
-		LongAdder count = this.counts.get(reason);
-		return (count != null) ? count.sum() : 0;
+		return this.counts.get(reason.ordinal());
 	}
 
 	/**
@@ -82,7 +79,7 @@ final class DeadLetters {
 	}
 
 	private void add(MessageUndeliveredEvent lost) {
-		this.counts.computeIfAbsent(lost.reason(), (reason) -> new LongAdder()).increment();
+		this.counts.incrementAndGet(lost.reason().ordinal());
 		for (Consumer<? super MessageUndeliveredEvent> listener : this.listeners) {
 			if (this.pending.incrementAndGet() <= MAX_PENDING) {
 				this.executor.execute(() -> notify(listener, lost));

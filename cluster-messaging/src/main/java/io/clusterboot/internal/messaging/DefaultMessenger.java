@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -124,12 +123,12 @@ public final class DefaultMessenger implements Messenger {
 
 	@Override
 	public List<MessageTraffic> traffic() {
-		return this.peers.traffic();
+		return this.peers.counters.snapshot(this.cluster.self());
 	}
 
 	@Override
 	public MessageTraffic totalTraffic() {
-		return this.peers.totalTraffic();
+		return this.peers.counters.total(this.cluster.self());
 	}
 
 	@Override
@@ -154,18 +153,27 @@ public final class DefaultMessenger implements Messenger {
 	}
 
 	@Override
-	public <T> CompletableFuture<@Nullable T> ask(NodeId to, String handler, Object payload,
-			Map<String, String> headers, Type type, Duration timeout, Failover failover) {
+	public <T> CompletableFuture<@Nullable T> ask(NodeId to, String share, Object payload, Map<String, String> headers,
+			Type type, Duration timeout, Failover failover) {
 		CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
+		// rate limits run no code of users with an answer, and save the switch of threads
+		Executor callbacks = share.equals(InternalHandlers.BUCKETS) ? Runnable::run
+				: BlockedCaller.claim(this.callbacks);
+		String handler = share.startsWith(InternalHandlers.ENTITIES_OF) ? InternalHandlers.ENTITIES : share;
+		Sending sending = observe(to, handler, payload, true, headers);
 		try {
-			// rate limits run no code of users with an answer, and save the switch of
-			// threads
-			Executor callbacks = handler.equals(InternalHandlers.BUCKETS) ? Runnable::run
-					: BlockedCaller.claim(this.callbacks);
-			ask(to, handler, payload, headers, timeout, failover, callbacks,
-					(reply, failure) -> complete(answer, reply, failure, type));
+			long deadline = System.nanoTime() + timeout.toNanos();
+			OutboundPeer peer = this.peers.outbound(to, handler);
+			Envelope message = encode(Envelope.Kind.ASK, handler, peer.nextCorrelation(), payload,
+					(sending != null) ? sending.headers() : headers);
+			Ask ask = new Ask(to, message, share, failover, deadline, (reply, failure) -> callbacks.execute(() -> {
+				end(sending, failure);
+				complete(answer, reply, failure, type);
+			}));
+			peer.ask(ask, to.equals(this.cluster.self()) ? this.loopback : null);
 		}
 		catch (UndeliveredException ex) {
+			end(sending, ex);
 			answer.completeExceptionally(ex);
 		}
 		return answer;
@@ -193,33 +201,6 @@ public final class DefaultMessenger implements Messenger {
 		}
 		catch (ExecutionException ex) {
 			throw (RuntimeException) ex.getCause();
-		}
-	}
-
-	/** Either throws, or passes the outcome to {@code onEnd} once, on an executor. */
-	private void ask(NodeId to, String share, Object payload, Map<String, String> headers, Duration timeout,
-			Failover failover, Executor executor, BiConsumer<@Nullable Envelope, @Nullable RuntimeException> onEnd) {
-		String handler = share.startsWith(InternalHandlers.ENTITIES_OF) ? InternalHandlers.ENTITIES : share;
-		Sending sending = observe(to, handler, payload, true, headers);
-		try {
-			long deadline = System.nanoTime() + timeout.toNanos();
-			OutboundPeer peer = this.peers.outbound(to, handler);
-			Envelope message = encode(Envelope.Kind.ASK, handler, peer.nextCorrelation(), payload,
-					(sending != null) ? sending.headers() : headers);
-			Ask ask = new Ask(to, message, share, failover, deadline, (reply, failure) -> executor.execute(() -> {
-				end(sending, failure);
-				onEnd.accept(reply, failure);
-			}));
-			if (to.equals(this.cluster.self())) {
-				peer.askLocally(ask, this.loopback);
-			}
-			else {
-				peer.ask(ask);
-			}
-		}
-		catch (UndeliveredException ex) {
-			end(sending, ex);
-			throw ex;
 		}
 	}
 

@@ -124,7 +124,7 @@ final class Handlers {
 			reject(sender, message, origin, Reason.NO_HANDLER, "this member is on standby");
 			return;
 		}
-		found.worker.execute(new Delivery(sender, message, found.registration, origin, arrivedAt));
+		found.worker.execute(new Delivery(this, sender, message, found.registration, origin, arrivedAt));
 	}
 
 	@SuppressWarnings("ReferenceEquality") // each ask gets here, and states are immutable
@@ -148,7 +148,8 @@ final class Handlers {
 		origin.onDone(message);
 	}
 
-	private static Envelope failure(Envelope ask, String type, String detail) {
+	/** Returns the failure that answers an ask, or replaces its reply. */
+	static Envelope failure(Envelope ask, String type, String detail) {
 		String text = (detail.length() <= MAX_DETAIL_LENGTH) ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
 		return new Envelope(Envelope.Kind.FAILURE, "", type, ask.correlation(), Map.of(),
 				text.getBytes(StandardCharsets.UTF_8));
@@ -173,49 +174,31 @@ final class Handlers {
 	}
 
 	/** One message for one handler. */
-	final class Delivery implements Runnable {
-
-		private final NodeId sender;
-
-		private final Envelope message;
-
-		private final HandlerRegistration registration;
-
-		private final Origin origin;
-
-		private final long arrivedAt;
-
-		private Delivery(NodeId sender, Envelope message, HandlerRegistration registration, Origin origin,
-				long arrivedAt) {
-			this.sender = sender;
-			this.message = message;
-			this.registration = registration;
-			this.origin = origin;
-			this.arrivedAt = arrivedAt;
-		}
+	record Delivery(Handlers handlers, NodeId sender, Envelope message, HandlerRegistration registration, Origin origin,
+			long arrivedAt) implements Runnable {
 
 		void sampleQueueDelay() {
 			long now = System.nanoTime();
-			double mean = Handlers.this.queueDelayNs;
-			Handlers.this.queueDelayNs = mean + DELAY_SAMPLE_WEIGHT * (now - this.arrivedAt - mean);
-			Handlers.this.queueDelaySampledAt = now;
+			double mean = this.handlers.queueDelayNs;
+			this.handlers.queueDelayNs = mean + DELAY_SAMPLE_WEIGHT * (now - this.arrivedAt - mean);
+			this.handlers.queueDelaySampledAt = now;
 		}
 
 		@Override
 		public void run() {
 			Type type = this.registration.types().get(this.message.type());
 			if (type == null) {
-				reject(this.sender, this.message, this.origin, Reason.UNKNOWN_TYPE,
+				this.handlers.reject(this.sender, this.message, this.origin, Reason.UNKNOWN_TYPE,
 						"handler '" + this.registration.name() + "' accepts " + this.registration.types().keySet()
 								+ " and not '" + this.message.type() + "'");
 				return;
 			}
 			Object payload;
 			try {
-				payload = Handlers.this.codecs.of(type).decode(this.message.payload(), type);
+				payload = this.handlers.codecs.of(type).decode(this.message.payload(), type);
 			}
 			catch (Throwable ex) {
-				reject(this.sender, this.message, this.origin, Reason.MALFORMED,
+				this.handlers.reject(this.sender, this.message, this.origin, Reason.MALFORMED,
 						"not a readable '" + this.message.type() + "': " + ex.getMessage());
 				return;
 			}
@@ -266,8 +249,8 @@ final class Handlers {
 			byte[] bytes = new byte[0];
 			if (value != null) {
 				type = Codecs.nameOf(value);
-				bytes = Handlers.this.codecs.encode(value);
-				Handlers.this.limits.checkPayload(bytes);
+				bytes = this.handlers.codecs.encode(value);
+				this.handlers.limits.checkPayload(bytes);
 			}
 			return new Envelope(Envelope.Kind.REPLY, "", type, this.message.correlation(), Map.of(), bytes);
 		}
@@ -283,7 +266,7 @@ final class Handlers {
 		 */
 		private void fail(String type, Throwable failure) {
 			if (!(failure instanceof CallCancelledException)) {
-				Handlers.this.notices.log(Level.WARN, "messaging.handler-failed", this.message.handler(), "Handler '"
+				this.handlers.notices.log(Level.WARN, "messaging.handler-failed", this.message.handler(), "Handler '"
 						+ this.message.handler() + "' failed on a message of " + this.sender.address() + ": " + failure,
 						failure);
 			}

@@ -1,8 +1,6 @@
 package io.clusterboot.internal.messaging;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -232,8 +230,7 @@ final class InboundPeer implements Conversation.Listener {
 	}
 
 	private void replaceByFailure(Envelope reply, String detail) {
-		this.replies.force(new QueuedMessage(new Envelope(Envelope.Kind.FAILURE, "", Reason.ANSWER_LOST.name(),
-				reply.correlation(), Map.of(), detail.getBytes(StandardCharsets.UTF_8))));
+		this.replies.force(new QueuedMessage(Handlers.failure(reply, Reason.ANSWER_LOST.name(), detail)));
 	}
 
 	@Override

@@ -164,41 +164,28 @@ final class OutboundPeer implements Conversation.Listener {
 
 	/**
 	 * Queues a message that expects a reply.
+	 * @param loopback takes the place of the queue if the peer is this node
 	 * @throws UndeliveredException if that is not possible; the ask is not completed then
 	 */
-	void ask(Ask ask) {
-		expectReply(ask);
-		try {
-			tell(ask);
-		}
-		catch (UndeliveredException ex) {
-			if (this.asks.remove(ask)) {
-				throw ex;
-			}
-		}
-	}
-
-	/**
-	 * Delivers an ask of this node to itself, without the queue.
-	 * @throws UndeliveredException if that is not possible; the ask is not completed then
-	 */
-	void askLocally(Ask ask, LoopbackDelivery loopback) {
-		expectReply(ask);
-		try {
-			loopback.deliver(id(), ask.envelope, this);
-		}
-		catch (UndeliveredException ex) {
-			this.asks.remove(ask);
-			throw ex;
-		}
-	}
-
-	private void expectReply(Ask ask) {
+	void ask(Ask ask, @Nullable LoopbackDelivery loopback) {
 		if (!this.asks.add(ask)) {
 			throw new UndeliveredException(Reason.QUEUE_FULL,
 					"too many asks for handler '" + ask.envelope.handler() + "' at " + id()
 							+ " already wait for an answer (clusterboot.messaging.max-outstanding-asks is "
 							+ this.settings.maxOutstandingAsks() + ")");
+		}
+		try {
+			if (loopback != null) {
+				loopback.deliver(id(), ask.envelope, this);
+			}
+			else {
+				tell(ask);
+			}
+		}
+		catch (UndeliveredException ex) {
+			if (this.asks.remove(ask)) {
+				throw ex;
+			}
 		}
 	}
 

@@ -1,7 +1,6 @@
 package io.clusterboot.internal.messaging;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,9 +19,7 @@ import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
-import io.clusterboot.messaging.MessageTraffic;
 import io.clusterboot.messaging.MessagingSettings;
-import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 
@@ -53,7 +50,7 @@ final class PeerRegistry {
 	/** Outbound peers that still receive messages after they or this node left. */
 	private final Set<OutboundPeer> finishing = ConcurrentHashMap.newKeySet();
 
-	private final TrafficCounters counters = new TrafficCounters();
+	final TrafficCounters counters = new TrafficCounters();
 
 	private final Cluster cluster;
 
@@ -184,16 +181,6 @@ final class PeerRegistry {
 			peer.end(over);
 		}
 		return true;
-	}
-
-	/** See {@link Messenger#traffic()}. */
-	List<MessageTraffic> traffic() {
-		return this.counters.snapshot(this.cluster.self());
-	}
-
-	/** See {@link Messenger#totalTraffic()}. */
-	MessageTraffic totalTraffic() {
-		return this.counters.total(this.cluster.self());
 	}
 
 	/**

@@ -70,14 +70,16 @@ public final class DefaultTopic<T> implements Topic<T> {
 
 	@Override
 	public void publish(T message) {
-		send(prepare(message));
+		prepare(message).run();
 	}
 
 	/**
 	 * Encodes a message with the current trace, and checks it.
+	 * @return publishes it, or throws an {@link UndeliveredException} if this node is
+	 * leaving or has left
 	 * @throws UndeliveredException if it cannot be encoded or is too large
 	 */
-	public PreparedMessage prepare(T message) {
+	public Runnable prepare(T message) {
 		Objects.requireNonNull(message, "'message' must not be null");
 		byte[] bytes;
 		try {
@@ -103,16 +105,10 @@ public final class DefaultTopic<T> implements Topic<T> {
 							+ this.runtime.maxMessageBytes() + " are allowed: publish less, or set "
 							+ "clusterboot.messaging.max-payload-size on all nodes, up to 8MB");
 		}
-		return new PreparedMessage(bytes);
-	}
-
-	/**
-	 * Publishes a message that this topic has prepared.
-	 * @throws UndeliveredException if this node is leaving or has left
-	 */
-	public void send(PreparedMessage message) {
-		append(message.bytes);
-		this.counters.published.increment();
+		return () -> {
+			append(bytes);
+			this.counters.published.increment();
+		};
 	}
 
 	/**

@@ -210,17 +210,24 @@ final class Inbox<T> {
 
 	/** An observer that fails must not cost the listeners their message. */
 	private void observe(TopicObserver present, NodeId publisher, LogEntry entry, T message) {
-		ObservedDelivery delivery = new ObservedDelivery(publisher, message);
+		CompletableFuture<@Nullable Throwable> firstFailure = new CompletableFuture<>();
 		try {
-			present.receiving(this.topic, entry.type, publisher, entry.headers, delivery);
+			present.receiving(this.topic, entry.type, publisher, entry.headers, () -> {
+				Throwable failure = onMessage(publisher, message);
+				firstFailure.complete(failure);
+				if (failure != null) {
+					throw (failure instanceof RuntimeException unchecked) ? unchecked
+							: new IllegalStateException(failure);
+				}
+			});
 		}
 		catch (Throwable ex) {
-			if (delivery.failure == null) {
+			if (firstFailure.getNow(null) == null) {
 				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
 						"The observation of a message failed: " + ex, ex);
 			}
 		}
-		if (!delivery.done) {
+		if (!firstFailure.isDone()) {
 			onMessage(publisher, message);
 		}
 	}
@@ -296,33 +303,6 @@ final class Inbox<T> {
 				+ this.topic + "' failed on a message of " + publisher.address() + ": " + failure, failure);
 	}
 
-	private final class ObservedDelivery implements Runnable {
-
-		private final NodeId publisher;
-
-		private final T message;
-
-		private boolean done;
-
-		private @Nullable Throwable failure;
-
-		private ObservedDelivery(NodeId publisher, T message) {
-			this.publisher = publisher;
-			this.message = message;
-		}
-
-		@Override
-		public void run() {
-			this.done = true;
-			this.failure = onMessage(this.publisher, this.message);
-			if (this.failure != null) {
-				throw (this.failure instanceof RuntimeException unchecked) ? unchecked
-						: new IllegalStateException(this.failure);
-			}
-		}
-
-	}
-
 	private final class Subscriber implements TopicSubscription {
 
 		private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -339,14 +319,7 @@ final class Inbox<T> {
 		@SuppressWarnings("FutureReturnValueIgnored") // the outcome is passed on
 		private void settle() {
 			if (Inbox.this.ready.isDone()) {
-				Inbox.this.ready.whenComplete((done, failure) -> {
-					if (failure != null) {
-						this.settled.completeExceptionally(failure);
-					}
-					else {
-						this.settled.complete(null);
-					}
-				});
+				this.settled.completeAsync(Inbox.this.ready::join, Runnable::run);
 			}
 		}
 

@@ -116,10 +116,6 @@ final class TopicRuntime {
 		this.events = cluster.subscribe(this::onEvent);
 	}
 
-	private static long now() {
-		return Timer.now();
-	}
-
 	/** Runs an input of an event loop, which must not wait for the lock. */
 	private void offer(LongConsumer input) {
 		if (this.detour.tryLock()) {
@@ -137,7 +133,7 @@ final class TopicRuntime {
 
 	private void runAndUnlock(LongConsumer input) {
 		try {
-			input.accept(now());
+			input.accept(Timer.now());
 			this.alarm.setFor(this.protocol.dueAt());
 			this.progress.signalAll();
 		}
@@ -177,7 +173,7 @@ final class TopicRuntime {
 		}
 		catch (RuntimeException | Error ex) {
 			this.notices.log(Level.ERROR, "messaging.topic-task-failed", "", "A task of the topics failed: " + ex, ex);
-			this.alarm.setFor(now() + RETRY_MS);
+			this.alarm.setFor(Timer.now() + RETRY_MS);
 		}
 	}
 
@@ -209,7 +205,7 @@ final class TopicRuntime {
 			if (this.protocol.positionToAwait(topic, message.length).isPresent() && this.mayWait.getAsBoolean()) {
 				slow = awaitRoom(topic, message.length);
 			}
-			if (!this.protocol.publish(topic, message, afterPause, now())) {
+			if (!this.protocol.publish(topic, message, afterPause, Timer.now())) {
 				throw leaving(topic);
 			}
 			this.alarm.setFor(this.protocol.dueAt());

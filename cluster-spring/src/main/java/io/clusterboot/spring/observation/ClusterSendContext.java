@@ -23,11 +23,7 @@ public class ClusterSendContext extends SenderContext<Map<String, String>> {
 	 * @param message the message
 	 */
 	public ClusterSendContext(OutgoingMessage message) {
-		super((headers, key, value) -> {
-			if (headers != null) {
-				headers.put(key, value);
-			}
-		}, message.ask() ? Kind.CLIENT : Kind.PRODUCER);
+		super(TopicPublishContext::put, message.ask() ? Kind.CLIENT : Kind.PRODUCER);
 		this.message = message;
 		setCarrier(new LinkedHashMap<>(message.headers()));
 		this.peer = message.to().address().toString();

@@ -1,8 +1,6 @@
 package io.clusterboot.spring.observation;
 
-import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.spring.observation.ClusterMessageObservation.HighCardinalityKeyNames;
-import io.clusterboot.spring.observation.ClusterMessageObservation.LowCardinalityKeyNames;
 import io.micrometer.common.KeyValues;
 
 /**
@@ -28,11 +26,7 @@ public class DefaultClusterHandleObservationConvention implements ClusterHandleO
 
 	@Override
 	public KeyValues getLowCardinalityKeyValues(ClusterHandleContext context) {
-		IncomingMessage message = context.getMessage();
-		// sorted by key, which saves sorting them
-		return KeyValues.of(LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())),
-				LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
-				LowCardinalityKeyNames.TYPE.withValue(message.type()));
+		return MessageKeyValues.of(context.getMessage().handler(), context.getMessage().type(), context.getError());
 	}
 
 	@Override

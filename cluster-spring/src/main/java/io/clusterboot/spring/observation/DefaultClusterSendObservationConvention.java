@@ -1,8 +1,6 @@
 package io.clusterboot.spring.observation;
 
-import io.clusterboot.messaging.MessageObserver.OutgoingMessage;
 import io.clusterboot.spring.observation.ClusterMessageObservation.HighCardinalityKeyNames;
-import io.clusterboot.spring.observation.ClusterMessageObservation.LowCardinalityKeyNames;
 import io.micrometer.common.KeyValues;
 
 /**
@@ -39,11 +37,7 @@ public class DefaultClusterSendObservationConvention implements ClusterSendObser
 
 	@Override
 	public KeyValues getLowCardinalityKeyValues(ClusterSendContext context) {
-		OutgoingMessage message = context.getMessage();
-		// sorted by key, which saves sorting them
-		return KeyValues.of(LowCardinalityKeyNames.FAILURE.withValue(FailureNames.of(context.getError())),
-				LowCardinalityKeyNames.HANDLER.withValue(message.handler()),
-				LowCardinalityKeyNames.TYPE.withValue(message.type()));
+		return MessageKeyValues.of(context.getMessage().handler(), context.getMessage().type(), context.getError());
 	}
 
 	@Override

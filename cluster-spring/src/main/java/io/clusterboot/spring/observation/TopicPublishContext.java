@@ -29,7 +29,7 @@ public class TopicPublishContext extends SenderContext<Map<String, String>> {
 		setCarrier(new HashMap<>());
 	}
 
-	private static void put(@Nullable Map<String, String> headers, String key, String value) {
+	static void put(@Nullable Map<String, String> headers, String key, String value) {
 		if (headers != null) {
 			headers.put(key, value);
 		}

@@ -38,9 +38,6 @@ public sealed interface TopicFrame {
 		/** Returns the number of the subscription. */
 		long subscription();
 
-		/** Returns the first position that the subscription can still receive. */
-		long oldest();
-
 	}
 
 	/**

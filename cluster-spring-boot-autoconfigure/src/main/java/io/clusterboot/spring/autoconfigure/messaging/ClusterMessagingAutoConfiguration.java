@@ -98,7 +98,7 @@ public final class ClusterMessagingAutoConfiguration {
 			ClusterMessagingProperties properties, ClusterRouterProperties routerProperties, MessageThreads threads) {
 		DefaultClusterRouterFactory routers = new DefaultClusterRouterFactory(node.cluster(), messenger,
 				threads.executor(), properties.askTimeout(), routerProperties::findSettings);
-		return new ClusterClientFactory(routers, messenger, codecs, properties.askTimeout(), threads.executor());
+		return new ClusterClientFactory(routers, codecs);
 	}
 
 	@Bean

@@ -16,13 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arithmetic of Bucket4j.
  */
-public final class Bucket4jRules implements BucketRules {
-
-	private final LongSupplier clock;
-
-	public Bucket4jRules(LongSupplier clock) {
-		this.clock = clock;
-	}
+public record Bucket4jRules(LongSupplier clock) implements BucketRules {
 
 	@Override
 	public long now() {

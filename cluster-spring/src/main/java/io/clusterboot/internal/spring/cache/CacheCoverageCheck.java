@@ -36,16 +36,7 @@ import org.springframework.core.env.Environment;
  * covered. One that only a pattern matches is left to the {@link CacheCheck}, because a
  * pattern has no exceptions.
  */
-final class CacheCoverageCheck {
-
-	private final ConfigurableListableBeanFactory beans;
-
-	private final ClusterCaches caches;
-
-	CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
-		this.beans = beans;
-		this.caches = caches;
-	}
+record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
 
 	/** A manager may need what only a request has, such as a tenant on its thread. */
 	void run() {

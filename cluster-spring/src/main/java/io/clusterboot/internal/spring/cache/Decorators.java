@@ -20,27 +20,15 @@ final class Decorators {
 	 * put long before the decorator performs it.
 	 */
 	static Cache replaceTarget(Cache cache, Cache replacement) {
-		return (PRESENT && Decorator.isInstance(cache)) ? Decorator.of(replacement) : replacement;
+		return isDecorator(cache) ? new TransactionAwareCacheDecorator(replacement) : replacement;
 	}
 
 	static Cache targetOf(Cache cache) {
-		return (PRESENT && Decorator.isInstance(cache)) ? targetOf(Decorator.unwrap(cache)) : cache;
+		return isDecorator(cache) ? targetOf(((TransactionAwareCacheDecorator) cache).getTargetCache()) : cache;
 	}
 
-	private static final class Decorator {
-
-		static Cache of(Cache view) {
-			return new TransactionAwareCacheDecorator(view);
-		}
-
-		static boolean isInstance(Cache cache) {
-			return cache.getClass() == TransactionAwareCacheDecorator.class;
-		}
-
-		static Cache unwrap(Cache decorator) {
-			return ((TransactionAwareCacheDecorator) decorator).getTargetCache();
-		}
-
+	private static boolean isDecorator(Cache cache) {
+		return PRESENT && cache.getClass() == TransactionAwareCacheDecorator.class;
 	}
 
 }

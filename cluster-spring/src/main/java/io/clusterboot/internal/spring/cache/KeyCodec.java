@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -131,12 +132,12 @@ final class KeyCodec {
 		});
 	}
 
-	private static <T> Optional<T> attempt(Conversion<T> conversion) {
+	private static <T> Optional<T> attempt(Callable<@Nullable T> conversion) {
 		try {
-			return Optional.ofNullable(conversion.run());
+			return Optional.ofNullable(conversion.call());
 		}
 		// A native image throws an Error for a record without hints
-		catch (ReflectiveOperationException | RuntimeException | Error ex) {
+		catch (Exception | Error ex) {
 			Loggers.MESSAGING.debug("Cannot convert the key of a cache", ex);
 			return Optional.empty();
 		}
@@ -237,13 +238,6 @@ final class KeyCodec {
 			this.typesByName.merge(keyType.name(), Optional.of(keyType), (first, second) -> Optional.empty());
 			return keyType;
 		});
-	}
-
-	@FunctionalInterface
-	private interface Conversion<T> {
-
-		@Nullable T run() throws ReflectiveOperationException;
-
 	}
 
 	/**

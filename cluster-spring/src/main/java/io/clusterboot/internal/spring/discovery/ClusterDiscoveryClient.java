@@ -8,13 +8,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 /**
  * {@link DiscoveryClient} that finds the members of the cluster by role.
  */
-public final class ClusterDiscoveryClient implements DiscoveryClient {
-
-	private final ClusterServiceInstances instances;
-
-	public ClusterDiscoveryClient(ClusterServiceInstances instances) {
-		this.instances = instances;
-	}
+public record ClusterDiscoveryClient(ClusterServiceInstances instances) implements DiscoveryClient {
 
 	@Override
 	public String description() {

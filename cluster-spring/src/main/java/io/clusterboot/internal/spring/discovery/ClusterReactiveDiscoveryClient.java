@@ -8,13 +8,7 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 /**
  * {@link ReactiveDiscoveryClient} that finds the members of the cluster by role.
  */
-public final class ClusterReactiveDiscoveryClient implements ReactiveDiscoveryClient {
-
-	private final ClusterServiceInstances instances;
-
-	public ClusterReactiveDiscoveryClient(ClusterServiceInstances instances) {
-		this.instances = instances;
-	}
+public record ClusterReactiveDiscoveryClient(ClusterServiceInstances instances) implements ReactiveDiscoveryClient {
 
 	@Override
 	public String description() {

@@ -22,18 +22,12 @@ import org.springframework.cloud.client.ServiceInstance;
  * service, and the name of the cluster is a service that has all members. The instances
  * are the reachable {@link ServingMembers} that publish the port of their web server.
  */
-public final class ClusterServiceInstances {
+public record ClusterServiceInstances(Cluster cluster) {
 
 	/** The metadata key for the address of the member. */
 	static final String ADDRESS = "clusterboot.address";
 
 	private static final int MAX_PORT = 65535;
-
-	private final Cluster cluster;
-
-	public ClusterServiceInstances(Cluster cluster) {
-		this.cluster = cluster;
-	}
 
 	/** Returns the sorted names of all services that have instances. */
 	List<String> services() {

@@ -15,13 +15,7 @@ import org.springframework.core.annotation.Order;
  * seconds. Runs before other listeners, so that their calls already use the new
  * instances.
  */
-public final class LoadBalancerCacheEviction {
-
-	private final ListableBeanFactory beans;
-
-	public LoadBalancerCacheEviction(ListableBeanFactory beans) {
-		this.beans = beans;
-	}
+public record LoadBalancerCacheEviction(ListableBeanFactory beans) {
 
 	@EventListener
 	@Order(Ordered.HIGHEST_PRECEDENCE)

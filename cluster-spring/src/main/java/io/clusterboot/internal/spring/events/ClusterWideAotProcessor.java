@@ -18,16 +18,8 @@ import org.springframework.context.ApplicationContext;
  * {@link ClusterWide @ClusterWide} events. The image gets their class files as resources,
  * so that the search of the packages finds the same types as on a JVM.
  */
-public final class ClusterWideAotProcessor implements BeanFactoryInitializationAotProcessor {
-
-	private final ApplicationContext context;
-
-	private final List<String> packages;
-
-	public ClusterWideAotProcessor(ApplicationContext context, List<String> packages) {
-		this.context = context;
-		this.packages = packages;
-	}
+public record ClusterWideAotProcessor(ApplicationContext context,
+		List<String> packages) implements BeanFactoryInitializationAotProcessor {
 
 	@Override
 	public BeanFactoryInitializationAotContribution processAheadOfTime(ConfigurableListableBeanFactory beans) {

@@ -12,7 +12,6 @@ import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
-import io.clusterboot.internal.topics.PreparedMessage;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterWide;
@@ -28,7 +27,6 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.GenericApplicationListener;
-import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
 
@@ -64,6 +62,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	private volatile boolean started;
 
 	private volatile boolean hasListeners;
+
+	private volatile boolean stopped;
 
 	/**
 	 * Creates the connection.
@@ -147,7 +147,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent refreshed) {
 			ApplicationContext descendant = refreshed.getApplicationContext();
-			if (descendant != this.context && descendant instanceof AbstractApplicationContext known) {
+			if (!this.stopped && descendant != this.context && descendant instanceof AbstractApplicationContext known) {
 				listenIn(known);
 				// Spring has cleared them before this event, and a search fills them
 				// again.
@@ -171,12 +171,16 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		if (!EventTypeFinder.isClusterWide(type)) {
 			return;
 		}
+		if (this.stopped) {
+			throw new UndeliveredException(Reason.STOPPED,
+					"this node has stopped, so it cannot publish " + type.getName(), false);
+		}
 		Channel channel = channelFor(type);
-		PreparedMessage message;
+		Runnable send;
 		try {
 			addPublishedType(channel, type);
 			// Encodes at once, so that a failure rolls the transaction back.
-			message = channel.topic.prepare(event);
+			send = channel.topic.prepare(event);
 		}
 		catch (RuntimeException ex) {
 			// The application may catch this and commit, or never see it.
@@ -186,8 +190,8 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			}
 			throw ex;
 		}
-		if (!channel.afterCommit.defer(() -> channel.topic.send(message), source)) {
-			channel.topic.send(message);
+		if (!channel.afterCommit.defer(send, source)) {
+			send.run();
 		}
 	}
 
@@ -243,10 +247,14 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 				"Do not exclude or replace this bean and its transport, or remove the annotation");
 	}
 
-	/** Spring has just removed this listener, and destroys most other beans later. */
+	/**
+	 * Spring has just removed this listener, and destroys most other beans later. It
+	 * returns to fail their events.
+	 */
 	@Override
 	public void destroy() {
-		this.context.addApplicationListener(new Stopped());
+		this.stopped = true;
+		this.context.addApplicationListener(this);
 		Channel open = this.channel;
 		if (open != null) {
 			open.subscription.close();
@@ -254,35 +262,6 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	}
 
 	private record Engine(DefaultClusterTopics topics, Codecs codecs, Cluster cluster) {
-	}
-
-	/** Fails the events of beans that are destroyed. It is not a bean, so it remains. */
-	private static final class Stopped implements SmartApplicationListener {
-
-		@Override
-		public boolean supportsEventType(Class<? extends ApplicationEvent> eventType) {
-			return PayloadApplicationEvent.class.isAssignableFrom(eventType);
-		}
-
-		@Override
-		public boolean supportsAsyncExecution() {
-			return false;
-		}
-
-		@Override
-		public int getOrder() {
-			return HIGHEST_PRECEDENCE;
-		}
-
-		@Override
-		public void onApplicationEvent(ApplicationEvent event) {
-			Class<?> type = EventTypes.of(((PayloadApplicationEvent<?>) event).getPayload());
-			if (!(event instanceof ReceivedEvent) && EventTypeFinder.isClusterWide(type)) {
-				throw new UndeliveredException(Reason.STOPPED,
-						"this node has stopped, so it cannot publish " + type.getName(), false);
-			}
-		}
-
 	}
 
 	/** The open topic. */

@@ -34,7 +34,7 @@ import org.springframework.util.ClassUtils;
  * of its listeners, and in its packages. While a context starts, it still has the
  * metadata that its component scan has read, so a search only lists the files again.
  */
-final class EventTypeFinder {
+record EventTypeFinder(ApplicationContext context, List<String> packages) {
 
 	private static final ClassValue<Boolean> CLUSTER_WIDE = new ClassValue<>() {
 
@@ -44,15 +44,6 @@ final class EventTypeFinder {
 		}
 
 	};
-
-	private final ApplicationContext context;
-
-	private final List<String> packages;
-
-	EventTypeFinder(ApplicationContext context, List<String> packages) {
-		this.context = context;
-		this.packages = packages;
-	}
 
 	static boolean isClusterWide(Class<?> type) {
 		return CLUSTER_WIDE.get(type);

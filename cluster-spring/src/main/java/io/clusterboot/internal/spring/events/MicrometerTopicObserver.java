@@ -16,19 +16,13 @@ import io.micrometer.observation.ObservationRegistry;
  * and propagates the trace in its headers. Of the keys, only the topic is a tag of
  * meters, because a node limits the number of its topics.
  */
-public final class MicrometerTopicObserver implements TopicObserver {
+public record MicrometerTopicObserver(ObservationRegistry registry) implements TopicObserver {
 
 	private static final String NAME = "clusterboot.topic.name";
 
 	private static final String TYPE = "clusterboot.topic.type";
 
 	private static final String PUBLISHER = "clusterboot.topic.publisher";
-
-	private final ObservationRegistry registry;
-
-	public MicrometerTopicObserver(ObservationRegistry registry) {
-		this.registry = registry;
-	}
 
 	/**
 	 * The observation ends at once: a transaction may send the message later, or never.

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
@@ -33,23 +32,13 @@ public final class ClusterClientFactory implements DisposableBean {
 
 	private final DefaultClusterRouterFactory routerFactory;
 
-	private final Messenger messenger;
-
 	private final Codecs codecs;
-
-	private final Duration askTimeout;
-
-	private final Executor executor;
 
 	private final List<Router> routers = new ArrayList<>();
 
-	public ClusterClientFactory(DefaultClusterRouterFactory routerFactory, Messenger messenger, Codecs codecs,
-			Duration askTimeout, Executor executor) {
+	public ClusterClientFactory(DefaultClusterRouterFactory routerFactory, Codecs codecs) {
 		this.routerFactory = routerFactory;
-		this.messenger = messenger;
 		this.codecs = codecs;
-		this.askTimeout = askTimeout;
-		this.executor = executor;
 	}
 
 	public DefaultClusterRouterFactory routerFactory() {
@@ -60,7 +49,7 @@ public final class ClusterClientFactory implements DisposableBean {
 	 * Creates the bean of a router, also if a test has mocked the bean of the factory.
 	 */
 	ClusterRouter createFromProperties(String name) {
-		return this.routerFactory.createFromProperties(name);
+		return this.routerFactory.create(this.routerFactory.settings(name));
 	}
 
 	<T> T create(Class<T> type) {
@@ -79,10 +68,12 @@ public final class ClusterClientFactory implements DisposableBean {
 			throw new IllegalStateException("@ClusterExchange method " + method
 					+ " uses consistent hashing. Annotate the parameter that chooses the member with @RoutingKey");
 		}
-		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.askTimeout;
-		BackgroundSender background = new BackgroundSender(this.messenger, service.handlerName(), this.executor);
+		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.routerFactory.askTimeout();
+		Messenger messenger = this.routerFactory.messenger();
+		BackgroundSender background = new BackgroundSender(messenger, service.handlerName(),
+				this.routerFactory.executor());
 		MessageSender sender = (service.isSuspending() && !(service.returnType() instanceof FluxAdapter))
-				? new CancellableCalls(this.messenger, background, timeout) : this.messenger;
+				? new CancellableCalls(messenger, background, timeout) : messenger;
 		return new Route(service, createRouter(settings, sender), sender, background, timeout, exchange.idempotent());
 	}
 
@@ -94,7 +85,7 @@ public final class ClusterClientFactory implements DisposableBean {
 				.retries(exchange.idempotent() ? RETRIES : 0)
 				.build();
 		}
-		RouterSettings configured = this.routerFactory.findSettings(name, service.handlerName());
+		RouterSettings configured = this.routerFactory.routers().find(name, service.handlerName());
 		if (configured == null) {
 			throw new IllegalStateException("The router '" + name + "' of @ClusterExchange " + service.serviceName()
 					+ " does not exist. Either set clusterboot.routers." + name

@@ -66,7 +66,13 @@ public final class ClusterClientsRegistrar implements ImportBeanDefinitionRegist
 	}
 
 	private void scan(String packageName, Set<Class<?>> types) {
-		ClassPathScanningCandidateComponentProvider scanner = new InterfaceScanner();
+		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false) {
+			// Unlike its superclass, it finds interfaces.
+			@Override
+			protected boolean isCandidateComponent(AnnotatedBeanDefinition definition) {
+				return definition.getMetadata().isInterface() && definition.getMetadata().isIndependent();
+			}
+		};
 		// Shares the metadata cache of the component scan of the application.
 		scanner.setResourceLoader(this.resourceLoader);
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ClusterExchange.class));
@@ -85,20 +91,6 @@ public final class ClusterClientsRegistrar implements ImportBeanDefinitionRegist
 		definition.setPrimary(true);
 		definition.setLazyInit(true);
 		registry.registerBeanDefinition(BEAN_NAME_PREFIX + type.getName(), definition);
-	}
-
-	/** Unlike its superclass, it finds interfaces. */
-	private static final class InterfaceScanner extends ClassPathScanningCandidateComponentProvider {
-
-		private InterfaceScanner() {
-			super(false);
-		}
-
-		@Override
-		protected boolean isCandidateComponent(AnnotatedBeanDefinition definition) {
-			return definition.getMetadata().isInterface() && definition.getMetadata().isIndependent();
-		}
-
 	}
 
 }

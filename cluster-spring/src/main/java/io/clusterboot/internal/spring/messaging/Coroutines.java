@@ -32,7 +32,17 @@ public final class Coroutines {
 	}
 
 	static ReturnTypeAdapter flowAdapter(DeclaredType element) {
-		return new FlowAdapter(element);
+		return new ReactorReturnTypeAdapters.FluxAdapter(element) {
+			@Override
+			Flux<?> toFlux(Object returnValue) {
+				return asFlux(returnValue);
+			}
+
+			@Override
+			Object fromFlux(Flux<Object> elements) {
+				return ReactiveFlowKt.asFlow(elements);
+			}
+		};
 	}
 
 	/** Runs a function on the current thread until it ends. An interrupt cancels it. */
@@ -105,24 +115,6 @@ public final class Coroutines {
 
 	private static Flux<?> asFlux(Object flow) {
 		return ReactorFlowKt.asFlux((Flow<?>) flow);
-	}
-
-	private static final class FlowAdapter extends ReactorReturnTypeAdapters.FluxAdapter {
-
-		private FlowAdapter(DeclaredType element) {
-			super(element);
-		}
-
-		@Override
-		Flux<?> toFlux(Object returnValue) {
-			return asFlux(returnValue);
-		}
-
-		@Override
-		Object fromFlux(Flux<Object> elements) {
-			return ReactiveFlowKt.asFlow(elements);
-		}
-
 	}
 
 }

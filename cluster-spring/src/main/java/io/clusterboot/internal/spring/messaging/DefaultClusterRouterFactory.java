@@ -12,36 +12,17 @@ import io.clusterboot.routing.WorkerFactory;
 import io.clusterboot.routing.WorkerPool;
 import io.clusterboot.spring.ClusterRouter;
 import io.clusterboot.spring.ClusterRouterFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Default {@link ClusterRouterFactory}. It also creates the beans for
  * {@code clusterboot.routers}.
  */
-public final class DefaultClusterRouterFactory implements ClusterRouterFactory {
-
-	private final Cluster cluster;
-
-	private final Messenger messenger;
-
-	private final Executor executor;
-
-	private final Duration askTimeout;
-
-	private final ConfiguredRouters routers;
-
-	public DefaultClusterRouterFactory(Cluster cluster, Messenger messenger, Executor executor, Duration askTimeout,
-			ConfiguredRouters routers) {
-		this.cluster = cluster;
-		this.messenger = messenger;
-		this.executor = executor;
-		this.askTimeout = askTimeout;
-		this.routers = routers;
-	}
+public record DefaultClusterRouterFactory(Cluster cluster, Messenger messenger, Executor executor, Duration askTimeout,
+		ConfiguredRouters routers) implements ClusterRouterFactory {
 
 	@Override
 	public ClusterRouter create(RouterSettings settings) {
-		return new ClusterRouter(createRouter(settings), this.askTimeout);
+		return new ClusterRouter(createRouter(settings, this.messenger), this.askTimeout);
 	}
 
 	@Override
@@ -54,12 +35,8 @@ public final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 		return new WorkerPool(this.cluster, this.messenger::handle, settings, workers, this.executor, types);
 	}
 
-	/** Creates a router from {@code clusterboot.routers}. */
-	ClusterRouter createFromProperties(String name) {
-		return create(settings(name));
-	}
-
-	private RouterSettings settings(String name) {
+	/** Returns the settings of a router in {@code clusterboot.routers}. */
+	RouterSettings settings(String name) {
 		RouterSettings settings = this.routers.find(name, null);
 		if (settings == null) {
 			throw new IllegalArgumentException(
@@ -68,16 +45,7 @@ public final class DefaultClusterRouterFactory implements ClusterRouterFactory {
 		return settings;
 	}
 
-	public @Nullable RouterSettings findSettings(String name, String handler) {
-		return this.routers.find(name, handler);
-	}
-
 	/** Creates a router that the caller must close. */
-	Router createRouter(RouterSettings settings) {
-		return createRouter(settings, this.messenger);
-	}
-
-	/** Creates a router with a sender of its own, which the caller must close. */
 	Router createRouter(RouterSettings settings, MessageSender sender) {
 		return new Router(this.cluster, sender, settings, this.executor);
 	}

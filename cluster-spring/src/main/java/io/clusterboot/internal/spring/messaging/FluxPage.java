@@ -31,10 +31,7 @@ record FluxPage(@Nullable Source source, List<byte[]> elements) {
 	 * @throws IllegalArgumentException if the message is not a page
 	 */
 	static FluxPage decode(Arguments message) {
-		List<byte[]> elements = new ArrayList<>();
-		for (byte[] value : message.values().subList(1, message.values().size())) {
-			elements.add(value);
-		}
+		List<byte[]> elements = new ArrayList<>(message.values().subList(1, message.values().size()));
 		byte[] source = message.values().get(0);
 		return new FluxPage((source != null) ? Source.parse(new String(source, StandardCharsets.UTF_8)) : null,
 				elements);

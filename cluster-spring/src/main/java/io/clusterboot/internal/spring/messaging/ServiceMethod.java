@@ -197,15 +197,10 @@ public final class ServiceMethod {
 	}
 
 	/** Chooses its codec on first use, as a value that is always null needs none. */
-	private static final class Value {
-
-		private final DeclaredType type;
-
-		private final SingletonSupplier<MessageCodec> codec;
+	private record Value(DeclaredType type, SingletonSupplier<MessageCodec> codec) {
 
 		private Value(DeclaredType type, Codecs codecs) {
-			this.type = type;
-			this.codec = SingletonSupplier.of(() -> type.codec(codecs));
+			this(type, SingletonSupplier.of(() -> type.codec(codecs)));
 		}
 
 		private byte[] encode(Object value) {

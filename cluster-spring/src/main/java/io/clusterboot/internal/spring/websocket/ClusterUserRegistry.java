@@ -64,14 +64,14 @@ final class ClusterUserRegistry implements SimpUserRegistry, SmartApplicationLis
 	public @Nullable SimpUser getUser(String name) {
 		SimpUser here = this.local.getUser(name);
 		return (here != null || others().stream().anyMatch((users) -> users.containsKey(name)))
-				? new User(name, (here != null) ? here.getPrincipal() : null) : null;
+				? new User(this, name, (here != null) ? here.getPrincipal() : null) : null;
 	}
 
 	@Override
 	public Set<SimpUser> getUsers() {
 		Set<SimpUser> all = new HashSet<>();
-		this.local.getUsers().forEach((user) -> all.add(new User(user.getName(), user.getPrincipal())));
-		others().forEach((users) -> users.keySet().forEach((name) -> all.add(new User(name, null))));
+		this.local.getUsers().forEach((user) -> all.add(new User(this, user.getName(), user.getPrincipal())));
+		others().forEach((users) -> users.keySet().forEach((name) -> all.add(new User(this, name, null))));
 		return all;
 	}
 
@@ -89,31 +89,16 @@ final class ClusterUserRegistry implements SimpUserRegistry, SmartApplicationLis
 			.collect(Collectors.toSet());
 	}
 
-	/** Like Spring's own, it equals each user of that name, and has current sessions. */
-	private final class User implements SimpUser {
-
-		private final String name;
-
-		private final @Nullable Principal principal;
-
-		User(String name, @Nullable Principal principal) {
-			this.name = name;
-			this.principal = principal;
-		}
-
-		@Override
-		public String getName() {
-			return this.name;
-		}
-
-		@Override
-		public @Nullable Principal getPrincipal() {
-			return this.principal;
-		}
+	/**
+	 * Like Spring's own, it equals each user of that name, and has current sessions. The
+	 * components of these records implement the getters of Spring's interfaces.
+	 */
+	private record User(ClusterUserRegistry registry, String getName,
+			@Nullable Principal getPrincipal) implements SimpUser {
 
 		@Override
 		public boolean hasSessions() {
-			return getUser(this.name) != null;
+			return this.registry.getUser(this.getName) != null;
 		}
 
 		@Override
@@ -123,31 +108,31 @@ final class ClusterUserRegistry implements SimpUserRegistry, SmartApplicationLis
 
 		@Override
 		public Set<SimpSession> getSessions() {
-			SimpUser here = ClusterUserRegistry.this.local.getUser(this.name);
+			SimpUser here = this.registry.local.getUser(this.getName);
 			Set<SimpSession> all = new HashSet<>((here != null) ? here.getSessions() : Set.of());
-			others().forEach((users) -> users.getOrDefault(this.name, Map.of())
-				.forEach((id, destinations) -> all.add(new Session(id, this, destinations))));
+			this.registry.others()
+				.forEach((users) -> users.getOrDefault(this.getName, Map.of())
+					.forEach((id, destinations) -> all.add(new Session(id, this, destinations))));
 			return all;
 		}
 
 		@Override
 		public boolean equals(@Nullable Object other) {
-			return other instanceof SimpUser that && this.name.equals(that.getName());
+			return other instanceof SimpUser that && this.getName.equals(that.getName());
 		}
 
 		@Override
 		public int hashCode() {
-			return this.name.hashCode();
+			return this.getName.hashCode();
 		}
 
 		@Override
 		public String toString() {
-			return "name=" + this.name + ", sessions=" + getSessions().size();
+			return "name=" + this.getName + ", sessions=" + getSessions().size();
 		}
 
 	}
 
-	/** The components of these records implement the getters of Spring's interfaces. */
 	private record Session(String getId, SimpUser getUser, Map<String, String> destinations) implements SimpSession {
 
 		@Override
