@@ -1,7 +1,12 @@
 /**
- * Annotations and templates for messages between members. Start with
- * {@link io.clusterboot.spring.ClusterTemplate} and
- * {@link io.clusterboot.spring.ClusterListener @ClusterListener}.
+ * The annotations and templates with which a Spring application uses the cluster.
+ * <p>
+ * For messages between members, start with {@link io.clusterboot.spring.ClusterTemplate}
+ * and {@link io.clusterboot.spring.ClusterListener @ClusterListener}.
+ * {@code @ClusterExchange} turns them into calls of an interface, and
+ * {@code @ClusterWide} sends an application event to all members. {@code @OnOneMember}
+ * runs a job or a bean on one member, and {@code @ClusterEntity} keeps one object for
+ * each id.
  */
 @NullMarked
 package io.clusterboot.spring;

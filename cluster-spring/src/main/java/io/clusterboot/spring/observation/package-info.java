@@ -1,5 +1,12 @@
 /**
- * Micrometer observations of messages and topics, and the conventions that name them.
+ * Micrometer observations of messages and topics, which time them and carry a trace to
+ * other members.
+ * <p>
+ * {@code ClusterMessageObservation} lists the observations of messages, and {@code
+ * MicrometerMessageObserver} creates them. To change their names or tags, declare a
+ * {@code ClusterSendObservationConvention} or a {@code
+ * ClusterHandleObservationConvention}. Those of topics have a {@code TopicPublishContext}
+ * or a {@code TopicReceiveContext}.
  */
 @NullMarked
 package io.clusterboot.spring.observation;

@@ -1,5 +1,10 @@
 /**
- * Stores the buckets of Bucket4j in the cluster.
+ * Stores the buckets of Bucket4j in the cluster, whose protocol knows commands and states
+ * only as bytes.
+ * <p>
+ * {@code BucketProxies} is the {@code ProxyManager} of the application, and sends each
+ * command to the owner of its bucket. There, {@code Bucket4jRules} run it. Both use the
+ * {@code Bucket4jFormat}.
  */
 @NullMarked
 package io.clusterboot.internal.spring.bucket4j;

@@ -1,5 +1,11 @@
 /**
- * The members as service instances of Spring Cloud.
+ * Shows the members as service instances of Spring Cloud, so that a client can call a
+ * role by its name without a registry.
+ * <p>
+ * {@code ClusterServiceInstances} derives the instances from the members. {@code
+ * ClusterDiscoveryClient} and {@code ClusterReactiveDiscoveryClient} return them. {@code
+ * DiscoveryHeartbeatPublisher} announces a change, on which {@code
+ * LoadBalancerCacheEviction} clears the cache of the load balancer.
  */
 @NullMarked
 package io.clusterboot.internal.spring.discovery;

@@ -1,9 +1,12 @@
 /**
- * Carries STOMP messages between the simple brokers of the members.
- * {@link io.clusterboot.internal.spring.websocket.BrokerBridge} sends and receives them,
- * {@code SharedDestinations} selects them, and {@code BrokerMessageFormat} encodes them.
- * {@code SessionExchange} shares the sessions that {@code ClusterUserRegistry} shows.
- * {@code LoginSockets} closes the sockets of an HTTP session that has ended.
+ * Lets a STOMP message reach the browsers of all members, although each simple broker
+ * knows only its own sockets.
+ * <p>
+ * {@code BrokerBridge} sends and receives the messages, {@code SharedDestinations}
+ * selects them, and {@code BrokerMessageFormat} encodes them. {@code SessionExchange}
+ * shares the sessions that {@code ClusterUserRegistry} shows. {@code LoginSockets} closes
+ * the sockets of an HTTP session that has ended, and {@code SocketEndpoints} reports them
+ * to it.
  */
 @NullMarked
 package io.clusterboot.internal.spring.websocket;
