@@ -334,6 +334,7 @@ public final class SingletonClaim implements KeyClaim, CheckpointKeeper {
 	@Override
 	public void close() {
 		CompletableFuture<Void> end = stop();
+		// an owner that ends its own claim does not wait, as it ends after its method
 		if (runningThread() != Thread.currentThread()) {
 			end.join();
 		}
