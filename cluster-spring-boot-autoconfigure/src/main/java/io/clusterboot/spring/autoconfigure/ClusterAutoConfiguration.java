@@ -1,26 +1,289 @@
 package io.clusterboot.spring.autoconfigure;
 
-import io.clusterboot.internal.runtime.ClusterRuntime;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BinaryOperator;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
+import io.clusterboot.Cluster;
+import io.clusterboot.DeputyLeaseStore;
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.LeaseStore;
+import io.clusterboot.NodeId;
+import io.clusterboot.QuorumMode;
+import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.assembly.ShutdownSequence;
+import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.splits.ContactPointRegistry;
+import io.clusterboot.internal.spring.entities.EntityNode;
+import io.clusterboot.internal.spring.membership.ApplicationExecutors;
+import io.clusterboot.internal.spring.membership.ApplicationLaunch;
+import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
+import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
+import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
+import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.MembershipTerminationHandler;
+import io.clusterboot.internal.spring.membership.ReadinessGate;
+import io.clusterboot.internal.spring.membership.StageLifecycle;
+import io.clusterboot.internal.spring.membership.StandbyProperty;
+import io.clusterboot.internal.spring.membership.address.IsolationWarnings;
+import io.clusterboot.internal.spring.membership.address.LocalMachine;
+import io.clusterboot.internal.spring.membership.address.SeedNameWatch;
+import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
+import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.internal.spring.usage.ClusterUse;
+import io.clusterboot.internal.transport.Transport;
+import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
- * of a cluster.
+ * of a cluster. The node starts to listen before the web server starts, and joins when
+ * the web server accepts requests. At shutdown, it leaves when the web server and the
+ * executors have stopped, and then closes.
+ * <p>
+ * A {@link Cluster} bean of the application must start to listen and join on its own. It
+ * leaves in the same way.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnClass(ClusterRuntime.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(ClusterProperties.class)
-@Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class, SecretSanitizingConfiguration.class,
-		ClusterMembershipConfiguration.class, ClusterGuardConfiguration.class, ClusterWatchdogConfiguration.class })
+@EnableConfigurationProperties({ ClusterProperties.class, ClusterReadinessProperties.class,
+		ClusterWatchdogProperties.class })
+@Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class,
+		SecretSanitizingConfiguration.class })
 public final class ClusterAutoConfiguration {
+
+	@Bean
+	static SingletonBeanPostProcessor clusterSingletonBeanPostProcessor() {
+		return new SingletonBeanPostProcessor();
+	}
+
+	@Bean
+	static Singletons clusterSingletons() {
+		return new Singletons();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(Cluster.class)
+	ClusterHolder clusterHolder(ClusterSettings settings, Transport transport, ObjectProvider<LeaseStore> leases,
+			ObjectProvider<ContactPointRegistry.OfWitness> registry, ConfigurableApplicationContext context) {
+		ClusterRuntime cluster = new ClusterRuntime(settings, transport, witness(settings.quorum().mode(), leases),
+				registry.getIfAvailable());
+		context.addApplicationListener(new StandbyProperty(cluster,
+				() -> Binder.get(context.getEnvironment()).bind("clusterboot.standby", Boolean.class).orElse(false)));
+		cluster.onTerminated(new MembershipTerminationHandler(settings.onRemoved(), cluster::close, context, exit()));
+		return new ClusterHolder(cluster);
+	}
+
+	@Bean(destroyMethod = "")
+	@ConditionalOnMissingBean(Cluster.class)
+	ClusterRuntime cluster(ClusterHolder node) {
+		return node.runtime();
+	}
+
+	@Bean(destroyMethod = "")
+	@ConditionalOnMissingBean
+	ClusterHolder clusterHolderOfApplication(Cluster cluster) {
+		return new ClusterHolder(cluster);
+	}
+
+	/** A test or a servlet container does not end with the application. */
+	private static IntConsumer exit() {
+		return (ApplicationLaunch.current() == ApplicationLaunch.MAIN) ? System::exit : (code) -> {
+		};
+	}
+
+	/**
+	 * Without {@link QuorumMode#WITNESS}, the store is created on first use: the other
+	 * members may still use a witness, for example while a rolling update changes the
+	 * mode.
+	 */
+	private static @Nullable LeaseStore witness(QuorumMode mode, ObjectProvider<LeaseStore> leases) {
+		if (mode == QuorumMode.WITNESS) {
+			return leases.getIfAvailable();
+		}
+		return new LazyLeaseStore(leases);
+	}
+
+	@Bean
+	static ClusterEventListenerFactory clusterEventListenerFactory() {
+		return new ClusterEventListenerFactory();
+	}
+
+	@Bean
+	ClusterTransportLifecycle clusterTransportLifecycle(ClusterHolder node, ClusterSettings settings,
+			ConfigurableApplicationContext context) {
+		ContextEnd end = new ContextEnd(context);
+		ClusterEventPublisher events = new ClusterEventPublisher(node.cluster(), context);
+		ClusterUse use = new ClusterUse(context.getBeanFactory(), node.cluster(), settings);
+		if (node.cluster() instanceof ClusterRuntime runtime) {
+			return new ClusterTransportLifecycle(runtime::bind, runtime::close, events, end, use::reasonToRun);
+		}
+		return new ClusterTransportLifecycle(() -> {
+		}, () -> {
+		}, events, end, use::reasonToRun);
+	}
+
+	/** Running tasks end first, as they may still use entities, locks and topics. */
+	@Bean
+	StageLifecycle clusterEntityLifecycle(ClusterHolder node, ClusterSettings settings, ShutdownSequence shutdown,
+			ClusterTransportLifecycle transport, ConfigurableListableBeanFactory beans) {
+		Optional<EntityNode> entities = Optional.of("clusterEntityNode")
+			.filter(beans::containsLocalBean)
+			.map((name) -> beans.getBean(name, EntityNode.class));
+		return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, transport.end(),
+				() -> entities.ifPresent(EntityNode::start))
+			.precededBy((callback) -> {
+				if (new ClusterUse(beans, node.cluster(), settings).isOpenToTasks()) {
+					new ApplicationExecutors(beans).awaitTasks(shutdown.workTimeout());
+				}
+				// A passivation may hand its work to an executor
+				return entities.filter(EntityNode::hosts).isPresent()
+						? new ApplicationExecutors(beans).afterNewTasks(callback) : callback;
+			});
+	}
+
+	/** Does not depend on the cluster, because listeners are created early. */
+	@Bean
+	@ConditionalOnMissingBean(value = ApplicationAvailability.class, search = SearchStrategy.CURRENT)
+	ReadinessGate applicationAvailability(ObjectProvider<ClusterHolder> node) {
+		ReadinessGate gate = new ReadinessGate();
+		gate.add(() -> ClusterRuntime.of(node.getObject().cluster())
+			.flatMap((runtime) -> runtime.splits().notReadyBecause()));
+		return gate;
+	}
+
+	@Bean
+	ShutdownSequence clusterShutdownSequence(ClusterHolder node, ClusterSettings settings,
+			ConfigurableApplicationContext context) {
+		Binder binder = Binder.get(context.getEnvironment());
+		Duration timeout = settings.shutdownTimeout();
+		boolean set = binder.bind("clusterboot.shutdown-timeout", Duration.class).isBound()
+				|| !timeout.equals(ClusterSettings.builder().build().shutdownTimeout());
+		Duration configured = Stream.of("scheduling", "execution")
+			.map((pool) -> binder.bind("spring.task." + pool + ".shutdown.await-termination-period", Duration.class)
+				.orElseGet(() -> Duration.ZERO))
+			.reduce(binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+				.orElseGet(() -> Duration.ofSeconds(30)), BinaryOperator.maxBy(Duration::compareTo));
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		return new ShutdownSequence(node.cluster(), node.services(), timeout,
+				() -> set ? timeout : timeOfPlainTask(configured, beans));
+	}
+
+	/** The application may configure its executors in code. A hand-over gets 1 s. */
+	private static Duration timeOfPlainTask(Duration configured, ConfigurableListableBeanFactory beans) {
+		long millis = Math.max(configured.toMillis(), new ApplicationExecutors(beans).longestTerminationMs());
+		return Duration.ofMillis(Math.max(millis, 1000));
+	}
+
+	/** Each application creates it, also with lazy initialization. */
+	@Bean
+	StageLifecycle clusterMembershipLifecycle(ClusterHolder node, ClusterSettings settings, ShutdownSequence shutdown,
+			ClusterTransportLifecycle transport, ClusterReadinessProperties readiness,
+			ClusterWatchdogProperties watchdog, ConfigurableApplicationContext context) {
+		ClusterWatchdogConfiguration.configure(node.services().watchdog(), watchdog, context);
+		configureReadiness(readiness, settings, context);
+		boolean deployed = !ApplicationLaunch.isTest() && IsolationWarnings.isDeployed(context.getEnvironment());
+		new IsolationWarnings(settings, new LocalMachine(), deployed).watch(context);
+		Optional<SeedNameWatch> seedName = Optional
+			.ofNullable(context.getBeanProvider(ResolvedSettings.class).getIfAvailable())
+			.map(ResolvedSettings::seedEntry)
+			.filter((entry) -> !entry.address().isLoopback())
+			.map((entry) -> new SeedNameWatch(entry, new LocalMachine()));
+		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, transport.end(), () -> {
+			transport.events().start();
+			ClusterRuntime.of(node.cluster()).ifPresent(ClusterRuntime::join);
+			seedName.ifPresent((watch) -> {
+				IntConsumer exit = exit();
+				watch.start(context, () -> MembershipTerminationHandler.close(context, exit));
+			});
+		});
+	}
+
+	private static void configureReadiness(ClusterReadinessProperties properties, ClusterSettings settings,
+			BeanFactory beans) {
+		ReadinessGate gate = beans.getBeanProvider(ReadinessGate.class).getIfAvailable();
+		if (properties.ownership()) {
+			OwnershipServices services = beans.getBeanProvider(OwnershipServices.class).getIfAvailable();
+			if (gate == null || services == null) {
+				throw new InvalidSettingException("clusterboot.readiness.ownership",
+						"it has no effect without messaging, or with an ApplicationAvailability bean of the application");
+			}
+			gate.add(services.createReadiness(settings.seedNodes())::objection);
+		}
+		else if (gate == null) {
+			Loggers.MEMBERSHIP.warn("The application has its own ApplicationAvailability bean. "
+					+ "A new replica that cannot reach the others becomes ready, "
+					+ "unless the readiness group includes the health indicator 'cluster'");
+		}
+	}
+
+	/** Looks up the {@link LeaseStore} bean on each use. */
+	record LazyLeaseStore(ObjectProvider<LeaseStore> leases) implements DeputyLeaseStore {
+
+		@Override
+		public OptionalLong acquire(String name, NodeId owner, Duration validity) {
+			return this.leases.getObject().acquire(name, owner, validity);
+		}
+
+		@Override
+		public void release(String name, long token) {
+			this.leases.getObject().release(name, token);
+		}
+
+		@Override
+		public boolean supportsDeputies() {
+			return this.leases.getObject() instanceof DeputyLeaseStore store && store.supportsDeputies();
+		}
+
+		@Override
+		public Optional<Reading> read(String name) {
+			return deputyStore().read(name);
+		}
+
+		@Override
+		public OptionalLong take(String name, @Nullable String revision, Entry entry) {
+			return deputyStore().take(name, revision, entry);
+		}
+
+		@Override
+		public boolean renew(String name, long token, Entry entry) {
+			return deputyStore().renew(name, token, entry);
+		}
+
+		@Override
+		public void release(String name, NodeId holder, long token, boolean keysFree) {
+			deputyStore().release(name, holder, token, keysFree);
+		}
+
+		private DeputyLeaseStore deputyStore() {
+			return (DeputyLeaseStore) this.leases.getObject();
+		}
+
+	}
 
 }

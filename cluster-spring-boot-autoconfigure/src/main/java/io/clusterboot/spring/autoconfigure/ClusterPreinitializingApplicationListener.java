@@ -7,7 +7,6 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.EngineWarmUp;
 import io.clusterboot.internal.secret.SharedSecret;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
-import io.grpc.NameResolverRegistry;
 
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -102,8 +101,7 @@ final class ClusterPreinitializingApplicationListener
 
 	private static void preloadTransport() {
 		warmUp().openNode();
-		// Loads all name resolvers. That of the cluster is added to them later.
-		NameResolverRegistry.getDefaultRegistry();
+
 	}
 
 	private static void preloadJoin() {

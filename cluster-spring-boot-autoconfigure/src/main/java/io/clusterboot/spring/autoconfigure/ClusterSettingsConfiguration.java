@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -43,19 +42,8 @@ class ClusterSettingsConfiguration {
 
 	@Bean
 	@ConfigurationPropertiesBinding
-	static NodeAddressConverter clusterNodeAddressConverter(Environment environment) {
-		return new NodeAddressConverter(environment);
-	}
-
-	@Bean
-	static ConfigurationPropertiesBindHandlerAdvisor clusterEmptySeedNodesAdvisor(Environment environment) {
-		return (parent) -> new EmptySeedNodesBindHandler(parent, new NodeAddressConverter(environment));
-	}
-
-	@Bean
-	@ConfigurationPropertiesBinding
-	static VoteExpiryConverter clusterVoteExpiryConverter() {
-		return new VoteExpiryConverter();
+	static PropertyConverter clusterPropertyConverter(Environment environment) {
+		return new PropertyConverter(environment);
 	}
 
 	@Bean

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.clusterboot.internal.secret.Secrets;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.membership.ClusterTls;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.internal.transport.grpc.GrpcTransport;
@@ -47,16 +48,19 @@ class ClusterTransportConfiguration {
 	private static final String DIRECT_WRITES = "clusterboot.direct-writes";
 
 	@Bean
+	@ConditionalOnUse(properties = ConfiguredSecrets.SECRET)
 	static SecretSetup clusterSecretSetup(Environment environment) {
 		return new SecretSetup(environment);
 	}
 
 	@Bean
 	GrpcTransport clusterTransport(ClusterProperties properties, ClusterSettings settings, SslBundles bundles,
-			Environment environment, SecretSetup setup, ObjectProvider<ResolvedSettings> resolvedSettings,
+			Environment environment, ObjectProvider<SecretSetup> earlySetup,
+			ObjectProvider<ResolvedSettings> resolvedSettings,
 			ObjectProvider<ClusterServerCustomizer> serverCustomizers,
 			ObjectProvider<ClusterChannelCustomizer> channelCustomizers) {
 		Secrets secrets = ConfiguredSecrets.of(properties);
+		SecretSetup setup = earlySetup.getIfAvailable(() -> new SecretSetup(environment));
 		ClusterTls tls = properties.ssl().isActive()
 				? new ClusterTls(bundles, properties.ssl().bundle(), properties.ssl().peerName()) : null;
 		ResolvedSettings resolved = resolvedSettings.getIfAvailable(() -> ResolvedSettings.unchanged(settings));

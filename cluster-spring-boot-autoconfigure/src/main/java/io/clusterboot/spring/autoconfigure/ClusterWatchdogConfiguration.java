@@ -13,7 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Configuration for long work and liveness. Entities need it also without a cluster.
+ * Configuration for long work and liveness. Entities need it without a cluster, and a
+ * member configures the watchdog of its node.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClusterWatchdogProperties.class)
@@ -29,10 +30,15 @@ public final class ClusterWatchdogConfiguration {
 			.findFirst()
 			.map((node) -> NodeServices.of(node.cluster()).watchdog())
 			.orElseGet(Watchdog::new);
+		configure(watchdog, properties, context);
+		return watchdog;
+	}
+
+	static void configure(Watchdog watchdog, ClusterWatchdogProperties properties,
+			ConfigurableApplicationContext context) {
 		watchdog.configure(new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(),
 				properties.maxHoldTime(), properties.maxCallTime(), properties.gracePeriod()),
 				new LivenessReporter(context));
-		return watchdog;
 	}
 
 }

@@ -20,9 +20,9 @@ final class EmptySeedNodesBindHandler extends AbstractBindHandler {
 
 	private static final ConfigurationPropertyName SEED_NODES = ConfigurationPropertyName.of("clusterboot.seed-nodes");
 
-	private final NodeAddressConverter converter;
+	private final PropertyConverter converter;
 
-	EmptySeedNodesBindHandler(BindHandler parent, NodeAddressConverter converter) {
+	EmptySeedNodesBindHandler(BindHandler parent, PropertyConverter converter) {
 		super(parent);
 		this.converter = converter;
 	}
@@ -32,7 +32,7 @@ final class EmptySeedNodesBindHandler extends AbstractBindHandler {
 			Exception error) throws Exception {
 		if (SEED_NODES.equals(name) && error instanceof UnboundConfigurationPropertiesException) {
 			List<String> items = context.getBinder().bind(name, Bindable.listOf(String.class)).orElse(List.of());
-			return items.stream().map(this.converter::convert).toList();
+			return items.stream().map(this.converter::toAddress).toList();
 		}
 		return super.onFailure(name, target, context, error);
 	}

@@ -3,7 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.util.concurrent.Executor;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.spring.membership.ClusterEventPublisher;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.transport.Transport;
@@ -43,7 +43,7 @@ class ClusterAutoConfigurationTests {
 				.doesNotHaveBean(Transport.class)
 				.doesNotHaveBean(ClusterSettings.class)
 				.doesNotHaveBean(ClusterProperties.class)
-				.doesNotHaveBean(ClusterEventPublisher.class)
+				.doesNotHaveBean(ClusterHolder.class)
 				.doesNotHaveBean(StageLifecycle.class)
 				.doesNotHaveBean(ClusterTransportLifecycle.class));
 	}

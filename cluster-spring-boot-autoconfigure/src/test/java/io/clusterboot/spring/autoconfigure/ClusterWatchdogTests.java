@@ -15,7 +15,6 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.VitalTimer;
-import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobProblem;
 import io.clusterboot.internal.jobs.JobStatus;
@@ -111,7 +110,7 @@ class ClusterWatchdogTests {
 				context.getBean(OwnershipServices.class).close();
 				await(() -> problems(context).contains("the stop of singleton 'poll'"));
 				AtomicInteger checks = new AtomicInteger();
-				context.getBean(Watchdog.class).afterEachCheck(checks::incrementAndGet);
+				NodeServices.of(context.getBean(Cluster.class)).watchdog().afterEachCheck(checks::incrementAndGet);
 				await(() -> checks.get() >= 2);
 				assertThat(problems(context)).contains("Work is slow: job 'poll'").doesNotContain("STUCK_WORK");
 				this.blockade.open.complete(null);
@@ -264,7 +263,7 @@ class ClusterWatchdogTests {
 	void anErrorThatEndsAPeriodicTaskFailsLivenessForGood() {
 		this.runner.run((context) -> {
 			VitalTimer timer = new VitalTimer("cluster-test");
-			timer.reportTo(context.getBean(Watchdog.class));
+			timer.reportTo(NodeServices.of(context.getBean(Cluster.class)).watchdog());
 			Future<?> unused = timer.scheduleWithFixedDelay(() -> {
 				throw new OutOfMemoryError("expected in this test");
 			}, 0, 1, TimeUnit.SECONDS);

@@ -12,7 +12,7 @@ import io.clusterboot.DeputyLeaseStore.Reading;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.stores.lease.LeaseStoreContract;
-import io.clusterboot.spring.autoconfigure.ClusterMembershipConfiguration.LazyLeaseStore;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration.LazyLeaseStore;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.support.StaticListableBeanFactory;

@@ -291,14 +291,8 @@ class LegacyPrefixApplicationListenerTests {
 
 		@Bean
 		@ConfigurationPropertiesBinding
-		static NodeAddressConverter nodeAddressConverter(Environment environment) {
-			return new NodeAddressConverter(environment);
-		}
-
-		@Bean
-		@ConfigurationPropertiesBinding
-		static VoteExpiryConverter voteExpiryConverter() {
-			return new VoteExpiryConverter();
+		static PropertyConverter propertyConverter(Environment environment) {
+			return new PropertyConverter(environment);
 		}
 
 	}

@@ -35,6 +35,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -121,7 +122,9 @@ class RunTimeBeansTests {
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 					ContactPointAutoConfiguration.class, ClusterKubernetesAutoConfiguration.class,
 					JdbcLeaseStoreAutoConfiguration.class))
+			.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
 			.withInitializer((context) -> context.addBeanFactoryPostProcessor((beans) -> {
+				System.clearProperty(AbstractAotProcessor.AOT_PROCESSING);
 				context.getEnvironment().getPropertySources().remove("test");
 				TestPropertyValues.of(properties).applyTo(context);
 				SpringProperties.setFlag(AotDetector.AOT_ENABLED);

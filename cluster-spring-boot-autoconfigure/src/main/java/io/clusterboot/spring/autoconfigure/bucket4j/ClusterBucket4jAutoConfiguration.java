@@ -12,6 +12,7 @@ import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
@@ -51,6 +52,7 @@ import org.springframework.util.unit.DataSize;
  * Gateway, which has a limiter only if it finds an {@link AsyncProxyManager}.
  */
 @AutoConfiguration(beforeName = "org.springframework.cloud.gateway.config.GatewayAutoConfiguration")
+@ConditionalOnUse(properties = "clusterboot.bucket4j.enabled", classes = "io.github.bucket4j.Bucket")
 public final class ClusterBucket4jAutoConfiguration {
 
 	private static final String ENABLED = "clusterboot.bucket4j.enabled";

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.CacheStart;
@@ -16,6 +17,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -23,18 +26,12 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the invalidation of caches on
- * all members. No condition depends on {@code clusterboot.cache.names}, which an
- * application that was processed ahead of time would then ignore.
+ * all members. Each member answers questions about caches, even if it has none.
  */
 @AutoConfiguration(after = ClusterTopicsAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ClusterCacheProperties.class)
 public final class ClusterCacheAutoConfiguration {
-
-	@Bean
-	static CacheManagerPostProcessor clusterCacheManagerPostProcessor() {
-		return new CacheManagerPostProcessor(ClusterCacheAutoConfiguration::bindCaches);
-	}
 
 	/** The post-processor precedes the bean of the properties. */
 	private static ClusterCaches bindCaches(Environment environment) {
@@ -45,29 +42,42 @@ public final class ClusterCacheAutoConfiguration {
 	}
 
 	@Bean
-	CacheStart clusterCacheCoverageCheck(ConfigurableListableBeanFactory beans,
-			CacheManagerPostProcessor postProcessor) {
-		return new CacheStart(beans, postProcessor);
-	}
-
-	@Bean
-	@Lazy
-	static CacheKeysAotProcessor clusterCacheKeysAotProcessor() {
-		return new CacheKeysAotProcessor();
+	CacheStart clusterCacheCoverageCheck(ConfigurableListableBeanFactory beans, Environment environment) {
+		String postProcessor = "clusterCacheManagerPostProcessor";
+		return new CacheStart(beans, beans.containsLocalBean(postProcessor)
+				? beans.getBean(postProcessor, CacheManagerPostProcessor.class).caches() : bindCaches(environment));
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-	static class ServletConfiguration {
+	@ConditionalOnUse(properties = { "clusterboot.cache.names", "clusterboot.hibernate.enabled" },
+			classes = "org.hibernate.SessionFactory", beans = { CacheAspectSupport.class, CacheManager.class })
+	static class CachesConfiguration {
 
 		@Bean
-		@ConditionalOnMissingBean(name = "clusterCacheRequests")
-		ServletContextInitializer clusterCacheRequests(CacheManagerPostProcessor postProcessor) {
-			return (context) -> {
-				if (postProcessor.caches().hasNames()) {
-					WebRequests.Servlets.observe(context);
-				}
-			};
+		static CacheManagerPostProcessor clusterCacheManagerPostProcessor() {
+			return new CacheManagerPostProcessor(ClusterCacheAutoConfiguration::bindCaches);
+		}
+
+		@Bean
+		@Lazy
+		static CacheKeysAotProcessor clusterCacheKeysAotProcessor() {
+			return new CacheKeysAotProcessor();
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+		static class ServletConfiguration {
+
+			@Bean
+			@ConditionalOnMissingBean(name = "clusterCacheRequests")
+			ServletContextInitializer clusterCacheRequests(CacheManagerPostProcessor postProcessor) {
+				return (context) -> {
+					if (postProcessor.caches().hasNames()) {
+						WebRequests.Servlets.observe(context);
+					}
+				};
+			}
+
 		}
 
 	}

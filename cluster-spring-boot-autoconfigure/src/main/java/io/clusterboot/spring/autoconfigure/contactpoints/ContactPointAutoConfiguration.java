@@ -8,6 +8,7 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.splits.ContactPointRegistry;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.membership.DefaultQuorumMode;
 import io.clusterboot.internal.stores.dns.DnsContactPoints;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -57,7 +58,7 @@ public final class ContactPointAutoConfiguration {
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	@ConditionalOnMissingBean(name = "clusterContactPointsCustomizer")
 	ClusterSettingsCustomizer clusterContactPointsCustomizer(ObjectProvider<ContactPointProvider> providers,
-			ContactPointProperties properties, Environment environment, DefaultQuorumMode defaultMode,
+			ContactPointProperties properties, Environment environment, ObjectProvider<DefaultQuorumMode> defaultMode,
 			ConfigurableListableBeanFactory beans) {
 		return (settings) -> {
 			List<ContactPointProvider> sources = providers.orderedStream().toList();
@@ -66,7 +67,7 @@ public final class ContactPointAutoConfiguration {
 					throw new InvalidSettingException("clusterboot.contact-points.jdbc", whyNoDatabase(beans));
 				}
 				if (!Binder.get(environment).bind("clusterboot.quorum.mode", QuorumMode.class).isBound()) {
-					defaultMode.choose(settings);
+					defaultMode.getObject().choose(settings);
 				}
 			}
 			settings.contactPoints(sources);
@@ -89,6 +90,7 @@ public final class ContactPointAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnUse(properties = "clusterboot.contact-points.jdbc", beans = ContactPointRegistry.class)
 	@ConditionalOnMissingBean
 	DefaultQuorumMode clusterDefaultQuorumMode() {
 		return new DefaultQuorumMode();

@@ -1,19 +1,22 @@
 package io.clusterboot.spring.autoconfigure.diagnostics;
 
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.kubernetes.KubernetesProperties;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks the configuration of the
- * cluster.
+ * cluster. That includes the properties for Kubernetes, whether or not it is used.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(KubernetesProperties.class)
 public final class ClusterDiagnosticsAutoConfiguration {
 
 	@Bean

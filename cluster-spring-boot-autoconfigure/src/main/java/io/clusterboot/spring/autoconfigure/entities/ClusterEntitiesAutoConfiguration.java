@@ -5,11 +5,9 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
-import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.feature.NodeServices;
-import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
@@ -17,10 +15,6 @@ import io.clusterboot.internal.spring.entities.EntityGuard;
 import io.clusterboot.internal.spring.entities.EntityNode;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.entities.LocalEntityLifecycle;
-import io.clusterboot.internal.spring.entities.UnhostedEntityCheck;
-import io.clusterboot.internal.spring.membership.ApplicationExecutors;
-import io.clusterboot.internal.spring.membership.ContextEnd;
-import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.MessageCodec;
@@ -67,17 +61,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 		ClusterOwnershipAutoConfiguration.class })
 @EnableConfigurationProperties(ClusterEntityProperties.class)
-@Import(ClusterWatchdogConfiguration.class)
+
 public final class ClusterEntitiesAutoConfiguration {
 
 	@Bean
 	static EntityGuard clusterEntityGuard() {
 		return new EntityGuard();
-	}
-
-	@Bean
-	static UnhostedEntityCheck clusterUnhostedEntityCheck(ConfigurableApplicationContext context) {
-		return new UnhostedEntityCheck(context);
 	}
 
 	@Bean
@@ -95,34 +84,22 @@ public final class ClusterEntitiesAutoConfiguration {
 		return new HostedEntities(guard, node, codecs, beans);
 	}
 
-	@Configuration(proxyBeanMethods = false)
+	/**
+	 * Spring closes it before the services and the threads, as it depends on them.
+	 */
+	@Bean
 	@ConditionalOnBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
-	static class MemberConfiguration {
-
-		/**
-		 * Spring closes it before the services and the threads, as it depends on them.
-		 */
-		@Bean
-		EntityNode clusterEntityNode(OwnershipServices services, MessageThreads threads, ClusterSettings cluster,
-				ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
-			EntitySettings settings = properties.settings();
-			MessageObserver observer = observers.getIfAvailable();
-			return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
-					(started) -> services.createEntities(settings, threads.executor(), observer));
-		}
-
-		@Bean
-		StageLifecycle clusterEntityLifecycle(ShutdownSequence shutdown, ContextEnd end, EntityNode node,
-				ConfigurableListableBeanFactory beans) {
-			// A passivation may hand its work to an executor
-			return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, end, node::start).delayedBy(
-					(callback) -> node.hosts() ? new ApplicationExecutors(beans).afterNewTasks(callback) : callback);
-		}
-
+	EntityNode clusterEntityNode(OwnershipServices services, MessageThreads threads, ClusterSettings cluster,
+			ClusterEntityProperties properties, ObjectProvider<MessageObserver> observers) {
+		EntitySettings settings = properties.settings();
+		MessageObserver observer = observers.getIfAvailable();
+		return new EntityNode(Set.copyOf(cluster.roles())::contains, properties.context(),
+				(started) -> services.createEntities(settings, threads.executor(), observer));
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(value = OwnershipServices.class, search = SearchStrategy.CURRENT)
+	@Import(ClusterWatchdogConfiguration.class)
 	static class LocalConfiguration {
 
 		@Bean

@@ -3,15 +3,12 @@ package io.clusterboot.spring.autoconfigure.events;
 import java.util.List;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.events.ClusterWideAotProcessor;
 import io.clusterboot.internal.spring.events.ClusterWideEvents;
-import io.clusterboot.internal.spring.events.MicrometerTopicObserver;
 import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
-import io.clusterboot.internal.topics.DefaultClusterTopics;
-import io.clusterboot.internal.topics.TopicObserver;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
-import io.micrometer.observation.ObservationRegistry;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,20 +16,18 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterWide @ClusterWide}
- * events, and for the observation of topics. It also applies without messaging, so that
- * such an event fails instead of staying local.
+ * events. It also applies without messaging, so that such an event fails instead of
+ * staying local.
  */
 @AutoConfiguration(after = ClusterTopicsAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
@@ -48,12 +43,13 @@ public final class ClusterEventsAutoConfiguration {
 
 	@Bean
 	@Lazy
+	@ConditionalOnUse
 	static ClusterWideAotProcessor clusterWideAotProcessor(ApplicationContext context) {
 		return new ClusterWideAotProcessor(context, packagesOf(context));
 	}
 
-	/** Has no condition, which an AOT build would evaluate too early. */
 	@Bean
+	@ConditionalOnUse(properties = ReactiveTransactions.HOOK_PROPERTY, classes = "reactor.core.publisher.Hooks")
 	@Lazy(false)
 	static DisposableBean clusterReactorHook(Environment environment) {
 		boolean wanted = Binder.get(environment).bind(ReactiveTransactions.HOOK_PROPERTY, Boolean.class).orElse(false);
@@ -63,19 +59,6 @@ public final class ClusterEventsAutoConfiguration {
 
 	private static List<String> packagesOf(ApplicationContext context) {
 		return AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of();
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(ObservationRegistry.class)
-	static class ObservationConfiguration {
-
-		@Bean
-		@ConditionalOnBean({ ObservationRegistry.class, DefaultClusterTopics.class })
-		@ConditionalOnMissingBean
-		TopicObserver clusterTopicObserver(ObservationRegistry registry) {
-			return new MicrometerTopicObserver(registry);
-		}
-
 	}
 
 }

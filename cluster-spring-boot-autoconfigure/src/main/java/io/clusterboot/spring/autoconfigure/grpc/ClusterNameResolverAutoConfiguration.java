@@ -5,6 +5,7 @@ import io.clusterboot.grpc.ClusterNameResolverProvider;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.grpc.ManagedChannelBuilder;
 
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -19,17 +20,29 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the gRPC target
- * {@code cluster:///role}, which is available to all channels of the process.
+ * {@code cluster:///role}, which is available to all channels of the process. An
+ * application without the stubs of gRPC gets it when it uses the provider.
  */
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBean(Cluster.class)
 public final class ClusterNameResolverAutoConfiguration {
 
 	@Bean(initMethod = "register")
-	@Lazy(false)
+	@Lazy
 	@ConditionalOnMissingBean
 	ClusterNameResolverProvider clusterNameResolverProvider(Cluster cluster) {
 		return new ClusterNameResolverProvider(cluster);
+	}
+
+	/** Any bean of such an application may build a channel. */
+	@Bean
+	@ConditionalOnClass(name = "io.grpc.stub.AbstractStub")
+	static BeanFactoryPostProcessor clusterNameResolverRegistration() {
+		return (beans) -> {
+			if (beans.containsBeanDefinition("clusterNameResolverProvider")) {
+				beans.getBeanDefinition("clusterNameResolverProvider").setLazyInit(false);
+			}
+		};
 	}
 
 	/** For Spring Boot 4.0, in place of {@link ClusterGrpcClientAutoConfiguration}. */

@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.hibernate;
 
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.hibernate.HibernatePostProcessor;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
@@ -13,11 +14,11 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the invalidation of Hibernate's
- * second-level and query caches on all members. No condition depends on the property,
- * which an application that was processed ahead of time would then ignore.
+ * second-level and query caches on all members.
  */
 @AutoConfiguration(after = ClusterCacheAutoConfiguration.class)
 @ConditionalOnBean(value = CacheManagerPostProcessor.class, search = SearchStrategy.CURRENT)
+@ConditionalOnUse(properties = HibernatePostProcessor.PROPERTY, classes = "org.hibernate.SessionFactory")
 public final class ClusterHibernateAutoConfiguration {
 
 	@Bean

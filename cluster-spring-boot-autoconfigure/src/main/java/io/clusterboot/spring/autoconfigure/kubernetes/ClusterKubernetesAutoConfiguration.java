@@ -6,6 +6,7 @@ import io.clusterboot.ContactPointProvider;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.stores.kubernetes.KubernetesApi;
 import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.internal.stores.kubernetes.PodContactPoints;
@@ -39,6 +40,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(after = ContactPointAutoConfiguration.class,
 		before = { ClusterAutoConfiguration.class, JdbcLeaseStoreAutoConfiguration.class })
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
+@ConditionalOnUse(properties = { "clusterboot.contact-points.label-selector", "clusterboot.kubernetes.lease" })
 @EnableConfigurationProperties(KubernetesProperties.class)
 @Import(RunTimeBeans.class)
 public final class ClusterKubernetesAutoConfiguration {

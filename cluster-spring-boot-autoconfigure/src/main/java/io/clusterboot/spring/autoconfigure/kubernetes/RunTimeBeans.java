@@ -5,6 +5,7 @@ import java.util.Map;
 import io.clusterboot.LeaseStore;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.splits.ContactPointRegistry;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.stores.kubernetes.KubernetesLeaseStore;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.contactpoints.ContactPointAutoConfiguration;
@@ -24,6 +25,7 @@ import org.springframework.core.env.Environment;
  * their properties only at run time. Without their conditions, they would compete with
  * the beans of every application.
  */
+@ConditionalOnUse
 final class RunTimeBeans implements BeanFactoryPostProcessor {
 
 	/** The properties that cannot take their beans away at run time. */

@@ -7,7 +7,7 @@ import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
-import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.messaging.ClusterClientFactory;
 import io.clusterboot.internal.spring.messaging.ClusterClientsRegistrar;
@@ -31,7 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -41,14 +40,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.validation.Validator;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for messages between members.
@@ -82,6 +80,7 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy
 	@ConditionalOnMissingBean
 	ClusterTemplate clusterTemplate(ClusterHolder node, Messenger messenger, ClusterMessagingProperties properties,
 			MessageThreads threads) {
@@ -89,11 +88,13 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy
 	DefaultClusterRouterFactory clusterRouterFactory(ClusterClientFactory clients) {
 		return clients.routerFactory();
 	}
 
 	@Bean
+	@Lazy
 	ClusterClientFactory clusterClientFactory(ClusterHolder node, Messenger messenger, Codecs codecs,
 			ClusterMessagingProperties properties, ClusterRouterProperties routerProperties, MessageThreads threads) {
 		DefaultClusterRouterFactory routers = new DefaultClusterRouterFactory(node.cluster(), messenger,
@@ -121,53 +122,35 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
-	StageLifecycle clusterMessageDrainLifecycle(ShutdownSequence shutdown, ContextEnd end) {
-		return new StageLifecycle(shutdown, ShutdownStage.MESSAGES, end);
+	StageLifecycle clusterMessageDrainLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport) {
+		return new StageLifecycle(shutdown, ShutdownStage.MESSAGES, transport.end());
 	}
 
 	@Bean
-	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor(
-			ConfigurableListableBeanFactory beans, ObjectProvider<Messenger> messenger,
-			ObjectProvider<ClusterMessagingProperties> properties, ObjectProvider<Validator> validator) {
-		return new ClusterListenerAnnotationBeanPostProcessor(beans, messenger,
-				() -> properties.getObject().listener().concurrency(), validator);
+	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor() {
+		return new ClusterListenerAnnotationBeanPostProcessor(
+				(beans) -> beans.getBean(ClusterMessagingProperties.class).listener().concurrency());
 	}
 
-	/** Messages can arrive before anything else uses the bean of a listener. */
+	/** Its signature names no class of Micrometer, which may be absent. */
 	@Bean
-	static LazyInitializationExcludeFilter clusterListenerLazyInitializationExcludeFilter() {
-		return (name, definition, type) -> !ClusterListenerAnnotationBeanPostProcessor.findListeners(type).isEmpty();
+	@ConditionalOnBean(type = "io.micrometer.observation.ObservationRegistry")
+	@ConditionalOnMissingBean
+	MessageObserver clusterMessageObserver(ApplicationContext context) {
+		return new MicrometerMessageObserver(context.getBean(ObservationRegistry.class),
+				context.getBeanProvider(ClusterSendObservationConvention.class).getIfAvailable(),
+				context.getBeanProvider(ClusterHandleObservationConvention.class).getIfAvailable());
 	}
 
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(ObservationRegistry.class)
-	@ConditionalOnBean(ObservationRegistry.class)
-	@ConditionalOnMissingBean(MessageObserver.class)
-	static class ObservationConfiguration {
-
-		@Bean
-		MicrometerMessageObserver clusterMessageObserver(ObservationRegistry registry,
-				ObjectProvider<ClusterSendObservationConvention> sendConvention,
-				ObjectProvider<ClusterHandleObservationConvention> handleConvention) {
-			return new MicrometerMessageObserver(registry, sendConvention.getIfAvailable(),
-					handleConvention.getIfAvailable());
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(JsonMapper.class)
-	static class JsonConfiguration {
-
-		@Bean
-		@Order
-		MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper, Environment environment) {
-			return new JsonCodec(mapper.getIfAvailable(),
-					Binder.get(environment)
-						.bind("clusterboot.events.strict-content", Boolean.class)
-						.orElseGet(() -> false));
-		}
-
+	/** Its signature names no class of Jackson, which may be absent. */
+	@Bean
+	@Order
+	@ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
+	MessageCodec clusterJsonCodec(ApplicationContext context) {
+		return new JsonCodec(context.getBeanProvider(JsonMapper.class).getIfAvailable(),
+				Binder.get(context.getEnvironment())
+					.bind("clusterboot.events.strict-content", Boolean.class)
+					.orElseGet(() -> false));
 	}
 
 }

@@ -8,12 +8,13 @@ import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
-import io.clusterboot.internal.spring.membership.ContextEnd;
+import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
 import io.clusterboot.internal.spring.membership.StageLifecycle;
 import io.clusterboot.internal.spring.ownership.OwnershipRuntimeHints;
 import io.clusterboot.internal.spring.ownership.QuorumCheck;
 import io.clusterboot.internal.spring.ownership.SingletonLifecycle;
 import io.clusterboot.internal.spring.ownership.Singletons;
+import io.clusterboot.internal.spring.ports.ShutdownDelay;
 import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLocks;
@@ -27,7 +28,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
@@ -45,11 +46,12 @@ public final class ClusterOwnershipAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	OwnershipServices clusterOwnershipServices(ClusterHolder node, Messenger messenger, ShutdownSequence shutdown,
-			ObjectProvider<ClusterMessagingProperties> messaging, ApplicationEventPublisher publisher) {
+			ObjectProvider<ClusterMessagingProperties> messaging, ApplicationContext context) {
+		node.services().onShutdown(ShutdownStage.TRAFFIC, () -> ShutdownDelay.drain(context));
 		ClusterMessagingProperties properties = messaging.getIfAvailable();
 		int maxPayloadBytes = (properties != null) ? Math.toIntExact(properties.maxPayloadSize().toBytes())
 				: MessagingSettings.DEFAULT.maxPayloadBytes();
-		return new OwnershipServices(node.runtime(), messenger, maxPayloadBytes, shutdown, publisher::publishEvent);
+		return new OwnershipServices(node.runtime(), messenger, maxPayloadBytes, shutdown, context::publishEvent);
 	}
 
 	@Bean(destroyMethod = "")
@@ -75,26 +77,17 @@ public final class ClusterOwnershipAutoConfiguration {
 
 	@Bean
 	SingletonLifecycle clusterSingletonLifecycle(Singletons singletons, ClusterHolder node, ClusterSettings settings,
-			OwnershipServices services, DefaultClusterJobs jobs, ContextEnd end, ShutdownSequence shutdown) {
-		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs.reports(), end,
-				shutdown::workTimeout);
+			OwnershipServices services, DefaultClusterJobs jobs, ClusterTransportLifecycle transport,
+			ShutdownSequence shutdown) {
+		return new SingletonLifecycle(singletons, node.runtime(), settings, services.ownership(), jobs.reports(),
+				transport.end(), shutdown::workTimeout);
 	}
 
 	@Bean
-	@Lazy(false)
-	QuorumCheck clusterQuorumCheck(ClusterSettings settings, Singletons singletons,
-			ConfigurableListableBeanFactory beans) {
-		return new QuorumCheck(settings, singletons, beans);
-	}
-
-	@Bean
-	StageLifecycle clusterOwnershipWorkLifecycle(ShutdownSequence shutdown, ContextEnd end) {
-		return new StageLifecycle(shutdown, ShutdownStage.WORK, end);
-	}
-
-	@Bean
-	StageLifecycle clusterOwnershipReleaseLifecycle(ShutdownSequence shutdown, ContextEnd end) {
-		return new StageLifecycle(shutdown, ShutdownStage.LOCKS, end);
+	StageLifecycle clusterOwnershipWorkLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport,
+			ClusterSettings settings, Singletons singletons, ConfigurableListableBeanFactory beans) {
+		return new StageLifecycle(shutdown, ShutdownStage.WORK, transport.end(),
+				new QuorumCheck(settings, singletons, beans));
 	}
 
 }

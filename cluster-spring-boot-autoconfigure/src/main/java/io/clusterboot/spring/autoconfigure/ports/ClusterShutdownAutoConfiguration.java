@@ -1,23 +1,18 @@
 package io.clusterboot.spring.autoconfigure.ports;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.assembly.ShutdownSequence;
-import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.ports.ShutdownDelay;
-import io.clusterboot.internal.spring.ports.TrafficDrain;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ClusterProperties;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that keeps the servers of this node
@@ -31,15 +26,6 @@ public final class ClusterShutdownAutoConfiguration {
 	@ConditionalOnMissingBean(name = "clusterShutdownDelay")
 	ShutdownDelay clusterShutdownDelay(ClusterHolder node, ApplicationContext context, ClusterProperties properties) {
 		return new ShutdownDelay(node.cluster(), context, properties.shutdownDelay());
-	}
-
-	@Bean
-	@Lazy(false)
-	@ConditionalOnBean(DefaultOwnership.class)
-	@ConditionalOnMissingBean(name = "clusterNodeDrain")
-	TrafficDrain clusterNodeDrain(ShutdownSequence shutdown, ObjectProvider<ShutdownDelay> delay,
-			ApplicationContext context) {
-		return new TrafficDrain(shutdown, context, delay.getIfAvailable());
 	}
 
 }

@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.cache.CacheCheck;
-import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
+import io.clusterboot.internal.spring.cache.CacheStart;
 import io.clusterboot.internal.spring.cache.hibernate.HibernateCheck;
 import io.clusterboot.internal.spring.ownership.JobCheck;
 import io.clusterboot.internal.spring.report.BrokerCheck;
@@ -27,7 +27,6 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
@@ -35,16 +34,16 @@ import org.springframework.core.env.Environment;
  * each replica.
  */
 @AutoConfiguration(after = { ClusterAutoConfiguration.class, ClusterCacheAutoConfiguration.class })
-@ConditionalOnBean(value = { Cluster.class, CacheManagerPostProcessor.class }, search = SearchStrategy.CURRENT)
+@ConditionalOnBean(value = { Cluster.class, CacheStart.class }, search = SearchStrategy.CURRENT)
 @EnableConfigurationProperties({ ReplicaReportProperties.class, ClusterWebSocketProperties.class,
 		ClusterCacheProperties.class })
 public final class ReplicaReportAutoConfiguration {
 
 	@Bean
 	ReplicaReporter clusterReplicaReporter(ConfigurableApplicationContext context, ReplicaReportProperties properties,
-			CacheManagerPostProcessor caches, ClusterWebSocketProperties websocket) {
+			CacheStart caches, ClusterWebSocketProperties websocket) {
 		return new ReplicaReporter(context.getBeanFactory(), properties.accepted(),
-				() -> List.of(new JobCheck(), new CacheCheck(caches), new HibernateCheck(),
+				() -> List.of(new JobCheck(), new CacheCheck(caches.caches()), new HibernateCheck(),
 						new BrokerCheck(!websocket.destinations().isEmpty()), new SessionCheck(),
 						new LogoutCheck(websocket.closeOnLogout()), new SecurityCheck(), new RateLimitCheck()));
 	}
@@ -56,15 +55,10 @@ public final class ReplicaReportAutoConfiguration {
 				environment.getProperty("spring.application.name", ""), !caches.names().isEmpty());
 	}
 
-	@Configuration(proxyBeanMethods = false)
+	@Bean
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-	static class ServletConfiguration {
-
-		@Bean
-		SessionCheck.ContainerSessions clusterContainerSessions() {
-			return new SessionCheck.ContainerSessions();
-		}
-
+	SessionCheck.ContainerSessions clusterContainerSessions() {
+		return new SessionCheck.ContainerSessions();
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.websocket;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.topics.TopicsHolder;
 import io.clusterboot.internal.spring.websocket.BrokerBridge;
 import io.clusterboot.internal.spring.websocket.LoginSockets;
@@ -27,6 +28,8 @@ import org.springframework.context.annotation.Configuration;
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
+@ConditionalOnUse(properties = { "clusterboot.websocket.destinations", "clusterboot.websocket.close-on-logout" },
+		classes = "org.springframework.web.socket.WebSocketHandler")
 @EnableConfigurationProperties(ClusterWebSocketProperties.class)
 public final class ClusterWebSocketAutoConfiguration {
 

@@ -33,9 +33,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
@@ -259,7 +261,9 @@ class ClusterEventsAutoConfigurationTests {
 		AutoConfigurationPackages.register(this.context, Audited.class.getPackageName());
 		this.context.register(ChangeListener.class);
 		DefaultGenerationContext generation = GenerationContexts.create();
-		new ApplicationContextAotGenerator().processAheadOfTime(this.context, generation);
+		TestPropertyValues.of(AbstractAotProcessor.AOT_PROCESSING + "=true")
+			.applyToSystemProperties(
+					() -> new ApplicationContextAotGenerator().processAheadOfTime(this.context, generation));
 		assertThat(generation.getRuntimeHints())
 			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Changed.class, "id"))
 			.matches(RuntimeHintsPredicates.reflection().onMethodInvocation(Audited.Logout.class, "user"))

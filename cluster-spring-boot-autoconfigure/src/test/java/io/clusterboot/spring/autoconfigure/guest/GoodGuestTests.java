@@ -18,6 +18,7 @@ import io.clusterboot.messaging.Messenger;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.ownership.Ownership;
+import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterExchange;
@@ -51,6 +52,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
@@ -130,7 +132,7 @@ class GoodGuestTests {
 		assertReason(this.application.withBean(PlainWatcher.class), "listens");
 		this.application.run((context) -> {
 			context.publishEvent(new Imported());
-			assertThat(context.getBean(ClusterUse.class).reasonToRun()).isEmpty();
+			assertThat(useOf(context).reasonToRun()).isEmpty();
 		});
 	}
 
@@ -147,8 +149,13 @@ class GoodGuestTests {
 		assertThat(saving).succeedsWithin(Patience.LIMIT);
 	}
 
+	private static ClusterUse useOf(ConfigurableApplicationContext context) {
+		return new ClusterUse(context.getBeanFactory(), context.getBean(Cluster.class),
+				context.getBean(ClusterSettings.class));
+	}
+
 	private static void assertReason(ApplicationContextRunner application, String expected) {
-		application.run((context) -> assertThat(context.getBean(ClusterUse.class).reasonToRun().orElse("none"))
+		application.run((context) -> assertThat(useOf(context).reasonToRun().orElse("none"))
 			.contains(Objects.requireNonNullElse(expected, "none")));
 	}
 

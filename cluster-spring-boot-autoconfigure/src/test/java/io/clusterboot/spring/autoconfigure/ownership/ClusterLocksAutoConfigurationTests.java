@@ -137,7 +137,7 @@ class ClusterLocksAutoConfigurationTests {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withBean(ApplicationAvailabilityBean.class)
 			.withPropertyValues("clusterboot.port=0", "clusterboot.readiness.ownership=true")
-			.run((context) -> assertThat(context).getFailure().isInstanceOf(InvalidSettingException.class));
+			.run((context) -> assertThat(context).getFailure().rootCause().isInstanceOf(InvalidSettingException.class));
 	}
 
 	@Test

@@ -75,7 +75,7 @@ class QuorumCheckTests {
 	private static String line(ApplicationContextRunner runner, CapturedOutput output) {
 		ClusterSettings settings = ClusterSettings.builder().seedNodes(List.of(NodeAddress.parse("seed:1"))).build();
 		runner.run((context) -> new QuorumCheck(settings, context.getBean(Singletons.class), context.getBeanFactory())
-			.afterSingletonsInstantiated());
+			.run());
 		return output.getAll().lines().filter((line) -> line.contains("depend on one seed")).findFirst().orElseThrow();
 	}
 

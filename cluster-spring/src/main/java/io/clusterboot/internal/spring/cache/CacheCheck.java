@@ -41,8 +41,8 @@ public final class CacheCheck implements ReplicaCheck {
 
 	private final ClusterCaches caches;
 
-	public CacheCheck(CacheManagerPostProcessor postProcessor) {
-		this.caches = postProcessor.caches();
+	public CacheCheck(ClusterCaches caches) {
+		this.caches = caches;
 	}
 
 	@Override

@@ -23,9 +23,13 @@ public final class CacheStart implements SmartInitializingSingleton, SmartApplic
 
 	private final ClusterCaches caches;
 
-	public CacheStart(ConfigurableListableBeanFactory beans, CacheManagerPostProcessor postProcessor) {
+	public CacheStart(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
 		this.beans = beans;
-		this.caches = postProcessor.caches();
+		this.caches = caches;
+	}
+
+	public ClusterCaches caches() {
+		return this.caches;
 	}
 
 	@Override

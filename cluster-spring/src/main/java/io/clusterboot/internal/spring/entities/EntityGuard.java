@@ -21,6 +21,8 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.Scope;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -30,7 +32,7 @@ import org.springframework.util.ReflectionUtils;
  * activation create their instances. Each application has it, as the definition of a bean
  * may hide its class.
  */
-public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProcessor, Scope {
+public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProcessor, ApplicationContextAware, Scope {
 
 	/**
 	 * Replaces the scope prototype, in which each search for beans creates an instance.
@@ -42,6 +44,13 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 	private final Set<Class<?>> otherClasses = ConcurrentHashMap.newKeySet();
 
 	private List<EntityDefinition> definitions = List.of();
+
+	private @Nullable ApplicationContext context;
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = context;
+	}
 
 	/** Whether a bean is declared as an entity. It creates no bean. */
 	public static boolean hasEntities(ConfigurableListableBeanFactory beans) {
@@ -66,6 +75,7 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		UnhostedEntityCheck.install(Objects.requireNonNull(this.context));
 		this.definitions = find(beans);
 		Map<String, EntityDefinition> byName = new TreeMap<>();
 		for (EntityDefinition entity : this.definitions) {

@@ -99,9 +99,10 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 		return this.running;
 	}
 
+	/** They stop after the wait for running tasks. */
 	@Override
 	public int getPhase() {
-		return this.running ? StageLifecycle.phaseOf(ShutdownStage.ENTITIES)
+		return this.running ? StageLifecycle.phaseOf(ShutdownStage.ENTITIES) - 1
 				: StageLifecycle.startPhaseOf(ShutdownStage.ENTITIES);
 	}
 

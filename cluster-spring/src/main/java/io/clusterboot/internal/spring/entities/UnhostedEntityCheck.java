@@ -4,8 +4,6 @@ import java.util.List;
 
 import io.clusterboot.internal.spring.beans.Contexts;
 
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -15,18 +13,14 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Fails the start if a related context declares an entity that it cannot host, as an
  * {@link EntityGuard} sees only its own context.
  */
-public final class UnhostedEntityCheck implements BeanFactoryPostProcessor {
+final class UnhostedEntityCheck {
 
-	private final ApplicationContext context;
-
-	public UnhostedEntityCheck(ApplicationContext context) {
-		this.context = context;
+	private UnhostedEntityCheck() {
 	}
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		Contexts.relatives(this.context).forEach(UnhostedEntityCheck::verify);
-		if (Contexts.root(this.context) instanceof ConfigurableApplicationContext root) {
+	static void install(ApplicationContext context) {
+		Contexts.relatives(context).forEach(UnhostedEntityCheck::verify);
+		if (Contexts.root(context) instanceof ConfigurableApplicationContext root) {
 			root.addApplicationListener(LaterContexts.INSTANCE);
 		}
 	}

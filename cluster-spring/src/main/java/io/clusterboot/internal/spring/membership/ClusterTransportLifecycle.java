@@ -44,8 +44,17 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 		this.end = end;
 	}
 
+	public ContextEnd end() {
+		return this.end;
+	}
+
+	public ClusterEventPublisher events() {
+		return this.events;
+	}
+
 	@Override
 	public void start() {
+		this.end.listen();
 		this.bind.run();
 		this.open = true;
 		Thread starter = Thread.currentThread();
@@ -120,9 +129,12 @@ public final class ClusterTransportLifecycle implements SmartLifecycle, Disposab
 		return this.keepAlive != null;
 	}
 
+	/**
+	 * Spring stops the beans that depend on this one first, even if it is not running.
+	 */
 	@Override
 	public int getPhase() {
-		return isRunning() ? StageLifecycle.phaseOf(ShutdownStage.MESSAGES) - 1 : PHASE;
+		return this.open ? StageLifecycle.phaseOf(ShutdownStage.MESSAGES) - 1 : PHASE;
 	}
 
 	/** A closed transport cannot be reopened, so a paused context must not stop it. */

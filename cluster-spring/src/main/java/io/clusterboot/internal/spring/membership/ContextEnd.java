@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.membership;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -10,8 +9,7 @@ import org.springframework.core.Ordered;
  * Tells a lifecycle bean whether its context can start again. A node that has left cannot
  * rejoin, so it remains a member while its context is only paused or stopped.
  */
-public final class ContextEnd
-		implements ApplicationListener<ContextRefreshedEvent>, SmartInitializingSingleton, Ordered {
+public final class ContextEnd implements ApplicationListener<ContextRefreshedEvent>, Ordered {
 
 	private final ConfigurableApplicationContext context;
 
@@ -21,10 +19,8 @@ public final class ContextEnd
 		this.context = context;
 	}
 
-	/** Listener methods have the same order by default, and have just been added. */
-	@Override
-	public void afterSingletonsInstantiated() {
-		this.context.removeApplicationListener(this);
+	/** Call it when Spring has added the listener methods, which have the same order. */
+	void listen() {
 		this.context.addApplicationListener(this);
 	}
 

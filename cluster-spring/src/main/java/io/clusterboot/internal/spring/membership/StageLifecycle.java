@@ -1,6 +1,5 @@
 package io.clusterboot.internal.spring.membership;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.assembly.ShutdownSequence;
@@ -12,7 +11,8 @@ import org.springframework.context.SmartLifecycle;
  * Runs one {@link ShutdownStage} at its place among the phases of Spring, and the action
  * that is its counterpart at the start.
  * <p>
- * The timeout of a phase ends neither WORK nor LOCKS, as running work needs its keys.
+ * MEMBERSHIP first runs LOCKS and TOPICS. The timeout of a phase ends neither these nor
+ * WORK, as running work needs its keys.
  */
 public final class StageLifecycle implements SmartLifecycle {
 
@@ -43,8 +43,11 @@ public final class StageLifecycle implements SmartLifecycle {
 		this.onStart = onStart;
 	}
 
-	/** Sets a wrapper for Spring's callback, which may delay the end of the phase. */
-	public StageLifecycle delayedBy(UnaryOperator<Runnable> delay) {
+	/**
+	 * Sets what runs before the stage. It may wrap Spring's callback, to delay the end of
+	 * the phase.
+	 */
+	public StageLifecycle precededBy(UnaryOperator<Runnable> delay) {
 		this.delay = delay;
 		return this;
 	}
@@ -61,6 +64,7 @@ public final class StageLifecycle implements SmartLifecycle {
 	}
 
 	@Override
+	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
 	public void stop(Runnable callback) {
 		if (!this.end.isFinal()) {
 			// it still runs, so Spring stops it again when the context closes
@@ -69,10 +73,11 @@ public final class StageLifecycle implements SmartLifecycle {
 		}
 		this.running = false;
 		Runnable next = this.delay.apply(callback);
-		CompletableFuture<Void> ended = this.shutdown.stop(this.stage).whenComplete((done, failure) -> next.run());
-		if (this.stage == ShutdownStage.LOCKS) {
-			ended.join();
+		if (this.stage == ShutdownStage.MEMBERSHIP) {
+			this.shutdown.stop(ShutdownStage.LOCKS).join();
+			this.shutdown.stop(ShutdownStage.TOPICS).join();
 		}
+		this.shutdown.stop(this.stage).whenComplete((done, failure) -> next.run());
 	}
 
 	@Override
@@ -101,7 +106,7 @@ public final class StageLifecycle implements SmartLifecycle {
 		return switch (stage) {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
-			case ENTITIES -> 6;
+			case ENTITIES -> 7;
 			case LOCKS -> 5;
 			case TOPICS -> 4;
 			case MEMBERSHIP -> 3;

@@ -7,9 +7,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -21,10 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.context.EmbeddedValueResolverAware;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
@@ -42,16 +46,12 @@ import org.springframework.validation.Validator;
  * node joins the cluster. It finds them on the instances that the start creates, and
  * those of other beans on the types that their definitions declare.
  */
-public final class ClusterListenerAnnotationBeanPostProcessor
-		implements BeanPostProcessor, SmartInitializingSingleton, EmbeddedValueResolverAware {
+public final class ClusterListenerAnnotationBeanPostProcessor implements BeanPostProcessor, SmartInitializingSingleton,
+		LazyInitializationExcludeFilter, BeanFactoryAware, EmbeddedValueResolverAware {
 
-	private final ConfigurableListableBeanFactory beans;
+	private final ToIntFunction<BeanFactory> defaultConcurrency;
 
-	private final ObjectProvider<Messenger> messenger;
-
-	private final IntSupplier defaultConcurrency;
-
-	private final ObjectProvider<Validator> validator;
+	private @Nullable ConfigurableListableBeanFactory beans;
 
 	private final Map<String, List<DetectedListener>> listenersByName = new LinkedHashMap<>();
 
@@ -64,12 +64,23 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	private StringValueResolver resolver = (value) -> value;
 
-	public ClusterListenerAnnotationBeanPostProcessor(ConfigurableListableBeanFactory beans,
-			ObjectProvider<Messenger> messenger, IntSupplier defaultConcurrency, ObjectProvider<Validator> validator) {
-		this.beans = beans;
-		this.messenger = messenger;
+	public ClusterListenerAnnotationBeanPostProcessor(ToIntFunction<BeanFactory> defaultConcurrency) {
 		this.defaultConcurrency = defaultConcurrency;
-		this.validator = validator;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.beans = (ConfigurableListableBeanFactory) beans;
+	}
+
+	private ConfigurableListableBeanFactory beans() {
+		return Objects.requireNonNull(this.beans);
+	}
+
+	/** Messages can arrive before anything else uses the bean of a listener. */
+	@Override
+	public boolean isExcluded(String name, BeanDefinition definition, Class<?> type) {
+		return !listenersOf(type).isEmpty();
 	}
 
 	@Override
@@ -95,7 +106,7 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 		if (listeners.isEmpty()) {
 			return bean;
 		}
-		if (MessageReceiver.keepsInstance(name, this.beans)) {
+		if (MessageReceiver.keepsInstance(name, beans())) {
 			this.knownBeans.add(name);
 			listeners.forEach((method, listener) -> add(MessageReceiver.of(bean),
 					AopUtils.selectInvocableMethod(method, bean.getClass()), genericType(name, type), listener));
@@ -121,17 +132,17 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 	private void addByName(String name, Class<?> type) {
 		Map<Method, ClusterListener> listeners = listenersOf(type);
 		if (!listeners.isEmpty() && this.knownBeans.add(name)) {
-			MessageReceiver receiver = MessageReceiver.of(name, this.beans);
+			MessageReceiver receiver = MessageReceiver.of(name, beans());
 			listeners.forEach((method, listener) -> add(receiver, method, genericType(name, type), listener));
 		}
 	}
 
 	/** Only the definition of a bean knows the arguments of its own generic class. */
 	private Type genericType(String name, Class<?> type) {
-		if (type.getTypeParameters().length == 0 || !this.beans.containsBeanDefinition(name)) {
+		if (type.getTypeParameters().length == 0 || !beans().containsBeanDefinition(name)) {
 			return type;
 		}
-		ResolvableType declared = this.beans.getMergedBeanDefinition(MessageReceiver.targetName(name, this.beans))
+		ResolvableType declared = beans().getMergedBeanDefinition(MessageReceiver.targetName(name, beans()))
 			.getResolvableType();
 		return (declared.toClass() == type) ? declared.getType() : type;
 	}
@@ -161,7 +172,8 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	private synchronized void add(MessageReceiver bean, Method method, Type beanType, ClusterListener listener) {
 		this.listenersByName.computeIfAbsent(resolve(listener.value()), (name) -> new ArrayList<>())
-			.add(new DetectedListener(new ListenerMethod(bean, method, beanType, this.validator),
+			.add(new DetectedListener(
+					new ListenerMethod(bean, method, beanType, beans().getBeanProvider(Validator.class)),
 					resolve(listener.concurrency())));
 	}
 
@@ -172,22 +184,22 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	@Override
 	public synchronized void afterSingletonsInstantiated() {
-		for (String name : this.beans.getBeanDefinitionNames()) {
+		for (String name : beans().getBeanDefinitionNames()) {
 			Class<?> type = isCreatedOnDemand(name) ? declaredTypeWithListeners(name) : null;
 			if (type != null) {
 				addByName(name, type);
 			}
 		}
 		this.registered = true;
-		int concurrency = this.defaultConcurrency.getAsInt();
-		Messenger target = this.messenger.getObject();
+		int concurrency = this.defaultConcurrency.applyAsInt(beans());
+		Messenger target = beans().getBean(Messenger.class);
 		this.listenersByName.forEach((name, listeners) -> target.handle(handler(name, listeners, concurrency)));
 	}
 
 	/** A bean that is never created may refer to classes that are missing. */
 	private @Nullable Class<?> declaredTypeWithListeners(String name) {
 		try {
-			Class<?> declared = this.beans.getType(MessageReceiver.targetName(name, this.beans), false);
+			Class<?> declared = beans().getType(MessageReceiver.targetName(name, beans()), false);
 			Class<?> type = (declared != null) ? ClassUtils.getUserClass(declared) : null;
 			return (type != null && !listenersOf(type).isEmpty()) ? type : null;
 		}
@@ -199,8 +211,8 @@ public final class ClusterListenerAnnotationBeanPostProcessor
 
 	/** A {@code FactoryBean} creates its product when that is first used. */
 	private boolean isCreatedOnDemand(String name) {
-		return !ScopedProxyUtils.isScopedTarget(name) && !this.beans.getBeanDefinition(name).isAbstract()
-				&& (!this.beans.containsSingleton(name) || this.beans.isFactoryBean(name));
+		return !ScopedProxyUtils.isScopedTarget(name) && !beans().getBeanDefinition(name).isAbstract()
+				&& (!beans().containsSingleton(name) || beans().isFactoryBean(name));
 	}
 
 	private static HandlerRegistration handler(String name, List<DetectedListener> listeners, int defaultConcurrency) {

@@ -100,8 +100,16 @@ final class AnnotatedClass {
 	}
 
 	static AnnotatedClass of(Object bean) {
-		return CACHE.computeIfAbsent(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)),
-				AnnotatedClass::new);
+		return ofType(AopProxyUtils.ultimateTargetClass(bean));
+	}
+
+	static AnnotatedClass ofType(Class<?> type) {
+		return CACHE.computeIfAbsent(ClassUtils.getUserClass(type), AnnotatedClass::new);
+	}
+
+	/** Returns all methods that Spring schedules, unless the class is one of Spring. */
+	Set<Method> scheduledMethods() {
+		return isFrameworkType(this.type) ? Set.of() : select(this.type, AnnotatedClass::isScheduled);
 	}
 
 	/** Returns the object behind all proxies of a bean, which is what Spring destroys. */

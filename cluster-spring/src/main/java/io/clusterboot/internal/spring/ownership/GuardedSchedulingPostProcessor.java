@@ -23,10 +23,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
@@ -49,6 +51,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private final Map<Object, List<GuardedMethod>> guarded = Collections.synchronizedMap(new IdentityHashMap<>());
 
 	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
+
+	private final Set<AnnotatedClass> leftToSpring = ConcurrentHashMap.newKeySet();
 
 	private final Set<JobCheck.Unguarded> unguarded = ConcurrentHashMap.newKeySet();
 
@@ -119,8 +123,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		verifySameCover(bean, method, cover, found.beanName());
 		if (cover == null || this.fakeCluster.obtain()) {
 			super.processScheduled(scheduled, method, bean);
-			if (cover == null && !Scheduled.CRON_DISABLED.equals(this.resolver.resolveStringValue(scheduled.cron()))) {
-				this.unguarded.add(new JobCheck.Unguarded(type, method));
+			if (cover == null) {
+				onUnguarded(type, method, scheduled);
 			}
 			return;
 		}
@@ -131,6 +135,22 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		found.methods()
 			.computeIfAbsent(method, (key) -> new GuardedMethod(singletons(), method, found.beanName(), cover))
 			.read(scheduled, withSchedulerLock(runnable, method), this.resolver);
+	}
+
+	/** Takes note of a class whose beans Spring's own processor schedules. */
+	void onLeftToSpring(AnnotatedClass type) {
+		if (this.leftToSpring.add(type)) {
+			for (Method method : type.scheduledMethods()) {
+				AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+					.forEach((scheduled) -> onUnguarded(type, method, scheduled));
+			}
+		}
+	}
+
+	private void onUnguarded(AnnotatedClass type, Method method, Scheduled scheduled) {
+		if (!Scheduled.CRON_DISABLED.equals(this.resolver.resolveStringValue(scheduled.cron()))) {
+			this.unguarded.add(new JobCheck.Unguarded(type, method));
+		}
 	}
 
 	/** Returns the methods that Spring schedules on each member. */
@@ -187,9 +207,22 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	@Override
 	public void onApplicationEvent(ApplicationContextEvent event) {
 		super.onApplicationEvent(event);
-		TaskScheduler scheduler = this.registrar.getScheduler();
-		if (event instanceof ContextRefreshedEvent && event.getApplicationContext() == this.context
-				&& scheduler != null) {
+		if (event instanceof ContextRefreshedEvent && event.getApplicationContext() == this.context) {
+			onScheduler(this.registrar.getScheduler());
+		}
+	}
+
+	/** Starts without asking the configurers, which another processor has done. */
+	void scheduleLike(ScheduledTaskRegistrar configured) {
+		TaskScheduler scheduler = Objects.requireNonNull(configured.getScheduler());
+		this.registrar.setTaskScheduler(scheduler);
+		this.registrar.setObservationRegistry(configured.getObservationRegistry());
+		this.registrar.afterPropertiesSet();
+		onScheduler(scheduler);
+	}
+
+	private void onScheduler(@Nullable TaskScheduler scheduler) {
+		if (scheduler != null) {
 			this.lockedTasks.values().forEach(SingletonSupplier::obtain);
 			singletons().onScheduler(scheduler);
 		}

@@ -19,7 +19,8 @@ public final class JobCheck implements ReplicaCheck {
 			.anyMatch((type) -> type.getName().startsWith("net.javacrumbs.shedlock.spring.")));
 		List<LocalItem> items = new ArrayList<>();
 		application.existing(ScheduledAnnotationBeanPostProcessor.class).forEach((name, processor) -> {
-			if (!(processor instanceof GuardedSchedulingPostProcessor guards)) {
+			GuardedSchedulingPostProcessor guards = SchedulingGuardInstaller.guardOf(name, application.beans());
+			if (guards == null) {
 				items.add(new LocalItem("scheduler:" + name, "This processor runs scheduled methods on each replica.",
 						"Replace the bean with `@EnableScheduling`, and the report names them"));
 				return;

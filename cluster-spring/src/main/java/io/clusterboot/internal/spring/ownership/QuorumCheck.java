@@ -9,14 +9,13 @@ import io.clusterboot.ownership.Ownership;
 import io.clusterboot.settings.ClusterSettings;
 import io.clusterboot.spring.ClusterEntities;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Logs the {@link QuorumWarnings} of an application once its beans exist, which show
  * whether it has jobs, locks or entities.
  */
-public final class QuorumCheck implements SmartInitializingSingleton {
+public final class QuorumCheck implements Runnable {
 
 	private final ClusterSettings settings;
 
@@ -31,7 +30,7 @@ public final class QuorumCheck implements SmartInitializingSingleton {
 	}
 
 	@Override
-	public void afterSingletonsInstantiated() {
+	public void run() {
 		boolean enabled = this.beans.getBeanProvider(EndpointCommands.class)
 			.stream()
 			.anyMatch(EndpointCommands::allowed);

@@ -8,7 +8,7 @@ import org.springframework.context.event.SmartApplicationListener;
  * Creates the annotated beans of the refresh scope again after a refresh. Spring Cloud
  * does so only when a bean is used, which a job is not.
  */
-public final class RefreshScopeListener implements SmartApplicationListener {
+final class RefreshScopeListener implements SmartApplicationListener {
 
 	private static final String SCOPE = "refresh";
 
@@ -18,7 +18,7 @@ public final class RefreshScopeListener implements SmartApplicationListener {
 
 	private final SingletonBeanPostProcessor processor;
 
-	public RefreshScopeListener(ConfigurableListableBeanFactory beans, SingletonBeanPostProcessor processor) {
+	RefreshScopeListener(ConfigurableListableBeanFactory beans, SingletonBeanPostProcessor processor) {
 		this.beans = beans;
 		this.processor = processor;
 	}

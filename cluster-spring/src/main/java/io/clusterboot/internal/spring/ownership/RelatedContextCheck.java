@@ -4,7 +4,6 @@ import io.clusterboot.internal.spring.beans.Contexts;
 import io.clusterboot.spring.OnOneMember;
 
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContextInitializer;
@@ -17,21 +16,22 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 /**
  * Fails the start if a relative of the context of the cluster would run work with
  * {@link OnOneMember @OnOneMember}, as post-processors see only their own context. This
- * bean checks the contexts that started earlier, and the {@link Initializer} those that
- * start later.
+ * listener checks the contexts that started earlier, and the {@link Initializer} those
+ * that start later.
  */
-public final class RelatedContextCheck implements BeanFactoryPostProcessor, ApplicationListener<ContextRefreshedEvent> {
+public final class RelatedContextCheck implements ApplicationListener<ContextRefreshedEvent> {
 
 	private final ConfigurableApplicationContext context;
 
-	public RelatedContextCheck(ConfigurableApplicationContext context) {
+	private RelatedContextCheck(ConfigurableApplicationContext context) {
 		this.context = context;
 	}
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		Contexts.register(this.context);
-		verifyRelatives();
+	static void install(ConfigurableApplicationContext context) {
+		RelatedContextCheck check = new RelatedContextCheck(context);
+		context.addApplicationListener(check);
+		Contexts.register(context);
+		check.verifyRelatives();
 	}
 
 	@Override

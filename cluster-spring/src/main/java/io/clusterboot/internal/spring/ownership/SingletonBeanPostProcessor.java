@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,15 +14,21 @@ import java.util.concurrent.TimeUnit;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.beans.Contexts;
 import io.clusterboot.spring.OnOneMember;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
@@ -32,9 +39,11 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Matches each {@link OnOneMember @OnOneMember} with its guard, and fails the start if
- * there is none. Passes the {@link Lifecycle} beans to the {@link Singletons}.
+ * there is none. Passes the {@link Lifecycle} beans to the {@link Singletons}. Each
+ * member has it, as the definition of a bean may hide its class. It cannot be replaced.
  */
-public final class SingletonBeanPostProcessor implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
+public final class SingletonBeanPostProcessor implements BeanFactoryPostProcessor, LazyInitializationExcludeFilter,
+		ApplicationContextAware, DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
 
 	private static final boolean INTEGRATION_PRESENT = ClassUtils.isPresent(
 			"org.springframework.integration.dsl.IntegrationFlow", SingletonBeanPostProcessor.class.getClassLoader());
@@ -42,13 +51,10 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	/** How long the destruction of a bean waits for it to stop, as Spring would. */
 	private static final long STOP_TIMEOUT_SECONDS = 10;
 
-	private final ConfigurableApplicationContext context;
+	private final SingletonSupplier<LifecycleGuard> lifecycleGuard = SingletonSupplier
+		.of(() -> new LifecycleGuard(beans()));
 
-	private final ConfigurableListableBeanFactory beans;
-
-	private final LifecycleGuard lifecycleGuard;
-
-	private final SingletonSupplier<Boolean> fakeCluster;
+	private final SingletonSupplier<Boolean> fakeCluster = SingletonSupplier.of(() -> hasFakeCluster(beans()));
 
 	/** The beans that an annotation applies to. */
 	private final Set<String> annotated = ConcurrentHashMap.newKeySet();
@@ -61,13 +67,30 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 
 	private final Set<String> seenClasses = ConcurrentHashMap.newKeySet();
 
+	/** The beans that existed before Spring created any post-processor of beans. */
+	private volatile Set<String> earlyObjects = Set.of();
+
 	private volatile boolean initialized;
 
-	public SingletonBeanPostProcessor(ConfigurableApplicationContext context) {
-		this.context = context;
-		this.beans = context.getBeanFactory();
-		this.lifecycleGuard = new LifecycleGuard(this.beans);
-		this.fakeCluster = SingletonSupplier.of(() -> hasFakeCluster(this.beans));
+	private @Nullable ConfigurableApplicationContext context;
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = (ConfigurableApplicationContext) context;
+	}
+
+	/** Nothing else may use a bean that runs on one member. */
+	@Override
+	public boolean isExcluded(String name, BeanDefinition definition, Class<?> type) {
+		return AnnotatedElementUtils.hasAnnotation(type, OnOneMember.class);
+	}
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		this.earlyObjects = Set.of(beans.getSingletonNames());
+		SchedulingGuardInstaller.install(beans);
+		RelatedContextCheck.install(context());
+		context().addApplicationListener(new RefreshScopeListener(beans, this));
 	}
 
 	@Override
@@ -83,7 +106,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		AnnotatedClass type = AnnotatedClass.of(bean);
 		type.verify();
 		OnOneMember onBean = (type.isAnnotated() || bean instanceof Lifecycle || hasAnnotatedFactoryMethod(beanName))
-				? type.onBean(this.beans, beanName) : null;
+				? type.onBean(beans(), beanName) : null;
 		// the same object may be a second bean, whose definition lacks the annotation
 		if (onBean == null && bean instanceof Lifecycle && requiresDestruction(bean)) {
 			hide(beanName);
@@ -129,8 +152,8 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 
 	/** Returns an empty definition for a bean that has none. */
 	private RootBeanDefinition definition(String beanName) {
-		return (this.beans.containsBeanDefinition(beanName)
-				&& this.beans.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition) ? definition
+		return (beans().containsBeanDefinition(beanName)
+				&& beans().getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition) ? definition
 						: new RootBeanDefinition();
 	}
 
@@ -143,11 +166,11 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	}
 
 	private void requireOwnership(String place) {
-		if (hasOwnership(this.beans)) {
+		if (hasOwnership(beans())) {
 			return;
 		}
 		String problem = "would run on each member, because ";
-		if (!this.context.getEnvironment().getProperty("clusterboot.messaging.enabled", Boolean.class, true)) {
+		if (!context().getEnvironment().getProperty("clusterboot.messaging.enabled", Boolean.class, true)) {
 			throw new UnguardedAnnotationException(place, problem + "clusterboot.messaging.enabled is false",
 					"Remove this property, as members agree on an owner by messages. To run without a cluster, set "
 							+ "clusterboot.enabled=false");
@@ -158,9 +181,9 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	}
 
 	private void requireGuardedScheduling(String place) {
-		String[] processors = this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false);
+		String[] processors = beans().getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false);
 		for (String processor : processors) {
-			if (!this.beans.isTypeMatch(processor, GuardedSchedulingPostProcessor.class)) {
+			if (SchedulingGuardInstaller.guardOf(processor, beans()) == null) {
 				throw new UnguardedAnnotationException(place,
 						"cannot keep the bean '" + processor + "' from scheduling its methods on each member",
 						"Remove this ScheduledAnnotationBeanPostProcessor, and use @EnableScheduling. To choose a "
@@ -175,19 +198,19 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 
 	private void guard(Lifecycle bean, String beanName, OnOneMember annotation, AnnotatedClass type) {
 		hide(beanName);
-		Singletons singletons = this.beans.getBean(Singletons.class);
+		Singletons singletons = beans().getBean(Singletons.class);
 		Registration registration = new Registration(singletons,
-				singletons.get(annotation, type.defaultName(this.beans, beanName)),
-				new OwnedBean(beanName, bean, () -> this.lifecycleGuard.startDependencies(beanName)));
+				singletons.get(annotation, type.defaultName(beans(), beanName)),
+				new OwnedBean(beanName, bean, () -> lifecycleGuard().startDependencies(beanName)));
 		if (this.lifecycles.putIfAbsent(AnnotatedClass.targetOf(bean), registration) == null) {
 			singletons.add(registration.singleton(), registration.bean());
 		}
 	}
 
 	private void hide(String beanName) {
-		this.lifecycleGuard.hide(beanName);
+		lifecycleGuard().hide(beanName);
 		if (this.initialized) {
-			this.lifecycleGuard.install();
+			lifecycleGuard().install();
 		}
 	}
 
@@ -200,21 +223,20 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	@Override
 	public void afterSingletonsInstantiated() {
 		createLazyLifecycles();
-		for (String name : this.beans.getSingletonNames()) {
-			Object bean = this.annotated.contains(name) ? null : this.beans.getSingleton(name);
+		for (String name : beans().getSingletonNames()) {
+			Object bean = this.annotated.contains(name) ? null : beans().getSingleton(name);
 			if (bean != null) {
 				postProcessAfterInitialization(bean, name);
 			}
 		}
 		this.initialized = true;
-		this.lifecycleGuard.install();
+		lifecycleGuard().install();
 		verifyLifecycles();
 		this.annotated.forEach(this::stopBeforeDependencies);
-		for (GuardedSchedulingPostProcessor scheduling : this.beans
-			.getBeansOfType(GuardedSchedulingPostProcessor.class, true, false)
-			.values()) {
+		for (String processor : beans().getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false)) {
+			GuardedSchedulingPostProcessor scheduling = SchedulingGuardInstaller.guardOf(processor, beans());
 			this.withJobs.forEach((name, type) -> {
-				if (!scheduling.hasGuarded(name)) {
+				if (scheduling != null && !scheduling.hasGuarded(name)) {
 					onNotScheduled(name, type);
 				}
 			});
@@ -226,13 +248,13 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 	 * in one step, and only the object tells for sure whether it has the annotation.
 	 */
 	private void createLazyLifecycles() {
-		for (String name : this.beans.getBeanNamesForType(Lifecycle.class, false, false)) {
+		for (String name : beans().getBeanNamesForType(Lifecycle.class, false, false)) {
 			String beanName = BeanFactoryUtils.transformedBeanName(name);
-			if (!this.beans.containsSingleton(beanName)) {
-				String own = this.beans.isFactoryBean(beanName) ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName;
-				if (this.beans.isTypeMatch(own, SmartLifecycle.class)
-						|| this.beans.findAnnotationOnBean(name, OnOneMember.class, false) != null) {
-					this.beans.getBean(own);
+			if (!beans().containsSingleton(beanName)) {
+				String own = beans().isFactoryBean(beanName) ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName;
+				if (beans().isTypeMatch(own, SmartLifecycle.class)
+						|| beans().findAnnotationOnBean(name, OnOneMember.class, false) != null) {
+					beans().getBean(own);
 				}
 			}
 		}
@@ -243,21 +265,21 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 		IdentityHashMap<Object, OwnedBean> owned = new IdentityHashMap<>();
 		this.lifecycles.forEach((target, registration) -> owned.put(target, registration.bean()));
 		if (INTEGRATION_PRESENT && !owned.isEmpty()) {
-			new IntegrationEndpointCheck(this.beans, owned).verify();
+			new IntegrationEndpointCheck(beans(), owned).verify();
 		}
 		owned.values().forEach(OwnedBean::onBeansCreated);
 	}
 
 	/** The beans of all other phases stop after the singletons anyway. */
 	private void stopBeforeDependencies(String beanName) {
-		if (!this.lifecycleGuard.isHidden(beanName)) {
+		if (!lifecycleGuard().isHidden(beanName)) {
 			return;
 		}
-		for (String dependency : this.beans.getDependenciesForBean(beanName)) {
-			if (this.beans.getSingleton(dependency) instanceof SmartLifecycle needed
-					&& needed.getPhase() == SmartLifecycle.DEFAULT_PHASE && !this.lifecycleGuard.isHidden(dependency)) {
-				this.beans.getBeansOfType(SingletonLifecycle.class).forEach((name, singletons) -> {
-					this.beans.registerDependentBean(dependency, name);
+		for (String dependency : beans().getDependenciesForBean(beanName)) {
+			if (beans().getSingleton(dependency) instanceof SmartLifecycle needed
+					&& needed.getPhase() == SmartLifecycle.DEFAULT_PHASE && !lifecycleGuard().isHidden(dependency)) {
+				beans().getBeansOfType(SingletonLifecycle.class).forEach((name, singletons) -> {
+					beans().registerDependentBean(dependency, name);
 					singletons.stopBeforeReturning();
 				});
 			}
@@ -266,8 +288,7 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 
 	/** A test that replaces a bean with a mock registers an object. */
 	private void onNotScheduled(String beanName, String type) {
-		if (this.beans.containsBeanDefinition(beanName)
-				&& !this.beans.getBean(SchedulingGuardInstaller.class).precededPostProcessors(beanName)) {
+		if (beans().containsBeanDefinition(beanName) && !this.earlyObjects.contains(beanName)) {
 			throw new UnguardedAnnotationException(type,
 					"has no effect, as Spring has not scheduled the bean '" + beanName + "'",
 					"Let Spring create the bean after its post-processors, and do not wrap it in an object that "
@@ -290,10 +311,22 @@ public final class SingletonBeanPostProcessor implements DestructionAwareBeanPos
 			CompletableFuture<Void> stopped = registration.bean().stop(true);
 			stopped.thenRun(() -> registration.singletons().remove(registration.singleton(), registration.bean()));
 			// a shutdown has waited already
-			if (!this.context.isClosed()) {
+			if (!context().isClosed()) {
 				stopped.copy().completeOnTimeout(null, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
 			}
 		}
+	}
+
+	private ConfigurableApplicationContext context() {
+		return Objects.requireNonNull(this.context);
+	}
+
+	private ConfigurableListableBeanFactory beans() {
+		return context().getBeanFactory();
+	}
+
+	private LifecycleGuard lifecycleGuard() {
+		return this.lifecycleGuard.obtain();
 	}
 
 	private record Registration(Singletons singletons, Singleton singleton, OwnedBean bean) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
@@ -14,6 +15,8 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.grpc.ClusterNameResolverProvider;
 import io.clusterboot.internal.logging.Loggers;
 
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
@@ -72,11 +75,18 @@ public final class ShutdownDelay implements ApplicationListener<ContextClosedEve
 		}
 	}
 
+	/** Turns traffic away from a drained application, as a shutdown does. */
+	public static CompletableFuture<Void> drain(ApplicationContext context) {
+		AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+		context.getBeanProvider(ShutdownDelay.class).ifAvailable((delay) -> delay.await("Draining"));
+		return CompletableFuture.completedFuture(null);
+	}
+
 	/**
 	 * Withdraws the ports and waits for the delay.
 	 * @param activity the start of the log line
 	 */
-	void await(String activity) {
+	private void await(String activity) {
 		ClusterState state = this.cluster.state();
 		Map<String, String> withdrawn = state.selfMember().map(ShutdownDelay::clearedPorts).orElse(Map.of());
 		if (withdrawn.isEmpty() || !hasOtherMember(state)) {

@@ -11,16 +11,17 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.settings.ClusterSettings;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.cloud.CloudPlatform;
-import org.springframework.context.event.EventListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.core.env.Environment;
 
 /**
  * Warns about a node that its replicas cannot reach. Each of them is then a cluster of
  * its own, and runs each job unless the witness is the only voter.
  */
-public final class IsolationWarnings implements SmartInitializingSingleton {
+public final class IsolationWarnings {
 
 	/** Files that Docker and Podman create in a container. */
 	private static final List<String> CONTAINER_FILES = List.of("/.dockerenv", "/run/.containerenv");
@@ -54,8 +55,20 @@ public final class IsolationWarnings implements SmartInitializingSingleton {
 				|| CONTAINER_FILES.stream().anyMatch((file) -> Files.exists(Path.of(file)));
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
+	/** Checks the address now, and the members when one is up. */
+	public void watch(ConfigurableApplicationContext context) {
+		checkAddress();
+		if (this.deployed) {
+			context.addApplicationListener(
+					GenericApplicationListener.forEventType(PayloadApplicationEvent.class, (event) -> {
+						if (event.getPayload() instanceof MemberUpEvent up) {
+							checkAlone(up.state().members().size());
+						}
+					}));
+		}
+	}
+
+	void checkAddress() {
 		List<NodeAddress> seeds = this.settings.seedNodes().stream().filter((seed) -> !seed.isLoopback()).toList();
 		if (seeds.isEmpty() || !isOnLoopback()) {
 			return;
@@ -71,11 +84,6 @@ public final class IsolationWarnings implements SmartInitializingSingleton {
 					+ "clusterboot.security.insecure=true in a network that you trust, "
 					+ "and do not set clusterboot.host to loopback", this.settings.address(), remote);
 		}
-	}
-
-	@EventListener
-	void onMemberUp(MemberUpEvent event) {
-		checkAlone(event.state().members().size());
 	}
 
 	void checkAlone(int members) {

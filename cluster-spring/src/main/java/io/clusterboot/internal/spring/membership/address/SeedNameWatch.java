@@ -2,21 +2,19 @@ package io.clusterboot.internal.spring.membership.address;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.clusterboot.internal.logging.Loggers;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Closes the application if the name that its node took from the seed nodes turns out not
  * to be its own. The lookup at the start may have been incomplete or outdated, and
  * another process may then have taken the same name and its vote.
  */
-public final class SeedNameWatch implements SmartLifecycle {
+public final class SeedNameWatch {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -26,26 +24,21 @@ public final class SeedNameWatch implements SmartLifecycle {
 	 */
 	private static final Duration OUTDATED_ANSWERS = Duration.ofSeconds(40);
 
-	private final @Nullable OwnAddress name;
+	private final OwnAddress name;
 
 	private final Machine machine;
-
-	private final Runnable closeApplication;
 
 	/** Since when no answer has led to this machine, in ns; null if the last one did. */
 	private @Nullable Long elsewhereSince;
 
-	private volatile @Nullable CountDownLatch stopped;
-
 	/**
 	 * Creates a watch.
-	 * @param name the address that was taken from the seed nodes; null if there is
-	 * nothing to watch
+	 * @param name the address that was taken from the seed nodes
 	 */
-	public SeedNameWatch(@Nullable OwnAddress name, Machine machine, Runnable closeApplication) {
+	public SeedNameWatch(OwnAddress name, Machine machine) {
 		this.name = name;
 		this.machine = machine;
-		this.closeApplication = closeApplication;
+
 	}
 
 	/**
@@ -54,8 +47,9 @@ public final class SeedNameWatch implements SmartLifecycle {
 	 * @return why the name is not that of this node; null if nothing shows that
 	 */
 	@Nullable String check(long now) {
-		OwnAddress own = Objects.requireNonNull(this.name);
-		ResolvedSeed seed = ResolvedSeed.lookUp(List.of(own.address()), this.machine, own.listenOn()).get(0);
+
+		ResolvedSeed seed = ResolvedSeed.lookUp(List.of(this.name.address()), this.machine, this.name.listenOn())
+			.get(0);
 		return switch (seed.destination()) {
 			case SEVERAL_MACHINES -> OwnSeedSearch.leadsToSeveralMachines(seed);
 			case OTHER_MACHINE -> {
@@ -72,14 +66,15 @@ public final class SeedNameWatch implements SmartLifecycle {
 		};
 	}
 
-	private void watchUntil(CountDownLatch stopped) {
+	private void watch(BooleanSupplier running, Runnable closeApplication) {
 		try {
-			while (!stopped.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+			while (running.getAsBoolean()) {
+				Thread.sleep(INTERVAL.toMillis());
 				String problem = check(System.nanoTime());
-				if (problem != null && stopped.getCount() > 0) {
+				if (problem != null && running.getAsBoolean()) {
 					Loggers.MEMBERSHIP.error("Closing the application, as another node may have its address: {}",
 							problem);
-					this.closeApplication.run();
+					closeApplication.run();
 					return;
 				}
 			}
@@ -89,30 +84,12 @@ public final class SeedNameWatch implements SmartLifecycle {
 		}
 	}
 
-	@Override
-	public void start() {
-		if (this.name == null) {
-			return;
-		}
-		CountDownLatch stopped = new CountDownLatch(1);
-		this.stopped = stopped;
-		Thread thread = new Thread(() -> watchUntil(stopped), "cluster-seed-name");
+	/** Watches until the application closes, or fails to start. */
+	public void start(ConfigurableApplicationContext context, Runnable closeApplication) {
+		Thread thread = new Thread(() -> watch(() -> context.isActive() && !context.isClosed(), closeApplication),
+				"cluster-seed-name");
 		thread.setDaemon(true);
 		thread.start();
-	}
-
-	@Override
-	public void stop() {
-		CountDownLatch stopped = this.stopped;
-		this.stopped = null;
-		if (stopped != null) {
-			stopped.countDown();
-		}
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.stopped != null;
 	}
 
 }

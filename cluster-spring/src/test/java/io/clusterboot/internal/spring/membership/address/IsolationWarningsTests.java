@@ -41,7 +41,7 @@ class IsolationWarningsTests {
 	void warnsAboutALoopbackNodeWithRemoteSeedNodes(String host, String bindHost, String seeds, boolean warns,
 			CapturedOutput output) {
 		ClusterSettings settings = settings(host, seeds).bindHost(bindHost).build();
-		new IsolationWarnings(settings, this.machine, false).afterSingletonsInstantiated();
+		new IsolationWarnings(settings, this.machine, false).checkAddress();
 		assertThat(output.getAll().contains("Other machines cannot reach this node")).isEqualTo(warns);
 	}
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,15 +28,17 @@ class SeedNameWatchTests {
 	private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
 	private final SeedNameWatch watch = new SeedNameWatch(
-			new OwnAddress(NodeAddress.parse("app:7946"), FakeMachine.addresses("10.0.0.1")), this.machine,
-			() -> this.closed.complete(null));
+			new OwnAddress(NodeAddress.parse("app:7946"), FakeMachine.addresses("10.0.0.1")), this.machine);
 
 	@Test
 	@Tag("slow")
 	void closesTheApplicationIfTheNameGetsASecondMachine(CapturedOutput output) {
 		this.machine.resolve("app", "10.0.0.1 10.0.0.2");
-		this.watch.start();
-		assertThat(this.closed).succeedsWithin(Duration.ofSeconds(30));
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.refresh();
+			this.watch.start(context, () -> this.closed.complete(null));
+			assertThat(this.closed).succeedsWithin(Duration.ofSeconds(30));
+		}
 		assertThat(output).contains("Closing the application", "clusterboot.contact-points.dns-name=app");
 	}
 
