@@ -1,0 +1,314 @@
+package io.clusterboot.spring.autoconfigure.guest;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.grpc.ClusterNameResolverProvider;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterRouterFactory;
+import io.clusterboot.spring.ClusterTemplate;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.testsupport.Patience;
+import io.clusterboot.topics.ClusterTopics;
+import io.grpc.NameResolverRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Lists all that an application gets if it uses only membership, each with its reason. To
+ * add to a list, first try {@code @ConditionalOnUse} or {@code @Lazy}.
+ */
+class MembershipOnlyTests {
+
+	/** Libraries that an application with the starter and Actuator lacks. */
+	private static final String[] ABSENT = { "io.github.bucket4j", "io.grpc.stub", "net.javacrumbs", "org.hibernate",
+			"org.springframework.boot.grpc", "org.springframework.cloud", "org.springframework.grpc",
+			"org.springframework.integration", "org.springframework.jdbc", "org.springframework.web", "reactor" };
+
+	private final ApplicationContextRunner plain = new ApplicationContextRunner()
+		.withClassLoader(new FilteredClassLoader(ABSENT))
+		.withUserConfiguration(Application.class)
+		.withConfiguration(
+				AutoConfigurations.of(SslAutoConfiguration.class, ApplicationAvailabilityAutoConfiguration.class,
+						ConfigurationPropertiesAutoConfiguration.class, TaskSchedulingAutoConfiguration.class));
+
+	private final ApplicationContextRunner member = this.plain
+		.withConfiguration(AutoConfigurations.of(autoConfigurations()))
+		.withInitializer(PatientDefaults::applyTo)
+		.withPropertyValues("clusterboot.port=0");
+
+	@Test
+	void beans() {
+		List<String> expected = new ArrayList<>();
+		// Membership, and its place in the start and the shutdown
+		expected.addAll(List.of("cluster", "clusterHolder", "clusterSettings", "clusterResolvedSettings",
+				"clusterPropertyConverter", "clusterContactPointsCustomizer", "clusterTransport",
+				"clusterEventListenerFactory", "clusterShutdownSequence", "clusterShutdownDelay",
+				"clusterTransportLifecycle", "clusterMembershipLifecycle"));
+		// Other members ask for the load, the history, the problems and the caches
+		expected.addAll(List.of("clusterMessenger", "clusterCodecs", "clusterJsonCodec", "clusterMessageThreads",
+				"clusterMessagingServices", "clusterMessageDrainLifecycle", "clusterUndeliveredMessageEventPublisher",
+				"clusterCacheCoverageCheck"));
+		// Any member may lead those with locks, and keeps the records of their
+		// jobs. Topics start on their first use
+		expected.addAll(List.of("clusterOwnershipServices", "clusterOwnership", "clusterLocks", "clusterJobs",
+				"clusterOwnershipWorkLifecycle", "clusterApplicationStartListener", "clusterTopicsHolder",
+				"clusterTopics", "clusterTopicReadiness"));
+		// Only an instance shows whether its class has an annotation
+		expected.addAll(List.of("clusterSingletonBeanPostProcessor", "clusterSingletons", "clusterSingletonLifecycle",
+				"clusterHiddenJobsPostProcessor", "clusterListenerAnnotationBeanPostProcessor",
+				"clusterServiceExporter", "clusterEntityGuard", "clusterEntityNode", "clusterEntityLifecycle",
+				"clusterWideEvents"));
+		// Only with Actuator
+		expected.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
+		// These find what the application has forgotten or misspelt
+		expected.addAll(List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch"));
+		List<String> lazy = List.of("clusterTemplate", "clusterRouterFactory", "clusterClientFactory",
+				"clusterEntities", "clusterNameResolverProvider");
+		Map<String, Class<?>> plain = typesOf(this.plain);
+		this.member.run((context) -> {
+			// The name of a configuration class or of properties has the package
+			List<String> added = Stream.of(context.getBeanDefinitionNames())
+				.filter((name) -> !plain.containsKey(name) && !name.contains("."))
+				.toList();
+			assertThat(added).filteredOn(context.getBeanFactory()::containsSingleton)
+				.containsExactlyInAnyOrderElementsOf(expected);
+			assertThat(added).filteredOn((name) -> !expected.contains(name)).containsExactlyInAnyOrderElementsOf(lazy);
+			lazy.forEach((name) -> assertThat(context).getBean(name).isNotNull());
+		});
+	}
+
+	@Test
+	void configurationsAndProperties() {
+		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
+			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
+			.containsExactlyInAnyOrder("", "Settings", "Transport", "ContactPoint", "Diagnostics", "Shutdown",
+					"Messaging", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache", "NameResolver",
+					"HealthContributor", "SecretSanitizing", "ReplicaReport",
+					// Public types, whose binding also checks the values
+					"Properties", "ReadinessProperties", "WatchdogProperties", "ContactPointProperties",
+					"KubernetesProperties", "MessagingProperties", "RouterProperties", "EntityProperties",
+					"CacheProperties", "WebSocketProperties", "ReplicaReportProperties");
+	}
+
+	@Test
+	void replacedBeans() {
+		Map<String, Class<?>> types = typesOf(this.member);
+		// Nothing else keeps a replica that cannot reach the others from becoming ready
+		assertThat(typesOf(this.plain).entrySet())
+			.filteredOn((bean) -> !bean.getValue().equals(types.get(bean.getKey())))
+			.map(Map.Entry::getKey)
+			.containsExactlyInAnyOrder("applicationAvailability");
+	}
+
+	@Test
+	void postProcessors() {
+		this.member.run((context) -> {
+			// They read annotations, and return each bean as it is
+			assertThat(((AbstractBeanFactory) context.getBeanFactory()).getBeanPostProcessors())
+				.filteredOn(MembershipOnlyTests::isOfLibrary)
+				.map((processor) -> processor.getClass().getSimpleName())
+				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "HiddenJobsPostProcessor",
+						"ClusterListenerAnnotationBeanPostProcessor", "EntityGuard");
+			assertThat(context.getBeansOfType(BeanFactoryPostProcessor.class).values())
+				.filteredOn(MembershipOnlyTests::isOfLibrary)
+				.map((processor) -> processor.getClass().getSimpleName())
+				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "EntityGuard", "ClusterPropertiesCheck");
+		});
+	}
+
+	@Test
+	void threads() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		this.member.run((context) -> {
+			awaitLeader(context);
+			// Nodes in one JVM share some threads, which may therefore exist already
+			assertThat(Thread.getAllStackTraces().keySet()).filteredOn((thread) -> !before.contains(thread))
+				.map((thread) -> thread.getName().replaceAll("[-0-9]+$", ""))
+				.contains("cluster")
+				.isSubsetOf("cluster", "cluster-net", "cluster-events", "cluster-timer", "cluster-watchdog",
+						"cluster-keep-alive",
+						// The leases of the other members, if this one leads
+						"cluster-ownership",
+						// Those of the application and of the JDK
+						"scheduling");
+		});
+	}
+
+	@Test
+	void messageHandlers() {
+		this.member.run((context) -> {
+			awaitLeader(context);
+			Object handlers = ReflectionTestUtils.getField(context.getBean(Messenger.class), "handlers");
+			assertThat(((Map<?, ?>) ReflectionTestUtils.getField(handlers, "byName")).keySet()).map(String::valueOf)
+				.containsExactlyInAnyOrder(
+						// Operators ask any member, which then asks the others
+						"clusterboot.problems", "clusterboot.history", "clusterboot.find.cache", "clusterboot.standby",
+						"clusterboot.drain", "clusterboot.down",
+						// Any member may become the leader
+						"clusterboot.ownership", "clusterboot.delay",
+						// Each member keeps the records of jobs, so that they outlast
+						// their owner
+						"clusterboot.jobs", "clusterboot.jobs.list", "clusterboot.jobs.command",
+						"clusterboot.jobs.checkpoint");
+		});
+	}
+
+	@Test
+	void changesToTheJvm() {
+		this.member.run((context) -> {
+			awaitLeader(context);
+			assertThat(resolver()).isNull();
+		});
+	}
+
+	@Test
+	void theResolverIsRegisteredForItsFirstUserAndForEachApplicationWithStubs() {
+		this.member
+			.run((context) -> assertThat(context.getBean(ClusterNameResolverProvider.class)).isSameAs(resolver()));
+		this.member
+			.withClassLoader(new FilteredClassLoader(
+					Stream.of(ABSENT).filter((name) -> !name.equals("io.grpc.stub")).toArray(String[]::new)))
+			.withInitializer(MembershipOnlyTests::makeAllBeansLazy)
+			.run((context) -> assertThat(resolver()).isNotNull());
+	}
+
+	@Test
+	void withLazyInitializationItStillLeadsAndItsBeansWorkOnAnyThread() {
+		this.member.withInitializer(MembershipOnlyTests::makeAllBeansLazy).run((context) -> {
+			awaitLeader(context);
+			assertThat(context.getBeanFactory().getSingletonNames()).contains("clusterOwnershipServices",
+					"clusterMessagingServices", "clusterJobs", "clusterCacheCoverageCheck");
+			assertThat(CompletableFuture.runAsync(() -> {
+
+				Stream.of(ClusterTemplate.class, ClusterRouterFactory.class, ClusterEntities.class, ClusterTopics.class)
+					.forEach(context::getBean);
+			})).succeedsWithin(Patience.LIMIT);
+			context.getBean(ClusterLocks.class).acquire("report", Patience.LIMIT).close();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "clusterboot.bucket4j.enabled=true", "clusterboot.websocket.close-on-logout=true",
+			"clusterboot.cache.names[0]=prices", "clusterboot.contact-points.label-selector=" })
+	void aPropertyOfAFeatureThatCannotWorkStillFailsTheStart(String property) {
+		this.member.withPropertyValues(property)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining(property.replaceAll("[=\\[].*", "")));
+	}
+
+	@Test
+	void cachesWorkIfTheirNamesAreSetAfterTheConditions() {
+		this.member.withBean(ConcurrentMapCacheManager.class)
+			.withUserConfiguration(Caching.class)
+			.withInitializer((context) -> context.addBeanFactoryPostProcessor(
+					(beans) -> TestPropertyValues.of("clusterboot.cache.names=prices").applyTo(context)))
+			.run((context) -> assertThat(context.getBean(CacheManager.class)).matches(AopUtils::isAopProxy));
+	}
+
+	@Test
+	void aheadOfTimeProcessingKeepsTheBeansOfEachProperty() {
+		this.member.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
+			.run((context) -> assertThat(context.getBeanDefinitionNames()).contains("clusterCacheManagerPostProcessor",
+					"clusterHibernatePostProcessor", "clusterWebSocketBridge", "clusterBucket4jCheck",
+					"clusterReactorHook", "clusterDefaultQuorumMode", "clusterWideAotProcessor"));
+	}
+
+	private static Class<?>[] autoConfigurations() {
+		return ImportCandidates.load(AutoConfiguration.class, null)
+			.getCandidates()
+			.stream()
+			.filter((name) -> name.startsWith("io.clusterboot."))
+			.map((name) -> ClassUtils.resolveClassName(name, null))
+			.toArray(Class<?>[]::new);
+	}
+
+	private static Map<String, Class<?>> typesOf(ApplicationContextRunner runner) {
+		Map<String, Class<?>> types = new HashMap<>();
+		runner.run((context) -> Stream.of(context.getBeanDefinitionNames())
+			.filter((name) -> !name.contains(MembershipOnlyTests.class.getName()))
+			.forEach((name) -> types.put(name, context.getType(name))));
+		return types;
+	}
+
+	private static boolean isOfLibrary(Object bean) {
+		return bean.getClass().getName().startsWith("io.clusterboot.");
+	}
+
+	private static void awaitLeader(ApplicationContext context) {
+		await().pollInSameThread()
+			.atMost(Patience.LIMIT)
+			.until(() -> context.getBean(Cluster.class).state().leader() != null);
+	}
+
+	private static void makeAllBeansLazy(ConfigurableApplicationContext context) {
+		context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+	}
+
+	private static Object resolver() {
+		return NameResolverRegistry.getDefaultRegistry().getProviderForScheme(ClusterNameResolverProvider.SCHEME);
+	}
+
+	@EnableScheduling
+	static class Application {
+
+		@Bean
+		Runnable cleanUp() {
+			return new CleanUp();
+		}
+
+	}
+
+	@EnableCaching
+	static class Caching {
+
+	}
+
+	static class CleanUp implements Runnable {
+
+		@Override
+		@Scheduled(fixedDelay = 60_000)
+		public void run() {
+		}
+
+	}
+
+}
