@@ -1,5 +1,6 @@
 package io.clusterboot.internal.sharing;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -7,6 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.messaging.Nodes;
 import io.clusterboot.testsupport.Patience;
@@ -64,6 +67,20 @@ class SharedStateTests {
 		SharedState.Pace pace = SharedState.Pace.USUAL;
 		assertThat(Stream.of(9, 10, 29, 500).map(pace::pauseMs)).containsExactly(1000L, 2000L, 3000L, 4000L);
 		assertThat(pace.validityMs()).isEqualTo(10_000);
+	}
+
+	@Test
+	void theExampleOfTheManualWorks() {
+		Nodes.Node one = this.nodes.node(0);
+		Nodes.Node two = this.nodes.node(1);
+		NodeServices node = one.runtime().services();
+		try (Backlogs reader = new Backlogs(two.runtime().services(), two.runtime(), two.messenger(),
+				new ArrayDeque<>());
+				Backlogs busy = new Backlogs(node, one.runtime(), one.messenger(), new ArrayDeque<>(List.of(1, 2)))) {
+			Nodes.await("the backlog", () -> "2 waiting".equals(reader.of(one.id())) && busy.of(two.id()) != null);
+			node.shutdownSteps(ShutdownStage.TOPICS).forEach((step) -> step.start().join());
+			assertThat(node.notices().count("messaging.backlog-lost")).isOne();
+		}
 	}
 
 	private NodeId idOf(int index) {
