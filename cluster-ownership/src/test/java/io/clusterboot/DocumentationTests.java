@@ -29,7 +29,8 @@ class DocumentationTests {
 	/** A class with its package, as in {@code node.Links} or {@code node.Links.tick}. */
 	private static final Pattern TYPE = Pattern
 		.compile("`((?:state|overlay|detection|agreement|downing|joining|gossip|protocol|election|node|transport"
-				+ "|transport\\.grpc|runtime|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
+				+ "|transport\\.grpc|runtime|publishing|history|splits|health|feature|jobs"
++ "|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
 	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)]*))?\\)");
 

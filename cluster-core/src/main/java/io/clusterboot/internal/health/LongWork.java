@@ -25,7 +25,7 @@ import org.slf4j.event.Level;
  * The loss of a key counts only while another member could take the work. Otherwise a
  * restart would stop the only replica, and prevent no second run.
  */
-public final class LongWork {
+final class LongWork {
 
 	/** Limits the problems, and the lines of each stage within 10 s. */
 	private static final int MAX_REPORTS = 10;
@@ -41,7 +41,7 @@ public final class LongWork {
 	private volatile BooleanSupplier alone = () -> false;
 
 	/** Sets what tells whether no other node could take the work of this one. */
-	public void setAlone(BooleanSupplier alone) {
+	void setAlone(BooleanSupplier alone) {
 		this.alone = alone;
 	}
 

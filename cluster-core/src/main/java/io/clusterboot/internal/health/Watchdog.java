@@ -40,7 +40,7 @@ public final class Watchdog implements AutoCloseable {
 
 	private final List<Problem> deadThreads = new CopyOnWriteArrayList<>();
 
-	public final LongWork longWork = new LongWork();
+	private final LongWork longWork = new LongWork();
 
 	private final Thread thread = new Thread(this::run, "cluster-watchdog");
 
@@ -66,6 +66,11 @@ public final class Watchdog implements AutoCloseable {
 	public void configure(WatchdogSettings settings, Consumer<List<Problem>> listener) {
 		this.settings = settings;
 		this.listener = listener;
+	}
+
+	/** Sets what tells whether no other node could take the work of this one. */
+	public void setAlone(BooleanSupplier alone) {
+		this.longWork.setAlone(alone);
 	}
 
 	/** Checks a list of work from now on. Idempotent, and cheap if it is known. */

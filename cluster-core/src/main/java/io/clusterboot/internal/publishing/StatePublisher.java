@@ -45,9 +45,9 @@ public final class StatePublisher implements Executor {
 
 	private final MembershipLog log;
 
-	public final NodeMonitors monitors = new NodeMonitors();
+	private final NodeMonitors monitors = new NodeMonitors();
 
-	public final History history = new History(() -> state().self().address(), Clock.systemUTC());
+	private final History history = new History(() -> state().self().address(), Clock.systemUTC());
 
 	/** When the members last ceased to agree, or this node joined. */
 	private long disagreedNanos;
@@ -92,6 +92,15 @@ public final class StatePublisher implements Executor {
 
 	public ClusterState state() {
 		return this.state;
+	}
+
+	/** Returns the monitors of the node, to which its transport also reports. */
+	public NodeMonitors monitors() {
+		return this.monitors;
+	}
+
+	public History history() {
+		return this.history;
 	}
 
 	/** Sets the decision that later states include. */

@@ -168,21 +168,21 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership,
 				this.timer);
-		transport.addMonitor(this.publisher.monitors);
+		transport.addMonitor(this.publisher.monitors());
 		transport.setToleratedPause(
 				settings.failureDetector().heartbeatInterval().plus(settings.failureDetector().acceptablePause()));
 		this.callability = new Callability(settings.failureDetector(), this.publisher::state,
 				transport::tryConversation,
 				(round) -> this.timer.after(Callability.ROUND.toMillis(), this.publisher, round), Loggers.NETWORK);
-		this.publisher.monitors.add(this.callability);
+		this.publisher.monitors().add(this.callability);
 		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
-		this.loop = new EventLoop(this::now, this.publisher.monitors::onEventLoopLag, this::onFailure);
+		this.loop = new EventLoop(this::now, this.publisher.monitors()::onEventLoopLag, this::onFailure);
 		this.commands = new PendingCommands(this.loop::offer, this.publisher);
 		this.leases = new Leases(leases, this.loop::offer);
 		ContactPointRegistry database = ContactPointLookup.database(settings, registry);
 		this.split = new SplitWatch(settings.seedNodes(), this.publisher::state, this::now, this.publisher,
 				Lateness.PROCESS);
-		this.watchdog.longWork.setAlone(this.split::isAlone);
+		this.watchdog.setAlone(this.split::isAlone);
 		this.gate = new DatabaseGate(settings, database, this.publisher::state, this::now, transport::perform,
 				this.loop::offer, this.split);
 		this.contactPoints = new ContactPointLookup(settings, database, leases, this.publisher::state,
@@ -243,7 +243,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);
 			this.watchdog.watchThread("cluster-events-" + address.port(), this.publisher::hasDied);
 			this.watchdog.watchThread("cluster-net", this.transport::hasDeadThread);
-			this.contactPoints.timer.reportTo(this.watchdog);
+			this.contactPoints.reportTo(this.watchdog);
 			this.watchdog.start();
 			List<NodeAddress> seedNodes = settings.seedNodes();
 			this.logger.info("Cluster '{}': this node is {}, {}{}", settings.name(), address,
@@ -367,19 +367,19 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	private CompletableFuture<Void> recorded(CompletableFuture<Void> command, HistoryEntryType type, NodeAddress node,
 			String predicate) {
-		Future<?> unused = command.thenRun(() -> this.publisher.history.recordDecision(type, node,
-				node + " " + predicate + " by a command at " + self().address()));
+		Future<?> unused = command.thenRun(() -> this.publisher.history()
+			.recordDecision(type, node, node + " " + predicate + " by a command at " + self().address()));
 		return command;
 	}
 
 	@Override
 	public List<HistoryEntry> history() {
-		return this.publisher.history.entries();
+		return this.publisher.history().entries();
 	}
 
 	/** Returns the history, to which other modules add entries. */
 	public History mutableHistory() {
-		return this.publisher.history;
+		return this.publisher.history();
 	}
 
 	@Override
@@ -399,7 +399,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	/** Adds a receiver of the measurements of this node. */
 	public void addMonitor(NodeMonitor monitor) {
-		this.publisher.monitors.add(monitor);
+		this.publisher.monitors().add(monitor);
 	}
 
 	@Override

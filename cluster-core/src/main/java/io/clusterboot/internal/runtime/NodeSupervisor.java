@@ -263,8 +263,8 @@ final class NodeSupervisor {
 		NodeAddress caller = this.callers.remove(reply.call());
 		if (caller != null && reply.response() instanceof Response.Rejected rejected && !rejected.reason().isTemporary()
 				&& rejected.reason() != Rejection.STALE_INCARNATION) {
-			this.publisher.monitors.onRejected(caller.toString(), rejected.reason().name().toLowerCase(Locale.ROOT),
-					rejected.message());
+			this.publisher.monitors()
+				.onRejected(caller.toString(), rejected.reason().name().toLowerCase(Locale.ROOT), rejected.message());
 		}
 	}
 

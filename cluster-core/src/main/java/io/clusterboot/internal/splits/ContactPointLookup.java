@@ -27,6 +27,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.QuorumMode;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.health.VitalTimer;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
@@ -76,7 +77,7 @@ public final class ContactPointLookup {
 
 	private final LongSupplier clock;
 
-	public final VitalTimer timer = new VitalTimer("cluster-contact-points");
+	private final VitalTimer timer = new VitalTimer("cluster-contact-points");
 
 	private @Nullable Future<?> ticks;
 
@@ -124,6 +125,11 @@ public final class ContactPointLookup {
 		}
 		boolean alone = settings.contactPoints().isEmpty() && settings.groupSettings().seedNodes().isEmpty();
 		return (witness != null && settings.quorum().mode() == QuorumMode.WITNESS && !alone) ? witness.create() : null;
+	}
+
+	/** Lets a watchdog report the death of the thread. */
+	public void reportTo(Watchdog watchdog) {
+		this.timer.reportTo(watchdog);
 	}
 
 	/** Starts with the address that the node has bound. */

@@ -124,7 +124,7 @@ public final class SplitWatch {
 		this.startedAt = this.clock.getAsLong();
 	}
 
-	public synchronized void stop() {
+	synchronized void stop() {
 		this.running = false;
 	}
 
