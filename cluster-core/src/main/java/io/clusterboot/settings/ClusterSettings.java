@@ -26,47 +26,8 @@ public final class ClusterSettings {
 	/** The default port, which is also that of memberlist and Serf. */
 	public static final int DEFAULT_PORT = 7946;
 
-	private final String name;
-
-	private final NodeAddress address;
-
-	private final String bindHost;
-
-	private final @Nullable Integer bindPort;
-
-	private final SortedSet<String> roles;
-
-	private final String appVersion;
-
-	private final Map<String, String> metadata;
-
-	private final int minMembers;
-
-	private final Map<String, Integer> minMembersByRole;
-
-	private final Duration weaklyUpAfter;
-
-	private final Duration shutdownTimeout;
-
-	private final List<NodeAddress> seedNodes;
-
-	private final List<ContactPointProvider> contactPoints;
-
-	private final Duration formationTimeout;
-
-	private final @Nullable Duration joinTimeout;
-
-	private final OnRemoved onRemoved;
-
-	private final OnForeignCluster onForeignCluster;
-
-	private final FailureDetectorSettings failureDetector;
-
-	private final QuorumSettings quorum;
-
-	private final DowningSettings downing;
-
-	private final int timeoutFactor;
+	/** A private copy of the builder, which never changes. */
+	private final Builder values;
 
 	private ClusterSettings(Builder from) {
 		SettingChecks.name("clusterboot.name", from.name, 1);
@@ -97,27 +58,14 @@ public final class ClusterSettings {
 					Duration.ofDays(1));
 		}
 		SettingChecks.between("clusterboot.timeout-factor", from.timeoutFactor, 1, Validity.MAX_FACTOR);
-		this.name = from.name;
-		this.seedNodes = LoopbackSpelling.distinct(from.seedNodes);
-		this.address = LoopbackSpelling.asListed(from.address, this.seedNodes);
-		this.bindHost = from.bindHost.isEmpty() ? from.address.host() : from.bindHost;
-		this.bindPort = from.bindPort;
-		this.roles = Collections.unmodifiableSortedSet(new TreeSet<>(from.roles));
-		this.appVersion = from.appVersion;
-		this.metadata = Map.copyOf(from.metadata);
-		this.minMembers = from.minMembers;
-		this.minMembersByRole = Map.copyOf(from.minMembersByRole);
-		this.weaklyUpAfter = from.weaklyUpAfter;
-		this.shutdownTimeout = from.shutdownTimeout;
-		this.contactPoints = List.copyOf(from.contactPoints);
-		this.formationTimeout = from.formationTimeout;
-		this.joinTimeout = from.joinTimeout;
-		this.onRemoved = from.onRemoved;
-		this.onForeignCluster = from.onForeignCluster;
-		this.failureDetector = from.failureDetector;
-		this.quorum = from.quorum;
-		this.downing = from.downing;
-		this.timeoutFactor = from.timeoutFactor;
+		this.values = new Builder(from);
+		this.values.seedNodes = LoopbackSpelling.distinct(from.seedNodes);
+		this.values.address = LoopbackSpelling.asListed(from.address, this.values.seedNodes);
+		this.values.bindHost = from.bindHost.isEmpty() ? from.address.host() : from.bindHost;
+		this.values.roles = Collections.unmodifiableSortedSet(new TreeSet<>(from.roles));
+		this.values.metadata = Map.copyOf(from.metadata);
+		this.values.minMembersByRole = Map.copyOf(from.minMembersByRole);
+		this.values.contactPoints = List.copyOf(from.contactPoints);
 	}
 
 	/** Starts from the defaults. */
@@ -127,41 +75,41 @@ public final class ClusterSettings {
 
 	/** Starts from these settings. */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/** Returns the name of the cluster. Nodes with another name are refused. */
 	public String name() {
-		return this.name;
+		return this.values.name;
 	}
 
 	/** Returns the address at which other nodes reach this node. */
 	public NodeAddress address() {
-		return this.address;
+		return this.values.address;
 	}
 
 	/** Returns the host name or IP address to listen on. */
 	public String bindHost() {
-		return this.bindHost;
+		return this.values.bindHost;
 	}
 
 	public SortedSet<String> roles() {
-		return this.roles;
+		return this.values.roles;
 	}
 
 	/** Returns the version of the application; empty if there is none. */
 	public String appVersion() {
-		return this.appVersion;
+		return this.values.appVersion;
 	}
 
 	/** Returns the entries that all members see. */
 	public Map<String, String> metadata() {
-		return this.metadata;
+		return this.values.metadata;
 	}
 
 	/** Returns how many members must have joined before any of them becomes UP. */
 	public int minMembers() {
-		return this.minMembers;
+		return this.values.minMembers;
 	}
 
 	/**
@@ -169,29 +117,29 @@ public final class ClusterSettings {
 	 * UP.
 	 */
 	public Map<String, Integer> minMembersByRole() {
-		return this.minMembersByRole;
+		return this.values.minMembersByRole;
 	}
 
 	/**
 	 * Returns how long agreement must be missing before joining members become WEAKLY_UP.
 	 */
 	public Duration weaklyUpAfter() {
-		return this.weaklyUpAfter;
+		return this.values.weaklyUpAfter;
 	}
 
 	/** Returns the maximum time to leave the cluster when the application shuts down. */
 	public Duration shutdownTimeout() {
-		return this.shutdownTimeout;
+		return this.values.shutdownTimeout;
 	}
 
 	/** Returns the seed nodes, through which this node joins and which vote. */
 	public List<NodeAddress> seedNodes() {
-		return this.seedNodes;
+		return this.values.seedNodes;
 	}
 
 	/** Returns the sources of further nodes through which this node joins. */
 	public List<ContactPointProvider> contactPoints() {
-		return this.contactPoints;
+		return this.values.contactPoints;
 	}
 
 	/**
@@ -200,16 +148,17 @@ public final class ClusterSettings {
 	 * replaces a single seed node on loopback.
 	 */
 	public GroupSettings groupSettings() {
-		return new GroupSettings(this.failureDetector.observers(), this.quorum.mode(), voters());
+		return new GroupSettings(this.values.failureDetector.observers(), this.values.quorum.mode(), voters());
 	}
 
 	private List<NodeAddress> voters() {
-		if (this.quorum.mode() == QuorumMode.WITNESS) {
+		if (this.values.quorum.mode() == QuorumMode.WITNESS) {
 			// each machine would have all the votes, and would never ask the witness
-			boolean onEachMachine = this.seedNodes.size() == 1 && this.seedNodes.get(0).isLoopback();
-			return onEachMachine ? List.of() : this.seedNodes;
+			boolean onEachMachine = this.values.seedNodes.size() == 1 && this.values.seedNodes.get(0).isLoopback();
+			return onEachMachine ? List.of() : this.values.seedNodes;
 		}
-		return (this.seedNodes.isEmpty() && this.contactPoints.isEmpty()) ? List.of(address()) : this.seedNodes;
+		return (this.values.seedNodes.isEmpty() && this.values.contactPoints.isEmpty()) ? List.of(address())
+				: this.values.seedNodes;
 	}
 
 	/**
@@ -217,36 +166,36 @@ public final class ClusterSettings {
 	 * cluster without them.
 	 */
 	public Duration formationTimeout() {
-		return this.formationTimeout;
+		return this.values.formationTimeout;
 	}
 
 	/**
 	 * Returns how long the node tries to join; null if it tries indefinitely.
 	 */
 	public @Nullable Duration joinTimeout() {
-		return this.joinTimeout;
+		return this.values.joinTimeout;
 	}
 
 	/** Returns what this node does after its removal by other members. */
 	public OnRemoved onRemoved() {
-		return this.onRemoved;
+		return this.values.onRemoved;
 	}
 
 	/** Returns what this node does about another cluster of the same name. */
 	public OnForeignCluster onForeignCluster() {
-		return this.onForeignCluster;
+		return this.values.onForeignCluster;
 	}
 
 	public FailureDetectorSettings failureDetector() {
-		return this.failureDetector;
+		return this.values.failureDetector;
 	}
 
 	public QuorumSettings quorum() {
-		return this.quorum;
+		return this.values.quorum;
 	}
 
 	public DowningSettings downing() {
-		return this.downing;
+		return this.values.downing;
 	}
 
 	/**
@@ -255,42 +204,45 @@ public final class ClusterSettings {
 	 * factor of all members.
 	 */
 	public int timeoutFactor() {
-		return this.timeoutFactor;
+		return this.values.timeoutFactor;
 	}
 
 	/** Returns the port to listen on. */
 	public int bindPort() {
-		return (this.bindPort != null) ? this.bindPort : this.address.port();
+		return (this.values.bindPort != null) ? this.values.bindPort : this.values.address.port();
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof ClusterSettings that && values().equals(that.values()));
+		return this == other || (other instanceof ClusterSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "ClusterSettings[name=" + this.name + ", address=" + this.address + ", bindHost=" + this.bindHost
-				+ ", bindPort=" + this.bindPort + ", roles=" + this.roles + ", appVersion=" + this.appVersion
-				+ ", metadata=" + this.metadata + ", minMembers=" + this.minMembers + ", minMembersByRole="
-				+ this.minMembersByRole + ", weaklyUpAfter=" + this.weaklyUpAfter + ", shutdownTimeout="
-				+ this.shutdownTimeout + ", seedNodes=" + this.seedNodes + ", contactPoints=" + this.contactPoints
-				+ ", formationTimeout=" + this.formationTimeout + ", joinTimeout=" + this.joinTimeout + ", onRemoved="
-				+ this.onRemoved + ", onForeignCluster=" + this.onForeignCluster + ", failureDetector="
-				+ this.failureDetector + ", quorum=" + this.quorum + ", downing=" + this.downing + ", timeoutFactor="
-				+ this.timeoutFactor + "]";
+		return "ClusterSettings[name=" + this.values.name + ", address=" + this.values.address + ", bindHost="
+				+ this.values.bindHost + ", bindPort=" + this.values.bindPort + ", roles=" + this.values.roles
+				+ ", appVersion=" + this.values.appVersion + ", metadata=" + this.values.metadata + ", minMembers="
+				+ this.values.minMembers + ", minMembersByRole=" + this.values.minMembersByRole + ", weaklyUpAfter="
+				+ this.values.weaklyUpAfter + ", shutdownTimeout=" + this.values.shutdownTimeout + ", seedNodes="
+				+ this.values.seedNodes + ", contactPoints=" + this.values.contactPoints + ", formationTimeout="
+				+ this.values.formationTimeout + ", joinTimeout=" + this.values.joinTimeout + ", onRemoved="
+				+ this.values.onRemoved + ", onForeignCluster=" + this.values.onForeignCluster + ", failureDetector="
+				+ this.values.failureDetector + ", quorum=" + this.values.quorum + ", downing=" + this.values.downing
+				+ ", timeoutFactor=" + this.values.timeoutFactor + "]";
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.name, this.address, this.bindHost, this.bindPort, this.roles, this.appVersion,
-				this.metadata, this.minMembers, this.minMembersByRole, this.weaklyUpAfter, this.shutdownTimeout,
-				this.seedNodes, this.contactPoints, this.formationTimeout, this.joinTimeout, this.onRemoved,
-				this.onForeignCluster, this.failureDetector, this.quorum, this.downing, this.timeoutFactor);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(this.values.name, this.values.address, this.values.bindHost, this.values.bindPort,
+				this.values.roles, this.values.appVersion, this.values.metadata, this.values.minMembers,
+				this.values.minMembersByRole, this.values.weaklyUpAfter, this.values.shutdownTimeout,
+				this.values.seedNodes, this.values.contactPoints, this.values.formationTimeout, this.values.joinTimeout,
+				this.values.onRemoved, this.values.onForeignCluster, this.values.failureDetector, this.values.quorum,
+				this.values.downing, this.values.timeoutFactor);
 	}
 
 	/**
@@ -343,7 +295,7 @@ public final class ClusterSettings {
 		private Builder() {
 		}
 
-		private Builder(ClusterSettings from) {
+		private Builder(Builder from) {
 			this.name = from.name;
 			this.address = from.address;
 			this.bindHost = from.bindHost;

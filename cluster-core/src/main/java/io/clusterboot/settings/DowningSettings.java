@@ -15,11 +15,8 @@ public final class DowningSettings {
 	/** The default settings. */
 	public static final DowningSettings DEFAULT = builder().build();
 
-	private final @Nullable Duration stableAfter;
-
-	private final Duration crashStableAfter;
-
-	private final boolean downIndirectlyConnected;
+	/** A private copy of the builder, which never changes. */
+	private final Builder values;
 
 	private DowningSettings(Builder from) {
 		if (from.stableAfter != null) {
@@ -28,9 +25,7 @@ public final class DowningSettings {
 		}
 		SettingChecks.between("clusterboot.downing.crash-stable-after", from.crashStableAfter, Duration.ZERO,
 				Duration.ofHours(1));
-		this.stableAfter = from.stableAfter;
-		this.crashStableAfter = from.crashStableAfter;
-		this.downIndirectlyConnected = from.downIndirectlyConnected;
+		this.values = new Builder(from);
 	}
 
 	/** Starts from the defaults. */
@@ -40,7 +35,7 @@ public final class DowningSettings {
 
 	/** Starts from these settings. */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/**
@@ -48,12 +43,12 @@ public final class DowningSettings {
 	 * cluster.
 	 */
 	public @Nullable Duration stableAfter() {
-		return this.stableAfter;
+		return this.values.stableAfter;
 	}
 
 	/** Returns how long members must be unreachable if all of them refuse connections. */
 	public Duration crashStableAfter() {
-		return this.crashStableAfter;
+		return this.values.crashStableAfter;
 	}
 
 	/**
@@ -61,27 +56,29 @@ public final class DowningSettings {
 	 * each other. As few members as possible are removed.
 	 */
 	public boolean downIndirectlyConnected() {
-		return this.downIndirectlyConnected;
+		return this.values.downIndirectlyConnected;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof DowningSettings that && values().equals(that.values()));
+		return this == other || (other instanceof DowningSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "DowningSettings[stableAfter=" + this.stableAfter + ", crashStableAfter=" + this.crashStableAfter
-				+ ", downIndirectlyConnected=" + this.downIndirectlyConnected + "]";
+		return "DowningSettings[stableAfter=" + this.values.stableAfter + ", crashStableAfter="
+				+ this.values.crashStableAfter + ", downIndirectlyConnected=" + this.values.downIndirectlyConnected
+				+ "]";
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.stableAfter, this.crashStableAfter, this.downIndirectlyConnected);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(this.values.stableAfter, this.values.crashStableAfter,
+				this.values.downIndirectlyConnected);
 	}
 
 	/**
@@ -98,7 +95,7 @@ public final class DowningSettings {
 		private Builder() {
 		}
 
-		private Builder(DowningSettings from) {
+		private Builder(Builder from) {
 			this.stableAfter = from.stableAfter;
 			this.crashStableAfter = from.crashStableAfter;
 			this.downIndirectlyConnected = from.downIndirectlyConnected;

@@ -18,19 +18,8 @@ public final class FailureDetectorSettings {
 	/** The default settings. */
 	public static final FailureDetectorSettings DEFAULT = builder().build();
 
-	private final Duration heartbeatInterval;
-
-	private final double threshold;
-
-	private final Duration acceptablePause;
-
-	private final Duration minDeviation;
-
-	private final int observers;
-
-	private final ReachabilityRule reachability;
-
-	private final boolean localHealth;
+	/** A private copy of the builder, which never changes. */
+	private final Builder values;
 
 	private FailureDetectorSettings(Builder from) {
 		SettingChecks.between("clusterboot.failure-detector.heartbeat-interval", from.heartbeatInterval,
@@ -41,13 +30,7 @@ public final class FailureDetectorSettings {
 		SettingChecks.between("clusterboot.failure-detector.min-deviation", from.minDeviation, Duration.ofMillis(10),
 				Duration.ofMinutes(1));
 		SettingChecks.between("clusterboot.failure-detector.observers", from.observers, 4, MAX_OBSERVERS);
-		this.heartbeatInterval = from.heartbeatInterval;
-		this.threshold = from.threshold;
-		this.acceptablePause = from.acceptablePause;
-		this.minDeviation = from.minDeviation;
-		this.observers = from.observers;
-		this.reachability = from.reachability;
-		this.localHealth = from.localHealth;
+		this.values = new Builder(from);
 	}
 
 	/** Starts from the defaults. */
@@ -57,27 +40,27 @@ public final class FailureDetectorSettings {
 
 	/** Starts from these settings. */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/** Returns the time between two probes of a member. */
 	public Duration heartbeatInterval() {
-		return this.heartbeatInterval;
+		return this.values.heartbeatInterval;
 	}
 
 	/** Returns the value of phi at which a member is suspected. */
 	public double threshold() {
-		return this.threshold;
+		return this.values.threshold;
 	}
 
 	/** Returns the acceptable silence beyond the expected interval. */
 	public Duration acceptablePause() {
-		return this.acceptablePause;
+		return this.values.acceptablePause;
 	}
 
 	/** Returns the minimum standard deviation for the computation of phi. */
 	public Duration minDeviation() {
-		return this.minDeviation;
+		return this.values.minDeviation;
 	}
 
 	/**
@@ -85,12 +68,12 @@ public final class FailureDetectorSettings {
 	 * members are configured with it.
 	 */
 	public int observers() {
-		return this.observers;
+		return this.values.observers;
 	}
 
 	/** Returns how the reports of observers become a verdict. */
 	public ReachabilityRule reachability() {
-		return this.reachability;
+		return this.values.reachability;
 	}
 
 	/**
@@ -98,29 +81,30 @@ public final class FailureDetectorSettings {
 	 * is slow.
 	 */
 	public boolean localHealth() {
-		return this.localHealth;
+		return this.values.localHealth;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof FailureDetectorSettings that && values().equals(that.values()));
+		return this == other || (other instanceof FailureDetectorSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "FailureDetectorSettings[heartbeatInterval=" + this.heartbeatInterval + ", threshold=" + this.threshold
-				+ ", acceptablePause=" + this.acceptablePause + ", minDeviation=" + this.minDeviation + ", observers="
-				+ this.observers + ", reachability=" + this.reachability + ", localHealth=" + this.localHealth + "]";
+		return "FailureDetectorSettings[heartbeatInterval=" + this.values.heartbeatInterval + ", threshold="
+				+ this.values.threshold + ", acceptablePause=" + this.values.acceptablePause + ", minDeviation="
+				+ this.values.minDeviation + ", observers=" + this.values.observers + ", reachability="
+				+ this.values.reachability + ", localHealth=" + this.values.localHealth + "]";
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.heartbeatInterval, this.threshold, this.acceptablePause, this.minDeviation,
-				this.observers, this.reachability, this.localHealth);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(this.values.heartbeatInterval, this.values.threshold, this.values.acceptablePause,
+				this.values.minDeviation, this.values.observers, this.values.reachability, this.values.localHealth);
 	}
 
 	/**
@@ -145,7 +129,7 @@ public final class FailureDetectorSettings {
 		private Builder() {
 		}
 
-		private Builder(FailureDetectorSettings from) {
+		private Builder(Builder from) {
 			this.heartbeatInterval = from.heartbeatInterval;
 			this.threshold = from.threshold;
 			this.acceptablePause = from.acceptablePause;

@@ -18,15 +18,8 @@ public final class QuorumSettings {
 	/** The default settings. */
 	public static final QuorumSettings DEFAULT = builder().build();
 
-	private final QuorumMode mode;
-
-	private final @Nullable Duration expireAfter;
-
-	private final @Nullable Duration crashExpireAfter;
-
-	private final boolean keysAfterExpiry;
-
-	private final Duration longLease;
+	/** A private copy of the builder, which never changes. */
+	private final Builder values;
 
 	private QuorumSettings(Builder from) {
 		if (from.crashExpireAfter != null) {
@@ -39,11 +32,7 @@ public final class QuorumSettings {
 			SettingChecks.between("clusterboot.quorum.expire-after", from.expireAfter, Duration.ofSeconds(30),
 					Duration.ofDays(7));
 		}
-		this.mode = from.mode;
-		this.expireAfter = from.expireAfter;
-		this.crashExpireAfter = from.crashExpireAfter;
-		this.keysAfterExpiry = from.keysAfterExpiry;
-		this.longLease = from.longLease;
+		this.values = new Builder(from);
 	}
 
 	/** Starts from the defaults. */
@@ -53,7 +42,7 @@ public final class QuorumSettings {
 
 	/** Starts from these settings. */
 	public Builder toBuilder() {
-		return new Builder(this);
+		return new Builder(this.values);
 	}
 
 	/**
@@ -61,7 +50,7 @@ public final class QuorumSettings {
 	 * with it.
 	 */
 	public QuorumMode mode() {
-		return this.mode;
+		return this.values.mode;
 	}
 
 	/**
@@ -69,7 +58,7 @@ public final class QuorumSettings {
 	 * a majority; null if it never expires.
 	 */
 	public @Nullable Duration expireAfter() {
-		return this.expireAfter;
+		return this.values.expireAfter;
 	}
 
 	/**
@@ -77,7 +66,7 @@ public final class QuorumSettings {
 	 * {@linkplain #expiresAfterCrash() does}.
 	 */
 	public Duration crashExpireAfter() {
-		return (this.crashExpireAfter != null) ? this.crashExpireAfter : DEFAULT_CRASH_EXPIRE_AFTER;
+		return (this.values.crashExpireAfter != null) ? this.values.crashExpireAfter : DEFAULT_CRASH_EXPIRE_AFTER;
 	}
 
 	/**
@@ -85,7 +74,7 @@ public final class QuorumSettings {
 	 * if votes never expire and {@link #crashExpireAfter()} is not set.
 	 */
 	public boolean expiresAfterCrash() {
-		return this.expireAfter != null || this.crashExpireAfter != null;
+		return this.values.expireAfter != null || this.values.crashExpireAfter != null;
 	}
 
 	/**
@@ -93,7 +82,7 @@ public final class QuorumSettings {
 	 * to expired votes. A long split then gives them two owners.
 	 */
 	public boolean keysAfterExpiry() {
-		return this.keysAfterExpiry;
+		return this.values.keysAfterExpiry;
 	}
 
 	/**
@@ -101,29 +90,29 @@ public final class QuorumSettings {
 	 * leader while the witness is away.
 	 */
 	public Duration longLease() {
-		return this.longLease;
+		return this.values.longLease;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return this == other || (other instanceof QuorumSettings that && values().equals(that.values()));
+		return this == other || (other instanceof QuorumSettings that && asList().equals(that.asList()));
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return asList().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "QuorumSettings[mode=" + this.mode + ", expireAfter=" + this.expireAfter + ", crashExpireAfter="
-				+ crashExpireAfter() + ", keysAfterExpiry=" + this.keysAfterExpiry + ", longLease=" + this.longLease
-				+ "]";
+		return "QuorumSettings[mode=" + this.values.mode + ", expireAfter=" + this.values.expireAfter
+				+ ", crashExpireAfter=" + crashExpireAfter() + ", keysAfterExpiry=" + this.values.keysAfterExpiry
+				+ ", longLease=" + this.values.longLease + "]";
 	}
 
-	private List<@Nullable Object> values() {
-		return Arrays.asList(this.mode, this.expireAfter, crashExpireAfter(), expiresAfterCrash(), this.keysAfterExpiry,
-				this.longLease);
+	private List<@Nullable Object> asList() {
+		return Arrays.asList(this.values.mode, this.values.expireAfter, crashExpireAfter(), expiresAfterCrash(),
+				this.values.keysAfterExpiry, this.values.longLease);
 	}
 
 	/**
@@ -144,7 +133,7 @@ public final class QuorumSettings {
 		private Builder() {
 		}
 
-		private Builder(QuorumSettings from) {
+		private Builder(Builder from) {
 			this.mode = from.mode;
 			this.expireAfter = from.expireAfter;
 			this.crashExpireAfter = from.crashExpireAfter;
