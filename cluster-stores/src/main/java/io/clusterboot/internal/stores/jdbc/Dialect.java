@@ -62,17 +62,14 @@ enum Dialect {
 		return H2;
 	}
 
-	String createLeaseTable() {
-		return (this != MYSQL) ? CREATE_LEASE_TABLE : "CREATE TABLE IF NOT EXISTS clusterboot_lease (" + LEASE_COLUMNS
-				+ "DATETIME(6) NOT NULL)" + MYSQL_OPTIONS;
-	}
-
-	String createEntryTable() {
-		return CREATE_ENTRY_TABLE + ((this != MYSQL) ? "" : MYSQL_OPTIONS);
-	}
-
-	String createNodeTable() {
-		return CREATE_NODE_TABLE + ((this != MYSQL) ? "" : MYSQL_OPTIONS);
+	String create(Table table) {
+		String statement = switch (table) {
+			case NODE -> CREATE_NODE_TABLE;
+			case ENTRY -> CREATE_ENTRY_TABLE;
+			case LEASE -> (this != MYSQL) ? CREATE_LEASE_TABLE
+					: "CREATE TABLE IF NOT EXISTS clusterboot_lease (" + LEASE_COLUMNS + "DATETIME(6) NOT NULL)";
+		};
+		return (this != MYSQL) ? statement : statement + MYSQL_OPTIONS;
 	}
 
 	String renewNode() {

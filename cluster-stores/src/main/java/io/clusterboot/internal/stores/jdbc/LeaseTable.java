@@ -98,16 +98,6 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 	}
 
 	@Override
-	protected Snapshot load(String name) {
-		return load(name, true);
-	}
-
-	@Override
-	protected Snapshot loadWithoutAddition(String name) {
-		return load(name, false);
-	}
-
-	@Override
 	protected boolean renewUnread(String name, Lease lease, Addition addition) {
 		Map<String, Object> parameters = parameters(addition);
 		parameters.putAll(Map.of("name", name, "holder", lease.holder(), "token", lease.token(), "format",
@@ -165,7 +155,8 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 				addition.tokenBound(), "keysFree", addition.keysFree()));
 	}
 
-	private Snapshot load(String name, boolean withEntry) {
+	@Override
+	protected Snapshot load(String name, boolean withEntry) {
 		return this.connections.call((session) -> {
 			try {
 				return select(session, name, withEntry);

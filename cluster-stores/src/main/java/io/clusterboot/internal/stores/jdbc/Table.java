@@ -24,14 +24,6 @@ enum Table {
 		return (this == NODE) ? "SELECT, INSERT, UPDATE and DELETE" : "SELECT, INSERT and UPDATE";
 	}
 
-	String createStatement(Dialect dialect) {
-		return switch (this) {
-			case NODE -> dialect.createNodeTable();
-			case LEASE -> dialect.createLeaseTable();
-			case ENTRY -> dialect.createEntryTable();
-		};
-	}
-
 	/**
 	 * Checks that the table can be written, and creates it if necessary and allowed.
 	 * @throws TableRefusedException if the database refuses
@@ -55,7 +47,7 @@ enum Table {
 	private void create(Session session) throws SQLException {
 		SQLException creation = null;
 		try {
-			session.update(createStatement(session.dialect()), Map.of());
+			session.update(session.dialect().create(this), Map.of());
 		}
 		catch (SQLException ex) {
 			// If several nodes create the table at the same time, only one succeeds.

@@ -18,7 +18,7 @@ public final class TableRefusedException extends ClusterException {
 				+ (session.schema().initialize() ? " cannot be used or created ("
 						: " cannot be used, and clusterboot.jdbc.initialize-schema is never (")
 				+ cause.getMessage() + "). It needs the privileges " + table.privileges() + ". Create it with: "
-				+ session.schema().qualify(table.createStatement(session.dialect()), session.dialect()), cause);
+				+ session.schema().qualify(session.dialect().create(table), session.dialect()), cause);
 		this.table = table;
 	}
 

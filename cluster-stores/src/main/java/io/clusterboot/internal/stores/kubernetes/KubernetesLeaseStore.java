@@ -60,16 +60,6 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 		}
 	}
 
-	@Override
-	protected Snapshot load(String name) {
-		return load(name, true);
-	}
-
-	@Override
-	protected Snapshot loadWithoutAddition(String name) {
-		return load(name, false);
-	}
-
 	/** Expects the version of its last write, as client-go does. */
 	@Override
 	protected boolean renewUnread(String name, Lease lease, Addition addition) {
@@ -78,7 +68,8 @@ public final class KubernetesLeaseStore extends AbstractLeaseStore {
 				&& last.addition().version() < addition.version() && write(name, last.version(), lease, addition);
 	}
 
-	private Snapshot load(String name, boolean withAddition) {
+	@Override
+	protected Snapshot load(String name, boolean withAddition) {
 		long sent = this.nanoTime.getAsLong();
 		Map<String, Object> object = this.api.send("GET", LEASES + "/" + objectName(name), null,
 				KubernetesApi.NOT_FOUND);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 import io.clusterboot.DeputyLeaseStore;
 import io.clusterboot.NodeId;
@@ -38,16 +37,11 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 	/**
 	 * Reads a lease and its addition at the same instant.
 	 * @param name the name of the lease
+	 * @param withAddition false reads the lease as if it had no addition, which may be
+	 * missing or of a newer format
 	 * @return the result
 	 */
-	protected abstract Snapshot load(String name);
-
-	/**
-	 * Reads a lease as if it had no addition, which may be missing or of a newer format.
-	 * @param name the name of the lease
-	 * @return the result
-	 */
-	protected abstract Snapshot loadWithoutAddition(String name);
+	protected abstract Snapshot load(String name, boolean withAddition);
 
 	/**
 	 * Renews a lease in one request, provided that it has this holder and token, and an
@@ -62,7 +56,7 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 	@Override
 	public final OptionalLong acquire(String name, NodeId owner, Duration validity) {
 		String holder = owner.toString();
-		return granted(name, change(name, this::loadWithoutAddition, (found) -> {
+		return granted(name, change(name, false, (found) -> {
 			if (found == null) {
 				return new Change(new Lease(holder, tokenAfterLoss(name), validity), null);
 			}
@@ -78,19 +72,19 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 
 	@Override
 	public final void release(String name, long token) {
-		change(name, this::loadWithoutAddition,
+		change(name, false,
 				(found) -> (found != null && found.lease().token() == token && !found.lease().holder().isEmpty()
 						&& !reusesToken(name, found.lease())) ? new Change(Lease.released(token), null) : null);
 	}
 
 	@Override
 	public final Optional<Reading> read(String name) {
-		return Optional.ofNullable(load(name).content()).map(AbstractLeaseStore::reading);
+		return Optional.ofNullable(load(name, true).content()).map(AbstractLeaseStore::reading);
 	}
 
 	@Override
 	public final OptionalLong take(String name, @Nullable String revision, Entry entry) {
-		return granted(name, change(name, this::load, (found) -> {
+		return granted(name, change(name, true, (found) -> {
 			if (!Objects.equals(revision, (found != null) ? found.revision() : null)) {
 				return null;
 			}
@@ -103,13 +97,13 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 		if (renewUnread(name, new Lease(entry.holder().toString(), token, entry.longLease()), Addition.of(entry))) {
 			return true;
 		}
-		return change(name, this::load, (found) -> (found != null && isHeld(found, entry.holder(), token)
+		return change(name, true, (found) -> (found != null && isHeld(found, entry.holder(), token)
 				&& found.addition().version() < entry.version()) ? Change.to(entry, token) : null) != null;
 	}
 
 	@Override
 	public final void release(String name, NodeId holder, long token, boolean keysFree) {
-		change(name, this::load, (found) -> {
+		change(name, true, (found) -> {
 			if (found == null || !isHeld(found, holder, token)) {
 				return null;
 			}
@@ -120,10 +114,10 @@ public abstract class AbstractLeaseStore implements DeputyLeaseStore {
 	}
 
 	/** Returns the written lease; null if the rule has refused. */
-	private static @Nullable Lease change(String name, Function<String, Snapshot> loader, Rule rule) {
+	private @Nullable Lease change(String name, boolean withAddition, Rule rule) {
 		Set<@Nullable String> revisions = new HashSet<>();
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-			Snapshot snapshot = loader.apply(name);
+			Snapshot snapshot = load(name, withAddition);
 			Content found = snapshot.content();
 			revisions.add((found != null) ? found.revision() : null);
 			Change change = rule.apply(found);

@@ -353,8 +353,7 @@ abstract class JdbcContactPointsContract extends LeaseTableContract {
 	void theStatementsForMigrationsCreateTheSameTablesAndGrantEnough() throws IOException {
 		Dialect dialect = this.connections.call(Session::dialect);
 		List<String> migration = statements((dialect != Dialect.MYSQL) ? "postgresql.sql" : "mysql.sql");
-		assertThat(migration).containsExactlyElementsOf(
-				Stream.of(Table.values()).map((table) -> table.createStatement(dialect)).toList());
+		assertThat(migration).containsExactlyElementsOf(Stream.of(Table.values()).map(dialect::create).toList());
 		Connections limited = connections(limitedPool());
 		migration.forEach(jdbc()::execute);
 		statements("grants.sql").forEach(jdbc()::execute);

@@ -163,7 +163,7 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 	@Test
 	void aNodeThatFreezesInACallBlocksNoOtherAndWritesNothingLater() {
 		long token = create();
-		Snapshot frozen = newStore().load(NAME);
+		Snapshot frozen = newStore().load(NAME, true);
 		assertThat(this.store.take(NAME, read().revision(), entry(B, 2))).hasValue(token + 1);
 		assertThat(renew(frozen, token)).isFalse();
 		assertThat(read()).extracting("holder", "version").containsExactly(B.toString(), 2L);
@@ -172,7 +172,7 @@ abstract class LeaseTableContract extends LeaseStoreContract {
 	@Test
 	void writesBothRowsOrNone() {
 		long token = create();
-		Snapshot snapshot = newStore().load(NAME);
+		Snapshot snapshot = newStore().load(NAME, true);
 		jdbc().update("DELETE FROM clusterboot_lease_entry");
 		String revision = read().revision();
 		assertThat(renew(snapshot, token)).isFalse();
