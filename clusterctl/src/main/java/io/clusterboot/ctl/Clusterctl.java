@@ -398,8 +398,8 @@ public final class Clusterctl {
 	 * work.
 	 */
 	private static boolean hasLeft(List<JsonObject> history) {
-		List<EntryType> types = history.stream().map(EntryType::of).toList();
-		return types.lastIndexOf(EntryType.LEAVING) > types.lastIndexOf(EntryType.JOINED);
+		List<String> types = history.stream().map((entry) -> Report.text(entry, "type")).toList();
+		return types.lastIndexOf("leaving") > types.lastIndexOf("joined");
 	}
 
 	@Command(description = "Lets a member on standby take jobs, entities and routed messages.")
