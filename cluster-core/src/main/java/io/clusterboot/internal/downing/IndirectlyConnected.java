@@ -1,6 +1,7 @@
 package io.clusterboot.internal.downing;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -169,15 +170,7 @@ public final class IndirectlyConnected {
 
 		/** Compares two sets of the same size. */
 		private boolean isYounger(TreeSet<NodeId> one, TreeSet<NodeId> other) {
-			List<NodeId> theirs = List.copyOf(other);
-			int i = 0;
-			for (NodeId id : one) {
-				int order = this.youngestFirst.compare(id, theirs.get(i++));
-				if (order != 0) {
-					return order < 0;
-				}
-			}
-			return false;
+			return Arrays.compare(one.toArray(NodeId[]::new), other.toArray(NodeId[]::new), this.youngestFirst) < 0;
 		}
 
 		private NodeId busiest(List<BadLink> links) {

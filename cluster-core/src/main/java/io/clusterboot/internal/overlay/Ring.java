@@ -10,25 +10,13 @@ import io.clusterboot.internal.state.MemberRecord;
 
 /**
  * A ring of the overlay: the members in the order of their positions. Immutable.
+ *
+ * @param number which of the rings this is
+ * @param count the number of rings
+ * @param members the members, sorted by id
+ * @param order indexes of the members, in the order of the ring
  */
-final class Ring {
-
-	private final int number;
-
-	private final int count;
-
-	/** Sorted by id. */
-	private final MemberRecord[] members;
-
-	/** Indexes of {@link #members}, in the order of the ring. */
-	private final int[] order;
-
-	private Ring(int number, int count, MemberRecord[] members, int[] order) {
-		this.number = number;
-		this.count = count;
-		this.members = members;
-		this.order = order;
-	}
+record Ring(int number, int count, MemberRecord[] members, int[] order) {
 
 	/** Creates all rings of some members, which are sorted by id. */
 	static List<Ring> all(List<MemberRecord> sorted, int count) {
@@ -116,22 +104,7 @@ final class Ring {
 	}
 
 	/** The added and removed members. */
-	static final class Change {
-
-		private final MemberRecord[] members;
-
-		private final int[] places;
-
-		private final int[] added;
-
-		private final boolean none;
-
-		private Change(MemberRecord[] members, int[] places, int[] added, boolean none) {
-			this.members = members;
-			this.places = places;
-			this.added = added;
-			this.none = none;
-		}
+	record Change(MemberRecord[] members, int[] places, int[] added, boolean isNone) {
 
 		/** Compares two lists of members, which are sorted by id. */
 		static Change between(List<MemberRecord> before, List<MemberRecord> after) {
@@ -159,10 +132,6 @@ final class Ring {
 			}
 			return new Change(after.toArray(MemberRecord[]::new), places, Arrays.copyOf(added, additions),
 					additions + losses == 0);
-		}
-
-		boolean isNone() {
-			return this.none;
 		}
 
 	}

@@ -1,6 +1,8 @@
 package io.clusterboot.internal.publishing;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -254,18 +256,8 @@ public final class StateDifference {
 
 	private @Nullable Member find(NodeId id) {
 		List<Member> members = this.after.members();
-		int low = 0;
-		int high = members.size() - 1;
-		while (low <= high) {
-			int middle = (low + high) >>> 1;
-			int order = members.get(middle).id().compareTo(id);
-			if (order == 0) {
-				return members.get(middle);
-			}
-			low = (order < 0) ? middle + 1 : low;
-			high = (order < 0) ? high : middle - 1;
-		}
-		return null;
+		int index = Collections.binarySearch(members, Member.builder(id).build(), Comparator.comparing(Member::id));
+		return (index >= 0) ? members.get(index) : null;
 	}
 
 	private static Set<NodeId> unreachable(ClusterState state) {

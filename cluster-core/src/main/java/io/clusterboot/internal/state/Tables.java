@@ -35,9 +35,9 @@ public final class Tables {
 
 	private final Records<NodeData> data;
 
-	private @Nullable Digest digest;
+	private final Digest digest;
 
-	private @Nullable Merge unchanged;
+	private final Merge unchanged = new Merge(this, Changes.NONE);
 
 	private @Nullable Buckets buckets;
 
@@ -47,6 +47,7 @@ public final class Tables {
 		this.members = members;
 		this.rows = rows;
 		this.data = data;
+		this.digest = new Digest(members.fingerprint(), rows.sum(), data.sum());
 	}
 
 	/**
@@ -97,12 +98,7 @@ public final class Tables {
 	 * @return the digest
 	 */
 	public Digest digest() {
-		Digest known = this.digest;
-		if (known == null) {
-			known = new Digest(this.members.fingerprint(), this.rows.sum(), this.data.sum());
-			this.digest = known;
-		}
-		return known;
+		return this.digest;
 	}
 
 	/**
@@ -203,7 +199,7 @@ public final class Tables {
 	 */
 	public Merge merge(Delta delta) {
 		if (covers(delta)) {
-			return unchanged();
+			return this.unchanged;
 		}
 		MemberTable.Merge merged = this.members.merge(delta.members(), delta.tombstones(), delta.removals());
 		MemberTable next = merged.table().withGroup(delta.group());
@@ -224,15 +220,6 @@ public final class Tables {
 				&& this.members.withGroup(delta.group()) == this.members
 				&& NewerRecords.cover(this.rows, delta.rows(), this.members)
 				&& NewerRecords.cover(this.data, delta.data(), this.members);
-	}
-
-	private Merge unchanged() {
-		Merge known = this.unchanged;
-		if (known == null) {
-			known = new Merge(this, Changes.NONE);
-			this.unchanged = known;
-		}
-		return known;
 	}
 
 	/**
