@@ -186,13 +186,13 @@ public final class Election {
 			this.own.forgetKeyVotersUnlessVoter();
 		}
 		// a deputy keeps its vote for the leader until it has the lease
-		this.votes.request((isCandidate() || this.challenges) ? votersToAsk() : Set.of(), this.witnesses.leaseVersion(),
-				now);
+		this.votes.request((isCandidate() || this.challenges) ? votersToAsk() : Set.of(),
+				this.witnesses.twoLeases.version(), now);
 		boolean needed = needsWitness(now);
 		this.witnesses.choose(((this.awaited != null) ? this.awaited : this.membership.group()).settings(), needed,
 				now);
 		// a challenger with a bad link must not take the witness from a working leader
-		if (needed && (!this.challenges || this.witnesses.hasLargestGroup(now))) {
+		if (needed && (!this.challenges || this.witnesses.tieBreaker.hasLargestGroup(now))) {
 			this.witnesses.current().request(now);
 		}
 		else {
@@ -227,7 +227,7 @@ public final class Election {
 		addresses.addAll(members.group().allVoters());
 		addresses.addAll(members.group().settings().seedNodes());
 		addresses.addAll(this.membership.wanted().seedNodes());
-		Set<NodeId> voters = new TreeSet<>(this.witnesses.deputies());
+		Set<NodeId> voters = new TreeSet<>(this.witnesses.twoLeases.deputies());
 		for (NodeAddress address : addresses) {
 			MemberRecord record = members.at(address);
 			if (record != null) {
@@ -298,12 +298,12 @@ public final class Election {
 
 	/** This node uses fencing tokens up to this one. */
 	public void onTokensUsed(long highest) {
-		this.witnesses.onTokensUsed(highest);
+		this.witnesses.twoLeases.onTokensUsed(highest);
 	}
 
 	/** The lowest fencing token that this node may use. */
 	public long firstToken() {
-		return this.witnesses.firstToken();
+		return this.witnesses.twoLeases.firstToken();
 	}
 
 	/** The latest key voters that this node knows. */

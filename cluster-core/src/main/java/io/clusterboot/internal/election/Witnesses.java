@@ -1,11 +1,9 @@
 package io.clusterboot.internal.election;
 
 import java.util.OptionalLong;
-import java.util.Set;
 
 import io.clusterboot.GroupSettings;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.NodeId;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.state.MemberRecord;
 
@@ -17,11 +15,11 @@ final class Witnesses {
 
 	private final LocalMembership membership;
 
-	private final TieBreaker tieBreaker;
+	final TieBreaker tieBreaker;
 
 	private final SoleWitness soleWitness;
 
-	private final TwoLeases twoLeases;
+	final TwoLeases twoLeases;
 
 	private Witness current;
 
@@ -60,10 +58,6 @@ final class Witnesses {
 		}
 	}
 
-	boolean hasLargestGroup(long now) {
-		return this.tieBreaker.hasLargestGroup(now);
-	}
-
 	/**
 	 * From when on this node stands for election as a deputy. It does not if the lease
 	 * would not make it the leader.
@@ -77,31 +71,6 @@ final class Witnesses {
 		boolean mayLead = own != null && own.status() == MemberStatus.UP
 				&& this.membership.group().allVoters().isEmpty();
 		return mayLead ? from.getAsLong() : Long.MAX_VALUE;
-	}
-
-	/** See {@link TwoLeases#deputies}. */
-	Set<NodeId> deputies() {
-		return this.twoLeases.deputies();
-	}
-
-	/** See {@link TwoLeases#version}. */
-	long leaseVersion() {
-		return this.twoLeases.version();
-	}
-
-	/** See {@link TwoLeases#firstToken}. */
-	long firstToken() {
-		return this.twoLeases.firstToken();
-	}
-
-	/** See {@link TwoLeases#onStretched}. */
-	void onStretched(KeyTerm.Stretch stretch) {
-		this.twoLeases.onStretched(stretch);
-	}
-
-	/** See {@link TwoLeases#onTokensUsed}. */
-	void onTokensUsed(long highest) {
-		this.twoLeases.onTokensUsed(highest);
 	}
 
 }

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -130,7 +132,8 @@ public final class Bootstrap {
 	/** The seed nodes and contacts that have answered in this round that they start. */
 	private final SortedSet<NodeAddress> starting = new TreeSet<>();
 
-	private final SeedFailures failures = new SeedFailures();
+	/** The last failure at each node, for operators. */
+	private final Map<NodeAddress, String> failures = new TreeMap<>();
 
 	private Phase phase = Phase.NEW;
 
@@ -252,7 +255,7 @@ public final class Bootstrap {
 	 * @return the next steps
 	 */
 	public List<BootstrapAction> onResponse(NodeAddress from, Response response, long now) {
-		this.failures.clear(from);
+		this.failures.remove(from);
 		this.silent.remove(from);
 		this.slow.remove(from);
 		this.underWay.remove(from);
@@ -313,7 +316,7 @@ public final class Bootstrap {
 		this.queried.retainAll(new HashSet<>(this.contacts));
 		for (NodeAddress contact : before) {
 			if (!this.contacts.contains(contact) && !this.seeds.contains(contact)) {
-				this.failures.clear(contact);
+				this.failures.remove(contact);
 				this.silent.remove(contact);
 				this.slow.remove(contact);
 				this.awaited.forget(contact);
@@ -435,9 +438,10 @@ public final class Bootstrap {
 	 */
 	public List<String> blockedBy() {
 		String kind = this.seedless ? "contact point" : "seed node";
-		List<String> reasons = Stream.concat(this.lookupProblems.stream(), this.failures.describe(kind).stream())
-			.toList();
-		return (reasons.isEmpty() && isLooking()) ? List.of("no " + kind + " is in a cluster yet") : reasons;
+		List<String> reasons = new ArrayList<>(this.lookupProblems);
+		this.failures.forEach((node, problem) -> reasons.add(kind + " " + node + ": " + problem));
+		return (reasons.isEmpty() && isLooking()) ? List.of("no " + kind + " is in a cluster yet")
+				: List.copyOf(reasons);
 	}
 
 	/**
@@ -455,7 +459,7 @@ public final class Bootstrap {
 	 * @return true if only a lack of processor time explains the wait
 	 */
 	public boolean isOnlySlow() {
-		return this.lookupProblems.isEmpty() && !this.slow.isEmpty() && this.slow.containsAll(this.failures.nodes());
+		return this.lookupProblems.isEmpty() && !this.slow.isEmpty() && this.slow.containsAll(this.failures.keySet());
 	}
 
 	/**

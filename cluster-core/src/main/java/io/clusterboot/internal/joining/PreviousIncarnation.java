@@ -31,11 +31,6 @@ public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId v
 		stretchedUntil = Map.copyOf(stretchedUntil);
 	}
 
-	/** Creates the state of a node whose votes had the usual duration. */
-	public PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId votedFor, long votedUntil) {
-		this(contacts, votedFor, votedUntil, Map.of());
-	}
-
 	/**
 	 * Creates the state of a new process, which does not know the vote of the process
 	 * before it.
@@ -43,7 +38,7 @@ public record PreviousIncarnation(List<NodeAddress> contacts, @Nullable NodeId v
 	 * @return the state
 	 */
 	public static PreviousIncarnation votedUntil(long time) {
-		return new PreviousIncarnation(List.of(), null, time);
+		return new PreviousIncarnation(List.of(), null, time, Map.of());
 	}
 
 }

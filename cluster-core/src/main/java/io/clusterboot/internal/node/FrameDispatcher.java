@@ -1,6 +1,8 @@
 package io.clusterboot.internal.node;
 
+import io.clusterboot.ClusterId;
 import io.clusterboot.Evidence;
+import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.election.Election;
 import io.clusterboot.internal.joining.Rejection;
@@ -206,7 +208,7 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 
 	@Override
 	public void visit(Frame.Dissolve dissolve, Link link) {
-		this.decisions.onDissolve(dissolve);
+		this.decisions.dissolve(dissolve.into(), dissolve.contact());
 	}
 
 	@Override
@@ -274,7 +276,7 @@ final class FrameDispatcher implements Frame.Visitor<Link> {
 		 * The cluster of this node merges into another one.
 		 * @param dissolve the other cluster
 		 */
-		void onDissolve(Frame.Dissolve dissolve);
+		void dissolve(ClusterId into, NodeAddress contact);
 
 		/** A peer has passed on the take-over command of an operator. */
 		void onTakeOver();

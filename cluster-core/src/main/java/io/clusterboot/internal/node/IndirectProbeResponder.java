@@ -2,6 +2,7 @@ package io.clusterboot.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.NodeId;
@@ -85,16 +86,9 @@ final class IndirectProbeResponder {
 
 	/** Does what is due. */
 	void tick(long now) {
-		if (this.pending.isEmpty()) {
-			return;
+		if (!this.pending.isEmpty()) {
+			replyIf((probe) -> probe.deadline <= now, Frame.IndirectProbeOutcome.SILENT);
 		}
-		this.pending.removeIf((probe) -> {
-			boolean over = probe.deadline <= now;
-			if (over) {
-				reply(probe.from, probe.inquiry, probe.subject, Frame.IndirectProbeOutcome.SILENT);
-			}
-			return over;
-		});
 	}
 
 	/** When something is due next; {@link Long#MAX_VALUE} for never. */
@@ -107,16 +101,16 @@ final class IndirectProbeResponder {
 	}
 
 	private void replyAll(NodeId peer, Frame.IndirectProbeOutcome outcome) {
-		if (this.pending.isEmpty()) {
-			return;
+		if (!this.pending.isEmpty()) {
+			replyIf((probe) -> probe.subject.equals(peer), outcome);
 		}
-		this.pending.removeIf((probe) -> {
-			boolean about = probe.subject.equals(peer);
-			if (about) {
-				reply(probe.from, probe.inquiry, peer, outcome);
-			}
-			return about;
-		});
+	}
+
+	private void replyIf(Predicate<PendingProbe> decided, Frame.IndirectProbeOutcome outcome) {
+		this.pending.stream()
+			.filter(decided)
+			.forEach((probe) -> reply(probe.from, probe.inquiry, probe.subject, outcome));
+		this.pending.removeIf(decided);
 	}
 
 	private void reply(Link to, long inquiry, NodeId subject, Frame.IndirectProbeOutcome outcome) {

@@ -49,9 +49,4 @@ final class Link {
 		this.keepUntil = now;
 	}
 
-	@Override
-	public String toString() {
-		return "link " + this.id + (this.outbound ? " to " : " from ") + this.peer;
-	}
-
 }

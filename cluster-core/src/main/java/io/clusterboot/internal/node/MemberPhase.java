@@ -27,9 +27,7 @@ import io.clusterboot.internal.election.TakeOverRequest;
 import io.clusterboot.internal.election.WitnessNotices;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
-import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.overlay.Overlay;
-import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
@@ -136,39 +134,36 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.failureDetector.onWakeUp(now, due);
 	}
 
-	void onNetworkDelay(long millis) {
-		this.failureDetector.onNetworkDelay(millis, this.now);
-		this.links.onNetworkDelay(millis);
-	}
-
 	void onFrame(long link, Frame frame) {
 		this.frames.onFrame(link, frame, this.now);
 	}
 
-	void onLinkClosed(long link, Disconnect reason, String detail) {
-		this.frames.onLinkClosed(link, reason, detail, this.now);
-	}
-
-	void onRequest(long call, Request request) {
-		this.joinRequests.onRequest(call, request, this.now);
-	}
-
-	void onContactPoints(List<NodeAddress> addresses) {
-		this.merger.onContactPoints(addresses);
-	}
-
-	void onLeaseAnswer(Input.LeaseAnswered answer) {
-		this.election.onLeaseAnswer(answer, this.now);
-	}
-
-	void onTokensUsed(long highest) {
-		this.election.onTokensUsed(highest);
-	}
-
-	void onResumed() {
-		this.keys.end(this.now);
-		this.election.onResumed(this.now);
-		this.membership.onResumed();
+	/** Passes an input to the component that it concerns, if any. */
+	void receive(Input input) {
+		if (input instanceof Input.NetworkDelayed late) {
+			this.failureDetector.onNetworkDelay(late.millis(), this.now);
+			this.links.onNetworkDelay(late.millis());
+		}
+		else if (input instanceof Input.LinkClosed closed) {
+			this.frames.onLinkClosed(closed.link(), closed.reason(), closed.detail(), this.now);
+		}
+		else if (input instanceof Input.CallReceived received) {
+			this.joinRequests.onRequest(received.call(), received.request(), this.now);
+		}
+		else if (input instanceof Input.ContactPointsFound found) {
+			this.merger.onContactPoints(found.addresses());
+		}
+		else if (input instanceof Input.LeaseAnswered answer) {
+			this.election.onLeaseAnswer(answer, this.now);
+		}
+		else if (input instanceof Input.TokensUsed used) {
+			this.election.onTokensUsed(used.highest());
+		}
+		else if (input instanceof Input.Resumed) {
+			this.keys.end(this.now);
+			this.election.onResumed(this.now);
+			this.membership.onResumed();
+		}
 	}
 
 	/** Gives up the missing voters, on request of an operator. */
@@ -330,11 +325,6 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 	}
 
 	@Override
-	public void onDissolve(Frame.Dissolve dissolve) {
-		dissolve(dissolve.into(), dissolve.contact());
-	}
-
-	@Override
 	public void dissolve(ClusterId into, NodeAddress contact) {
 		if (this.termination.cause() == null) {
 			this.links.open().forEach((link) -> this.links.send(link, new Frame.Dissolve(into, contact)));
@@ -382,18 +372,12 @@ final class MemberPhase implements FrameDispatcher.PeerDecisions, ClusterMerger.
 		this.shownWitness = this.election.witnessState();
 		this.shownHolder = this.election.outsideHolder();
 		Agreement agreement = this.leadership.agreement();
-		MembershipView membershipView = this.membership.membershipView();
-		return ClusterState.builder(this.membership.settings.name(), this.membership.self)
+		return this.membership.membershipView()
+			.toStateBuilder(this.membership.settings.name(), this.membership.self)
 			.clusterId(this.membership.clusterId)
 			.view(view)
 			.agreed(agreement.holds())
 			.blockedBy(blockedBy(agreement))
-			.members(membershipView.members())
-			.unreachable(membershipView.unreachable())
-			.suspected(membershipView.suspected())
-			.leader(membershipView.leader())
-			.oldest(membershipView.oldest())
-			.roleLeaders(membershipView.roleLeaders())
 			.foreignClusters(this.merger.foreignClusters())
 			.group(group())
 			.expiredVoters(this.missingVoters.expired())

@@ -14,7 +14,6 @@ import io.clusterboot.internal.election.KeyTerm;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
-import io.clusterboot.internal.joining.Request;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
@@ -76,7 +75,8 @@ public final class MembershipProtocol implements Engine {
 	 * @param firstNumber the first id for own links and calls, positive and higher than
 	 * those of earlier incarnations on the same transport
 	 * @param random the source of randomness
-	 * @param output receives the outputs in order, during {@link #handle}
+	 * @param output receives the outputs in order, during {@link #receive} and
+	 * {@link #settle}
 	 */
 	public MembershipProtocol(ClusterSettings settings, long incarnation, PreviousIncarnation previous,
 			long firstNumber, RandomGenerator random, Consumer<Output> output) {
@@ -123,16 +123,6 @@ public final class MembershipProtocol implements Engine {
 				});
 	}
 
-	/**
-	 * Handles one input: {@link #receive}, then {@link #settle}.
-	 * @param input what happened
-	 * @param now monotonic time in ms; never smaller than at the call before
-	 */
-	public void handle(Input input, long now) {
-		receive(input, now);
-		settle(now);
-	}
-
 	@Override
 	public void receive(Input input, long now) {
 		if (this.terminated) {
@@ -147,13 +137,10 @@ public final class MembershipProtocol implements Engine {
 
 	@Override
 	public void settle(long now) {
-		MemberPhase member = this.member;
-		if (member == null) {
-			if (!this.terminated) {
-				this.joining.tick(now);
-			}
-			member = this.member;
+		if (this.member == null && !this.terminated) {
+			this.joining.tick(now);
 		}
+		MemberPhase member = this.member;
 		if (member != null && !this.terminated) {
 			Output.Terminated end = member.settle(now);
 			this.keyTerm = member.keyTerm();
@@ -168,47 +155,11 @@ public final class MembershipProtocol implements Engine {
 		if (input instanceof Input.FrameReceived received) {
 			onFrame(received);
 		}
-		else if (input instanceof Input.NetworkDelayed late) {
-			if (this.member != null) {
-				this.member.onNetworkDelay(late.millis());
-			}
-		}
-		else if (input instanceof Input.LinkClosed closed) {
-			if (this.member != null) {
-				this.member.onLinkClosed(closed.link(), closed.reason(), closed.detail());
-			}
-		}
-		else if (input instanceof Input.CallReceived received) {
-			onCall(received.call(), received.request(), now);
-		}
 		else if (input instanceof Input.CallAnswered answered) {
 			this.calls.onResponse(answered.call(), answered.response(), now);
 		}
 		else if (input instanceof Input.CallFailed failed) {
 			this.calls.onFailure(failed.call(), failed.reason(), failed.detail(), now);
-		}
-		else if (input instanceof Input.LeaseAnswered answered) {
-			if (this.member != null) {
-				this.member.onLeaseAnswer(answered);
-			}
-		}
-		else if (input instanceof Input.TokensUsed used) {
-			if (this.member != null) {
-				this.member.onTokensUsed(used.highest());
-			}
-		}
-		else if (input instanceof Input.Resumed) {
-			if (this.member != null) {
-				this.member.onResumed();
-			}
-		}
-		else if (input instanceof Input.ContactPointsFound found) {
-			if (this.member != null) {
-				this.member.onContactPoints(found.addresses());
-			}
-			else {
-				this.joining.onContactPoints(found, now);
-			}
 		}
 		else if (input instanceof Input.WallClock clock) {
 			setClock(clock.millis(), now);
@@ -223,6 +174,15 @@ public final class MembershipProtocol implements Engine {
 		}
 		else if (input instanceof Input.Command command) {
 			onCommand(command);
+		}
+		else if (this.member != null) {
+			this.member.receive(input);
+		}
+		else if (input instanceof Input.CallReceived received) {
+			this.output.accept(new Output.Reply(received.call(), this.joining.onRequest(received.request(), now)));
+		}
+		else if (input instanceof Input.ContactPointsFound found) {
+			this.joining.onContactPoints(found, now);
 		}
 	}
 
@@ -242,15 +202,6 @@ public final class MembershipProtocol implements Engine {
 			this.output.accept(new Output.Send(received.link(),
 					new Frame.Rejected(Rejection.NOT_A_MEMBER_YET, message, this.joining.self())));
 			this.output.accept(new Output.Close(received.link(), message));
-		}
-	}
-
-	private void onCall(long call, Request request, long now) {
-		if (this.member != null) {
-			this.member.onRequest(call, request);
-		}
-		else {
-			this.output.accept(new Output.Reply(call, this.joining.onRequest(request, now)));
 		}
 	}
 

@@ -9,7 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
+import io.clusterboot.ClusterState;
 import io.clusterboot.Evidence;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
@@ -22,8 +24,8 @@ import io.clusterboot.internal.state.Tables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link io.clusterboot.ClusterState} that is equal at all members with the
- * same tables and verdict. Immutable.
+ * The part of a {@link ClusterState} that is equal at all members with the same tables
+ * and verdict. Immutable.
  */
 public final class MembershipView {
 
@@ -121,29 +123,17 @@ public final class MembershipView {
 		return reports;
 	}
 
-	List<Member> members() {
-		return this.members;
-	}
-
-	List<Unreachability> unreachable() {
-		return this.reports.stream().filter((report) -> this.unreachable.contains(report.member())).toList();
-	}
-
-	/** The accused members that are still considered reachable. */
-	List<Unreachability> suspected() {
-		return this.reports.stream().filter((report) -> !this.unreachable.contains(report.member())).toList();
-	}
-
-	@Nullable NodeId leader() {
-		return this.leader;
-	}
-
-	@Nullable NodeId oldest() {
-		return this.oldest;
-	}
-
-	Map<String, NodeId> roleLeaders() {
-		return this.roleLeaders;
+	/** Begins the state of a member with the part that this view has. */
+	ClusterState.Builder toStateBuilder(String name, NodeId self) {
+		// the other accused members are still considered reachable
+		Predicate<Unreachability> confirmed = (report) -> this.unreachable.contains(report.member());
+		return ClusterState.builder(name, self)
+			.members(this.members)
+			.unreachable(this.reports.stream().filter(confirmed).toList())
+			.suspected(this.reports.stream().filter(confirmed.negate()).toList())
+			.leader(this.leader)
+			.oldest(this.oldest)
+			.roleLeaders(this.roleLeaders);
 	}
 
 	/** Finds entries of a list that is sorted by node id, in one pass. */

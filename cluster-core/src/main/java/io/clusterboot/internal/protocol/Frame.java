@@ -152,14 +152,9 @@ public sealed interface Frame {
 	record VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters,
 			int timeoutFactor) implements Frame {
 
-		/** Creates a request for a vote of the usual duration. */
-		public VoteRequest(long sentAt, long term, long leaseVersion, long keyVersion, @Nullable KeyVoters keyVoters) {
-			this(sentAt, term, leaseVersion, keyVersion, keyVoters, 1);
-		}
-
 		/** Creates a request as a node of the first release sends it. */
 		public VoteRequest(long sentAt) {
-			this(sentAt, 0, 0, 0, null);
+			this(sentAt, 0, 0, 0, null, 1);
 		}
 
 		@Override

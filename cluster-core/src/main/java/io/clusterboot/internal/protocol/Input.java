@@ -82,11 +82,6 @@ public sealed interface Input {
 	 * @param mark the row of the sender; null if it has none
 	 */
 	record CallReceived(long call, Request request, @Nullable DatabaseMark mark) implements Input {
-
-		public CallReceived(long call, Request request) {
-			this(call, request, null);
-		}
-
 	}
 
 	/**
@@ -144,10 +139,6 @@ public sealed interface Input {
 	 * @param signs the evidence that other nodes run
 	 */
 	record ContactPointsFound(List<NodeAddress> addresses, List<String> problems, SignsOfLife signs) implements Input {
-
-		public ContactPointsFound(List<NodeAddress> addresses, List<String> problems) {
-			this(addresses, problems, SignsOfLife.NONE);
-		}
 	}
 
 	/** A command of the application or an operator. */

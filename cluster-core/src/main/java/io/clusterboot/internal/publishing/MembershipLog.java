@@ -50,7 +50,7 @@ final class MembershipLog implements Consumer<ClusterEvent> {
 	MembershipLog(Logger logger, BiConsumer<Duration, Runnable> timer) {
 		this.logger = logger;
 		this.notices = new Notices(logger);
-		this.group = new PrimaryGroupLog(logger, Clock.systemDefaultZone(), timer);
+		this.group = new PrimaryGroupLog(logger, Clock.systemDefaultZone(), timer, Lateness.PROCESS);
 		this.capabilities = new CapabilityLog(logger);
 	}
 

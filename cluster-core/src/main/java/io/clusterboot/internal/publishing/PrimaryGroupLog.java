@@ -95,14 +95,9 @@ final class PrimaryGroupLog {
 
 	/**
 	 * Creates a log.
-	 * @param logger the logger
 	 * @param clock the time of day
 	 * @param timer runs a task after a delay, on the event thread
 	 */
-	PrimaryGroupLog(Logger logger, Clock clock, BiConsumer<Duration, Runnable> timer) {
-		this(logger, clock, timer, Lateness.PROCESS);
-	}
-
 	PrimaryGroupLog(Logger logger, Clock clock, BiConsumer<Duration, Runnable> timer, Lateness lateness) {
 		this.lateness = lateness;
 		this.logger = logger;

@@ -2,6 +2,7 @@ package io.clusterboot.internal.election;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.clusterboot.Evidence;
 import io.clusterboot.MemberStatus;
@@ -88,7 +89,8 @@ class ElectionTests {
 		voter(PreviousIncarnation.NONE);
 		assertThat(grants(1, 1000)).isTrue();
 		PreviousIncarnation previous = this.election.remember(List.of(Some.address(2)));
-		assertThat(previous).isEqualTo(new PreviousIncarnation(List.of(Some.address(2)), Some.node(1), 1000 + BOUND));
+		assertThat(previous)
+			.isEqualTo(new PreviousIncarnation(List.of(Some.address(2)), Some.node(1), 1000 + BOUND, Map.of()));
 		voter(previous);
 		assertThat(grants(1, 1010)).as("the same leader").isTrue();
 		voter(previous);

@@ -163,7 +163,7 @@ class TwoLeasesTests {
 	}
 
 	private boolean promises(long version, long now) {
-		return this.own.answer(Some.node(2), new Frame.VoteRequest(now, 1, version, 0, null), true, now).granted();
+		return this.own.answer(Some.node(2), new Frame.VoteRequest(now, 1, version, 0, null, 1), true, now).granted();
 	}
 
 	private void read(DeputyLeaseStore.Reading reading, long now) {

@@ -175,7 +175,7 @@ class ClusterRuntimeTests {
 		event(MemberUpEvent.class);
 		event(MemberUpEvent.class);
 		event(LeaderChangedEvent.class);
-		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY, null));
 		assertThat(event(MemberUpEvent.class).member().address().port()).isEqualTo(7002);
 		this.runtime.close();
 		event(MembershipEndedEvent.class);
@@ -304,7 +304,7 @@ class ClusterRuntimeTests {
 		FakeEngine first = nextEngine();
 		awaitMembers(3);
 		long start = System.nanoTime();
-		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY, null));
 		FakeEngine second = nextEngine();
 		assertThat(second.previous).isEqualTo(FakeEngine.PREVIOUS);
 		assertThat(second.self().incarnation()).isGreaterThan(first.self().incarnation());
@@ -453,7 +453,7 @@ class ClusterRuntimeTests {
 		awaitMembers(2);
 		assertThat(this.runtime.state().lastDecision()).isNull();
 		Instant before = Instant.now();
-		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY));
+		this.transport.receive(new Input.CallReceived(1, FakeEngine.QUERY, null));
 		event(MemberRemovedEvent.class);
 		DowningDecidedEvent decided = event(DowningDecidedEvent.class);
 		DowningDecision decision = decided.decision();

@@ -2,6 +2,7 @@ package io.clusterboot.internal.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ final class FakeEngine implements Engine {
 
 	/** The data that each engine passes to the next incarnation. */
 	static final PreviousIncarnation PREVIOUS = new PreviousIncarnation(List.of(new NodeAddress("contact", 7946)), null,
-			7);
+			7, Map.of());
 
 	final ClusterSettings settings;
 

@@ -69,7 +69,7 @@ class NodeSupervisorTests {
 	}
 
 	private long pauseAfterRemoval() {
-		this.supervisor.handle(new Input.CallReceived(1, FakeEngine.QUERY), this.now);
+		this.supervisor.handle(new Input.CallReceived(1, FakeEngine.QUERY, null), this.now);
 		this.supervisor.settle(this.now);
 		return this.supervisor.nextDeadline() - this.now;
 	}

@@ -18,6 +18,7 @@ import io.clusterboot.Group;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.PrimaryGainedEvent;
+import io.clusterboot.internal.joining.SignsOfLife;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.runtime.FakeTransport;
 import io.clusterboot.settings.ClusterSettings;
@@ -52,7 +53,8 @@ class ContactPointLookupTests {
 	@Test
 	void aStartingNodeRegistersBeforeItLooksUp() throws InterruptedException {
 		start(STARTING, this.registry);
-		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(SELF.address()), List.of()));
+		assertThat(nextInput())
+			.isEqualTo(new Input.ContactPointsFound(List.of(SELF.address()), List.of(), SignsOfLife.NONE));
 		assertThat(this.registry.calls).startsWith("register shop self:1", "find");
 	}
 
@@ -64,7 +66,7 @@ class ContactPointLookupTests {
 			.leader(new NodeId(new NodeAddress("leader", 1), 1))
 			.build(), this.registry, () -> List.of(new NodeAddress("other", 1)));
 		assertThat(nextInput())
-			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("other", 1)), List.of()));
+			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("other", 1)), List.of(), SignsOfLife.NONE));
 	}
 
 	@Test
@@ -78,7 +80,7 @@ class ContactPointLookupTests {
 		AtomicInteger asked = new AtomicInteger();
 		start(follower, this.registry, () -> List.of(new NodeAddress("other", asked.incrementAndGet())));
 		assertThat(nextInput()).asString().contains("other:1");
-		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(), List.of()));
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(), List.of(), SignsOfLife.NONE));
 		this.lookup.onEvent(new PrimaryGainedEvent(follower));
 		assertThat(List.of(nextInput(), nextInput())).asString().contains("other:2");
 	}
@@ -89,17 +91,18 @@ class ContactPointLookupTests {
 		ClusterState leader = STARTING.toBuilder().clusterId(new ClusterId(1, 1)).leader(SELF).build();
 		ContactPointProvider attempts = () -> List.of(new NodeAddress("attempt", this.registry.calls.size()));
 		start(leader, this.registry, attempts);
-		assertThat(nextInput())
-			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 1)), List.of("registry: away")));
-		assertThat(nextInput())
-			.isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 2)), List.of("registry: away")));
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 1)),
+				List.of("registry: away"), SignsOfLife.NONE));
+		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(new NodeAddress("attempt", 2)),
+				List.of("registry: away"), SignsOfLife.NONE));
 	}
 
 	@Test
 	void aNodeThatCannotRegisterFindsNothingAndStatesWhy() throws InterruptedException {
 		this.registry.away = true;
 		start(STARTING, this.registry);
-		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(), List.of("registry: away")));
+		assertThat(nextInput())
+			.isEqualTo(new Input.ContactPointsFound(List.of(), List.of("registry: away"), SignsOfLife.NONE));
 	}
 
 	@Test
@@ -107,7 +110,7 @@ class ContactPointLookupTests {
 		this.registry.recovering = true;
 		start(STARTING, this.registry);
 		assertThat(nextInput()).isEqualTo(new Input.ContactPointsFound(List.of(),
-				List.of("registry: available again, waiting for running nodes to register")));
+				List.of("registry: available again, waiting for running nodes to register"), SignsOfLife.NONE));
 	}
 
 	@Test

@@ -132,7 +132,7 @@ final class EmbeddedNode {
 			return null;
 		}
 		this.answer.set(null);
-		handle(new Input.CallReceived(1, request));
+		handle(new Input.CallReceived(1, request, null));
 		if (this.answer.get() == null && !this.ended) {
 			// joins are admitted in batches
 			this.now += JOINS_TOGETHER;
@@ -197,7 +197,8 @@ final class EmbeddedNode {
 
 	private void handle(Input input) {
 		if (!this.ended) {
-			this.protocol.handle(input, this.now);
+			this.protocol.receive(input, this.now);
+			this.protocol.settle(this.now);
 		}
 	}
 
