@@ -50,8 +50,9 @@ class TroubleshootingPageTests {
 	void pageListsEachWarningAndError() throws IOException {
 		List<Pattern> listed = listedLines();
 		assertThat(loggedLines()).hasSizeGreaterThan(20)
-.filteredOn((line) -> listed.stream().noneMatch((pattern) -> pattern.matcher(line).lookingAt()))
-.as("not in %s", PAGE).isEmpty();
+			.filteredOn((line) -> listed.stream().noneMatch((pattern) -> pattern.matcher(line).lookingAt()))
+			.as("not in %s", PAGE)
+			.isEmpty();
 	}
 
 	@Test

@@ -19,7 +19,9 @@ import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.testsupport.Patience;
 import io.clusterboot.topics.ClusterTopics;
 import io.grpc.NameResolverRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +38,8 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -171,6 +175,22 @@ class MembershipOnlyTests {
 						// Those of the application and of the JDK
 						"scheduling");
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	@ExtendWith(OutputCaptureExtension.class)
+	void theReportForASecondReplicaKeepsNoThread(CapturedOutput output) {
+		this.member.run((first) -> this.member
+			.withPropertyValues("clusterboot.seed-nodes=" + first.getBean(Cluster.class).self().address())
+			.run((second) -> {
+				await().atMost(Patience.LIMIT).until(() -> output.getAll().contains("Local to each replica"));
+				await().atMost(Patience.LIMIT)
+					.until(() -> Thread.getAllStackTraces()
+						.keySet()
+						.stream()
+						.noneMatch((thread) -> thread.getName().equals("cluster-replica-report")));
+			}));
 	}
 
 	@Test

@@ -12,6 +12,8 @@ import io.clusterboot.InvalidSettingException;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.internal.Limits;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.report.ReplicaReport.Group;
@@ -48,13 +50,15 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private final boolean sharesCaches;
 
+	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+
 	private boolean hasReplica;
 
 	private boolean strict;
 
 	private Cluster.@Nullable Subscription subscription;
 
-	private @Nullable Thread thread;
+	private @Nullable Timer timer;
 
 	/**
 	 * Creates the watch.
@@ -96,10 +100,9 @@ public final class ReplicaWatch implements SmartLifecycle {
 		}
 		ClusterState state = event.state();
 		this.hasReplica |= change.member().metadata().getOrDefault(APPLICATION_KEY, state.name()).equals(nameIn(state));
-		if (this.thread == null && isRunning() && (this.hasReplica || this.sharesCaches)) {
-			this.thread = new Thread(this::logRepeatedly, "cluster-replica-report");
-			this.thread.setDaemon(true);
-			this.thread.start();
+		if (this.timer == null && isRunning() && (this.hasReplica || this.sharesCaches)) {
+			this.timer = NodeServices.of(this.cluster).newTimer();
+			logLater(this.timer, FIRST_DELAY_MS, null, new HashSet<>());
 		}
 	}
 
@@ -119,29 +122,29 @@ public final class ReplicaWatch implements SmartLifecycle {
 		return this.application.isBlank() ? state.name() : this.application;
 	}
 
-	private void logRepeatedly() {
-		Set<String> logged = new HashSet<>();
-		Inspection application = null;
-		try {
-			for (long delayMs = FIRST_DELAY_MS; logged.size() < MAX_LOGGED; delayMs = Math.min(2 * delayMs,
-					LONGEST_DELAY_MS)) {
-				Thread.sleep(delayMs);
-				if (application == null || !application.isCurrent()) {
-					application = this.reporter.inspect();
-				}
-				ReplicaReport report = this.reporter.report(application);
-				if (delayMs == FIRST_DELAY_MS && !report.unmatched().isEmpty()) {
-					Loggers.MEMBERSHIP.warn(
-							"Accepted ids match nothing in the replica report so far: {}. "
-									+ "Correct {}, unless their items appear later.",
-							report.unmatched(), ReplicaReport.ACCEPTED);
-				}
-				logNew(report, logged);
+	/** A report may block, so each one has a thread while it runs. */
+	private void logLater(Timer timer, long delayMs, @Nullable Inspection last, Set<String> logged) {
+		timer.after(delayMs, this::runOnNewThread, () -> {
+			Inspection application = (last != null && last.isCurrent()) ? last : this.reporter.inspect();
+			ReplicaReport report = this.reporter.report(application);
+			if (delayMs == FIRST_DELAY_MS && !report.unmatched().isEmpty()) {
+				Loggers.MEMBERSHIP.warn(
+						"Accepted ids match nothing in the replica report so far: {}. "
+								+ "Correct {}, unless their items appear later.",
+						report.unmatched(), ReplicaReport.ACCEPTED);
 			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
+			logNew(report, logged);
+			if (logged.size() < MAX_LOGGED) {
+				logLater(timer, Math.min(2 * delayMs, LONGEST_DELAY_MS), application, logged);
+			}
+		});
+	}
+
+	private void runOnNewThread(Runnable task) {
+		Thread thread = new Thread(task, "cluster-replica-report");
+		thread.setContextClassLoader(this.classLoader);
+		thread.setDaemon(true);
+		thread.start();
 	}
 
 	/** A context that stops may have made a check fail. */
@@ -164,9 +167,9 @@ public final class ReplicaWatch implements SmartLifecycle {
 			this.subscription.close();
 			this.subscription = null;
 		}
-		if (this.thread != null) {
-			this.thread.interrupt();
-			this.thread = null;
+		if (this.timer != null) {
+			this.timer.close();
+			this.timer = null;
 		}
 	}
 
