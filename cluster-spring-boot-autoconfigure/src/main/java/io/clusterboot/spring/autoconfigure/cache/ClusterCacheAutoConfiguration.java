@@ -35,17 +35,20 @@ public final class ClusterCacheAutoConfiguration {
 
 	/** The post-processor precedes the bean of the properties. */
 	private static ClusterCaches bindCaches(Environment environment) {
-		ClusterCacheProperties properties = Binder.get(environment)
-			.bindOrCreate(ClusterCacheProperties.PREFIX, ClusterCacheProperties.class);
+		return createCaches(
+				Binder.get(environment).bindOrCreate(ClusterCacheProperties.PREFIX, ClusterCacheProperties.class));
+	}
+
+	private static ClusterCaches createCaches(ClusterCacheProperties properties) {
 		properties.validate();
 		return new ClusterCaches(properties.names(), properties.maxStaleness(), properties.maxAge());
 	}
 
 	@Bean
-	CacheStart clusterCacheCoverageCheck(ConfigurableListableBeanFactory beans, Environment environment) {
+	CacheStart clusterCacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCacheProperties properties) {
 		String postProcessor = "clusterCacheManagerPostProcessor";
 		return new CacheStart(beans, beans.containsLocalBean(postProcessor)
-				? beans.getBean(postProcessor, CacheManagerPostProcessor.class).caches() : bindCaches(environment));
+				? beans.getBean(postProcessor, CacheManagerPostProcessor.class).caches() : createCaches(properties));
 	}
 
 	@Configuration(proxyBeanMethods = false)
