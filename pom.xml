@@ -562,5 +562,28 @@
 				<spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
 			</properties>
 		</profile>
+		<profile>
+			<!-- The Hibernate of another line of Spring Boot, for .ci/boot-versions. -->
+			<id>other-hibernate</id>
+			<activation>
+				<property>
+					<name>other-hibernate.version</name>
+				</property>
+			</activation>
+			<dependencyManagement>
+				<dependencies>
+					<dependency>
+						<groupId>org.hibernate.orm</groupId>
+						<artifactId>hibernate-core</artifactId>
+						<version>${other-hibernate.version}</version>
+					</dependency>
+					<dependency>
+						<groupId>org.hibernate.orm</groupId>
+						<artifactId>hibernate-jcache</artifactId>
+						<version>${other-hibernate.version}</version>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
 	</profiles>
 </project>
