@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.google.protobuf.MessageLite;
-import io.clusterboot.internal.messaging.EncodedPayload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -198,9 +197,7 @@ class ManyLocksTests {
 	}
 
 	private static int size(Message message) {
-		Object wire = MessageConverter.toWire(message);
-		return (wire instanceof EncodedPayload encoded) ? encoded.bytes().length
-				: ((MessageLite) wire).getSerializedSize();
+		return ((MessageLite) MessageConverter.toWire(message)).getSerializedSize();
 	}
 
 	private record Claim(int process, long number) {
