@@ -1,6 +1,5 @@
 package io.clusterboot.internal.transport.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.internal.joining.Greeting;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Request;
@@ -43,13 +42,7 @@ final class CallCodec {
 	}
 
 	static Input.CallReceived decodeRequest(long call, byte[] bytes) throws MalformedFrameException {
-		Wire.Request wire;
-		try {
-			wire = Wire.Request.parseFrom(bytes);
-		}
-		catch (InvalidProtocolBufferException ex) {
-			throw new MalformedFrameException("Not a request", ex);
-		}
+		Wire.Request wire = DecodingLimits.parse(Wire.Request.parser(), bytes, "Not a request");
 		Greeting from = ValueCodec.read(wire.getFrom());
 		Request request = switch (wire.getKindCase()) {
 			case QUERY -> new Request.Query(from,
@@ -99,13 +92,7 @@ final class CallCodec {
 	}
 
 	static Input.CallAnswered decodeResponse(long call, byte[] bytes) throws MalformedFrameException {
-		Wire.Response wire;
-		try {
-			wire = Wire.Response.parseFrom(bytes);
-		}
-		catch (InvalidProtocolBufferException ex) {
-			throw new MalformedFrameException("Not a response", ex);
-		}
+		Wire.Response wire = DecodingLimits.parse(Wire.Response.parser(), bytes, "Not a response");
 		Response response = switch (wire.getKindCase()) {
 			case CLUSTERED -> new Response.Clustered(ValueCodec.read(wire.getClustered().getSummary()),
 					ValueCodec.read(wire.getClustered().getSelf()), wire.getClustered().getKnowsRequester());

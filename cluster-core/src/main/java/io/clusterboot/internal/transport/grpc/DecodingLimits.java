@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import io.clusterboot.internal.Limits;
 
 /**
@@ -30,6 +32,15 @@ final class DecodingLimits {
 	static final int FIRST_MESSAGE_BYTES = 64 * 1024;
 
 	private DecodingLimits() {
+	}
+
+	static <M> M parse(Parser<M> parser, byte[] bytes, String failure) throws MalformedFrameException {
+		try {
+			return parser.parseFrom(bytes);
+		}
+		catch (InvalidProtocolBufferException ex) {
+			throw new MalformedFrameException(failure, ex);
+		}
 	}
 
 	/** Checks a count or an index, which is negative if it was beyond 31 bits. */

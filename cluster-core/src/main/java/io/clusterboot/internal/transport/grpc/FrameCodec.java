@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.protocol.Frame;
 import io.clusterboot.internal.state.Delta;
@@ -162,12 +161,7 @@ final class FrameCodec implements Frame.Visitor<Wire.Frame.Builder> {
 	}
 
 	static Wire.Frame parse(byte[] bytes) throws MalformedFrameException {
-		try {
-			return Wire.Frame.parseFrom(bytes);
-		}
-		catch (InvalidProtocolBufferException ex) {
-			throw new MalformedFrameException("Not a frame", ex);
-		}
+		return DecodingLimits.parse(Wire.Frame.parser(), bytes, "Not a frame");
 	}
 
 	Frame decode(Wire.Frame wire) throws MalformedFrameException {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Notices;
@@ -336,7 +335,7 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 			onBatch(this.decoder.read(message), this.listener);
 			return;
 		}
-		Wire.MessageBatch first = parse(message);
+		Wire.MessageBatch first = DecodingLimits.parse(Wire.MessageBatch.parser(), message, "Not a frame of messages");
 		if (this.acceptor != null) {
 			onIntroduction(first, this.acceptor);
 		}
@@ -404,15 +403,6 @@ final class GrpcConversation extends PeerStream implements Conversation, Convers
 	private void limitPayloads(int bytes) {
 		if (bytes > 0) {
 			this.payloadBytes = bytes;
-		}
-	}
-
-	private static Wire.MessageBatch parse(byte[] message) throws MalformedFrameException {
-		try {
-			return Wire.MessageBatch.parseFrom(message);
-		}
-		catch (InvalidProtocolBufferException ex) {
-			throw new MalformedFrameException("Not a frame of messages", ex);
 		}
 	}
 
