@@ -88,7 +88,7 @@ public final class LeaseTable extends AbstractLeaseStore implements AutoCloseabl
 				this.prepared = true;
 			}
 			catch (TableRefusedException ex) {
-				// the id of the notice follows the statement, and must be a comment in SQL
+				// the id of the notice follows the statement as a comment in SQL
 				this.notices.warnOnce("membership.witness-without-deputies", "",
 						"The witness keeps no deputies, so jobs and locks stop while the database is away. "
 								+ ex.getMessage() + " --");
