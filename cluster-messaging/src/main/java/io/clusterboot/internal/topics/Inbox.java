@@ -210,11 +210,13 @@ final class Inbox<T> {
 
 	/** An observer that fails must not cost the listeners their message. */
 	private void observe(TopicObserver present, NodeId publisher, LogEntry entry, T message) {
-		CompletableFuture<@Nullable Throwable> firstFailure = new CompletableFuture<>();
+		AtomicBoolean delivered = new AtomicBoolean();
+		AtomicBoolean listenerFailed = new AtomicBoolean();
 		try {
 			present.receiving(this.topic, entry.type, publisher, entry.headers, () -> {
+				delivered.set(true);
 				Throwable failure = onMessage(publisher, message);
-				firstFailure.complete(failure);
+				listenerFailed.set(failure != null);
 				if (failure != null) {
 					throw (failure instanceof RuntimeException unchecked) ? unchecked
 							: new IllegalStateException(failure);
@@ -222,12 +224,12 @@ final class Inbox<T> {
 			});
 		}
 		catch (Throwable ex) {
-			if (firstFailure.getNow(null) == null) {
+			if (!listenerFailed.get()) {
 				this.runtime.notices.log(Level.WARN, "messaging.observation-failed", this.topic,
 						"The observation of a message failed: " + ex, ex);
 			}
 		}
-		if (!firstFailure.isDone()) {
+		if (!delivered.get()) {
 			onMessage(publisher, message);
 		}
 	}
