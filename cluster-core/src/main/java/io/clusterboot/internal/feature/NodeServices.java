@@ -48,7 +48,8 @@ public final class NodeServices {
 
 	/**
 	 * Returns a new timer with a thread of its own. It is for leases, which expire if
-	 * their task is late.
+	 * their task is late, and for tasks that wait for a lock that busy threads of the
+	 * application take all the time.
 	 */
 	public Timer newTimerWithThread(String name) {
 		return new Timer(new TimerThread(name, this.watchdog));

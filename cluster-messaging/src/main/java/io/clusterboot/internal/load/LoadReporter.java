@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Samples the load of this node from the management beans of the JDK, and reports it to
- * the other members when it has changed. Runs on its own thread: once a second, and less
- * often in an idle process.
+ * the other members when it has changed. Runs on the timer of the node: once a second,
+ * and less often in an idle process.
  */
 public final class LoadReporter implements AutoCloseable {
 
@@ -52,7 +52,7 @@ public final class LoadReporter implements AutoCloseable {
 	 * @param queueDelay how long messages wait for their handlers, in microseconds
 	 */
 	public LoadReporter(Cluster cluster, DoubleSupplier queueDelay) {
-		// On the thread of the reporter, because the first use of these beans takes time.
+		// Not during the start, because the first use of these beans takes time.
 		this(cluster, () -> measured(queueDelay));
 	}
 
@@ -83,7 +83,8 @@ public final class LoadReporter implements AutoCloseable {
 	}
 
 	/**
-	 * Runs another short report after each sample, which then needs no thread of its own.
+	 * Runs another short report after each sample, which then needs no wake-up of its
+	 * own.
 	 * @param report returns whether it has to run again after a second
 	 */
 	public void alsoRun(BooleanSupplier report) {

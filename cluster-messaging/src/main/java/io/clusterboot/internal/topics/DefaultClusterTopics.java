@@ -118,7 +118,7 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 		return opened;
 	}
 
-	private TopicRuntime runtime() {
+	TopicRuntime runtime() {
 		TopicRuntime present = this.runtime;
 		if (present == null) {
 			present = this.starter.get();

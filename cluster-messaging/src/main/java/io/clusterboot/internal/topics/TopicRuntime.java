@@ -64,7 +64,7 @@ final class TopicRuntime {
 	/** Signalled when a publisher may no longer have to wait. */
 	private final Condition progress = this.lock.newCondition();
 
-	private final Timer timer;
+	final Timer timer;
 
 	/** Completes the futures that the application or the shutdown waits for. */
 	private final Executor callbacks;
@@ -101,7 +101,7 @@ final class TopicRuntime {
 		this.mayWait = mayWait;
 		NodeServices services = NodeServices.of(cluster);
 		this.notices = services.notices();
-		this.timer = services.newTimer();
+		this.timer = services.newTimerWithThread("cluster-topics");
 		this.callbacks = BoundedExecutor.forCallbacks(executor);
 		this.alarm = new Alarm(this.timer, () -> guarded(this::tick));
 		this.detour = new Detour(this.lock, this.timer);

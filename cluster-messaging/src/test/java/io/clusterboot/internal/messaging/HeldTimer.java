@@ -17,8 +17,20 @@ public final class HeldTimer implements AutoCloseable {
 
 	private final Timer timer;
 
+	private final boolean owned;
+
 	public HeldTimer(NodeServices node) {
-		this.timer = node.newTimer();
+		this(node.newTimer(), true);
+	}
+
+	/** Holds up a timer that has a thread of its own, and leaves it open. */
+	public HeldTimer(Timer timer) {
+		this(timer, false);
+	}
+
+	private HeldTimer(Timer timer, boolean owned) {
+		this.timer = timer;
+		this.owned = owned;
 		this.timer.execute(this.gate::join);
 	}
 
@@ -33,7 +45,7 @@ public final class HeldTimer implements AutoCloseable {
 			this.callbackGate.join();
 		});
 		this.gate.complete(null);
-		assertThat(thread).succeedsWithin(Patience.LIMIT).isNotEqualTo("cluster-timer");
+		assertThat(thread).succeedsWithin(Patience.LIMIT).isNotIn("cluster-timer", "cluster-topics");
 		assertThat(CompletableFuture.supplyAsync(() -> "in time", this.timer)).succeedsWithin(Patience.LIMIT);
 	}
 
@@ -41,7 +53,9 @@ public final class HeldTimer implements AutoCloseable {
 	public void close() {
 		this.gate.complete(null);
 		this.callbackGate.complete(null);
-		this.timer.close();
+		if (this.owned) {
+			this.timer.close();
+		}
 	}
 
 }

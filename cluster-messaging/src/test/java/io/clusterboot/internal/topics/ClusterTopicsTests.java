@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import io.clusterboot.Member;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.NodeId;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.messaging.HeldTimer;
@@ -112,10 +114,45 @@ class ClusterTopicsTests {
 	}
 
 	@Test
+	void anObservedMessageIsNotRepeatedIfTheFailureOfItsListenerCannotBeLogged() {
+		TopicObserver observer = new TopicObserver() {
+
+			@Override
+			public Map<String, String> publishing(String topic, String type) {
+				return Map.of();
+			}
+
+			@Override
+			public void receiving(String topic, String type, NodeId publisher, Map<String, String> headers,
+					Runnable delivery) {
+				delivery.run();
+			}
+
+		};
+		Nodes.Node node = this.nodes.node(0);
+		List<String> received = new CopyOnWriteArrayList<>();
+		try (DefaultClusterTopics topics = new DefaultClusterTopics(node.runtime(), node.messenger(),
+				new Codecs(List.of()), MessagingSettings.DEFAULT.maxPayloadBytes(), this.executor, () -> true,
+				() -> observer)) {
+			Topic<String> prices = topics.topic("prices", String.class);
+			assertThat(prices.subscribe((price) -> {
+				received.add(price);
+				if (received.size() == 1) {
+					throw new UnprintableException();
+				}
+			}).ready()).succeedsWithin(Patience.LIMIT);
+			prices.publish("first");
+			prices.publish("second");
+			Nodes.await("two deliveries", () -> received.size() >= 2);
+			assertThat(received).containsExactly("first", "second");
+		}
+	}
+
+	@Test
 	void theStageAfterTheLastMessagesDelaysNoTimer() throws Exception {
 		subscribe(this.here.topic("prices", String.class));
 		awaitFlag();
-		try (HeldTimer timer = new HeldTimer(this.nodes.node(0).runtime().services())) {
+		try (HeldTimer timer = new HeldTimer(this.here.runtime().timer)) {
 			timer.assertNotDelayedByCallbackOf(this.here.finish());
 		}
 	}
@@ -129,7 +166,7 @@ class ClusterTopicsTests {
 		Nodes.await("the worker of the topic is blocked", this.gate::hasQueuedThreads);
 		blocked.close();
 		CompletableFuture<Void> ready = prices.subscribe(new Recorder<>()).ready();
-		try (HeldTimer timer = new HeldTimer(this.nodes.node(0).runtime().services())) {
+		try (HeldTimer timer = new HeldTimer(this.here.runtime().timer)) {
 			assertThat(this.nodes.node(0).runtime().leave()).succeedsWithin(Patience.LIMIT);
 			timer.assertNotDelayedByCallbackOf(ready);
 		}
@@ -372,6 +409,15 @@ class ClusterTopicsTests {
 						"in time"));
 			}
 			return taken;
+		}
+
+	}
+
+	private static final class UnprintableException extends RuntimeException {
+
+		@Override
+		public String getMessage() {
+			throw new IllegalStateException("no message");
 		}
 
 	}

@@ -37,7 +37,8 @@ import org.slf4j.event.Level;
 
 /**
  * Hosts entities: passes calls to their mailboxes, and drives the {@link Placement} of
- * each type on the thread {@code cluster-timer}, which runs no code of the application.
+ * each type on the thread {@code cluster-entities}, which runs no code of the
+ * application.
  */
 final class EntityHost {
 

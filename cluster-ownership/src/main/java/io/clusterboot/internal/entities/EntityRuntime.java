@@ -58,7 +58,7 @@ public final class EntityRuntime implements AutoCloseable {
 	private EntityRuntime(EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer, NodeServices node) {
 		this.node = node;
-		this.timer = node.newTimer();
+		this.timer = node.newTimerWithThread("cluster-entities");
 		this.network = network;
 		this.settings = settings;
 		this.executor = executor;

@@ -71,7 +71,7 @@ class EntityCallerTests implements EntityNetwork {
 		this.timer.execute(attached::join);
 		CompletableFuture<String> thread = callAfter(3).thenApply((result) -> Thread.currentThread().getName());
 		attached.complete(null);
-		assertThat(thread).succeedsWithin(Patience.LIMIT).isNotEqualTo("cluster-timer");
+		assertThat(thread).succeedsWithin(Patience.LIMIT).isNotIn("cluster-timer", "cluster-entities");
 	}
 
 	@Test
