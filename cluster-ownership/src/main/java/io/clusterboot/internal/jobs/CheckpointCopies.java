@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-import io.clusterboot.internal.ownership.v1.JobCheckpoint;
+import io.clusterboot.internal.jobs.v1.JobCheckpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

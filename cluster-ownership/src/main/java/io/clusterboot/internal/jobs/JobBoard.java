@@ -25,14 +25,14 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
-import io.clusterboot.internal.ownership.v1.JobCheckpoint;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobOutcome;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobRunState;
-import io.clusterboot.internal.ownership.v1.JobStanding;
-import io.clusterboot.internal.ownership.v1.JobUpdate;
-import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.jobs.v1.JobCheckpoint;
+import io.clusterboot.internal.jobs.v1.JobDescription;
+import io.clusterboot.internal.jobs.v1.JobOutcome;
+import io.clusterboot.internal.jobs.v1.JobRelation;
+import io.clusterboot.internal.jobs.v1.JobRunState;
+import io.clusterboot.internal.jobs.v1.JobStanding;
+import io.clusterboot.internal.jobs.v1.JobUpdate;
+import io.clusterboot.internal.jobs.v1.JobUpdates;
 import org.jspecify.annotations.Nullable;
 
 /**

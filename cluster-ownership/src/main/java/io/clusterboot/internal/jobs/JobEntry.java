@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobRunState;
-import io.clusterboot.internal.ownership.v1.JobStanding;
-import io.clusterboot.internal.ownership.v1.JobUpdate;
+import io.clusterboot.internal.jobs.v1.JobDescription;
+import io.clusterboot.internal.jobs.v1.JobRelation;
+import io.clusterboot.internal.jobs.v1.JobRunState;
+import io.clusterboot.internal.jobs.v1.JobStanding;
+import io.clusterboot.internal.jobs.v1.JobUpdate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.clusterboot.Member;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobUpdate;
+import io.clusterboot.internal.jobs.v1.JobDescription;
+import io.clusterboot.internal.jobs.v1.JobRelation;
+import io.clusterboot.internal.jobs.v1.JobUpdate;
 import org.jspecify.annotations.Nullable;
 
 /**

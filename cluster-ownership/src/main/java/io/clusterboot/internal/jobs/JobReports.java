@@ -19,12 +19,12 @@ import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.jobs.JobBoard.Presence;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
+import io.clusterboot.internal.jobs.v1.JobCheckpoint;
+import io.clusterboot.internal.jobs.v1.JobDescription;
+import io.clusterboot.internal.jobs.v1.JobOutcome;
+import io.clusterboot.internal.jobs.v1.JobRelation;
+import io.clusterboot.internal.jobs.v1.JobRunState;
 import io.clusterboot.internal.logging.Notices;
-import io.clusterboot.internal.ownership.v1.JobCheckpoint;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobOutcome;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobRunState;
 import io.clusterboot.ownership.Ownership;
 import org.jspecify.annotations.Nullable;
 

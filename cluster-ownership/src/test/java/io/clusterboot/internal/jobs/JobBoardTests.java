@@ -18,10 +18,10 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.jobs.JobBoard.Batch;
 import io.clusterboot.internal.jobs.JobStatus.State;
 import io.clusterboot.internal.jobs.RunReport.Outcome;
-import io.clusterboot.internal.ownership.v1.JobDescription;
-import io.clusterboot.internal.ownership.v1.JobOutcome;
-import io.clusterboot.internal.ownership.v1.JobRelation;
-import io.clusterboot.internal.ownership.v1.JobRunState;
+import io.clusterboot.internal.jobs.v1.JobDescription;
+import io.clusterboot.internal.jobs.v1.JobOutcome;
+import io.clusterboot.internal.jobs.v1.JobRelation;
+import io.clusterboot.internal.jobs.v1.JobRunState;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

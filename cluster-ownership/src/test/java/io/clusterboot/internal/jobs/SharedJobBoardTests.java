@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
-import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.jobs.v1.JobUpdates;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.standalone.ClusterNode;
 import io.clusterboot.testsupport.Patience;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import com.google.protobuf.StringValue;
 import io.clusterboot.NodeId;
-import io.clusterboot.internal.ownership.v1.JobUpdates;
+import io.clusterboot.internal.jobs.v1.JobUpdates;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
