@@ -25,20 +25,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
-	private static final Map<String, List<String>> USES = Map.ofEntries(Map.entry("messaging", List.of()),
-			Map.entry("internal.messaging", List.of("internal.runtime", "internal.transport", "messaging")),
-			Map.entry("internal.serving", List.of()), Map.entry("routing", List.of("internal.serving", "messaging")),
-			Map.entry("internal.load", List.of("internal.runtime")),
-			Map.entry("internal.history", List.of("internal.runtime", "messaging")),
+	private static final Map<String, List<String>> USES = Map.ofEntries(
 			Map.entry("grpc", List.of("internal.serving", "internal.transport")),
-			Map.entry("topics", List.of("messaging")), Map.entry("internal.topics.protocol", List.of()),
+			Map.entry("internal.bucket4j",
+					List.of("internal.bucket4j.protocol", "internal.messaging", "internal.publishing",
+							"internal.runtime", "messaging")),
+			Map.entry("internal.bucket4j.protocol", List.of()), Map.entry("internal.load", List.of()),
+			Map.entry("internal.messaging", List.of("internal.publishing", "internal.transport", "messaging")),
+			Map.entry("internal.serving", List.of()),
+			Map.entry("internal.sharing", List.of("internal.history", "internal.runtime", "messaging")),
 			Map.entry("internal.topics",
 					List.of("internal.messaging", "internal.runtime", "internal.topics.protocol", "messaging",
 							"topics")),
-			Map.entry("internal.buckets.protocol", List.of()),
-			Map.entry("internal.buckets",
-					List.of("internal.buckets.protocol", "internal.messaging", "internal.runtime", "messaging")),
-			Map.entry("internal.findings", List.of("internal.runtime", "messaging")));
+			Map.entry("internal.topics.protocol", List.of()), Map.entry("messaging", List.of()),
+			Map.entry("routing", List.of("internal.serving", "messaging")), Map.entry("topics", List.of("messaging")));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -53,7 +53,8 @@ class ArchitectureTests {
 		USES.forEach((name, used) -> {
 			String[] allowed = Stream
 				.concat(Stream.of("io.clusterboot", "io.clusterboot.settings", "io.clusterboot.internal",
-						"io.clusterboot.internal.logging"), used.stream().map(ArchitectureTests::inFull))
+						"io.clusterboot.internal.logging", "io.clusterboot.internal.feature",
+						"io.clusterboot.internal.health"), used.stream().map(ArchitectureTests::inFull))
 				.toArray(String[]::new);
 			noClasses().that()
 				.resideInAPackage(inFull(name))

@@ -25,21 +25,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
-	private static final Map<String, List<String>> USES = Map
-		.of("ownership", List.of(), "internal.ownership",
-				List.of("internal.election", "internal.messaging", "internal.ownership.v1", "internal.runtime",
-						"messaging", "ownership"),
-				"entities", List.of(), "internal.entities.protocol", List.of("internal.findings", "messaging"),
-				"internal.entities",
-				List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.findings",
-						"internal.messaging", "internal.ownership", "internal.runtime", "messaging"),
-				"internal.assembly",
-				List.of("internal.entities", "internal.findings", "internal.history", "internal.load",
-						"internal.ownership", "internal.runtime", "messaging"),
-				"standalone",
-				List.of("internal.assembly", "internal.findings", "internal.transport.grpc", "internal.runtime",
-						"internal.messaging", "internal.ownership", "internal.secret", "internal.topics",
-						"internal.transport", "messaging", "ownership", "topics"));
+	private static final Map<String, List<String>> USES = Map.ofEntries(Map.entry("entities", List.of()),
+			Map.entry("internal.assembly",
+					List.of("internal.entities", "internal.history", "internal.load", "internal.ownership",
+							"internal.publishing", "internal.runtime", "internal.sharing", "messaging")),
+			Map.entry("internal.entities",
+					List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.messaging",
+							"internal.ownership", "internal.runtime", "internal.sharing", "messaging")),
+			Map.entry("internal.entities.protocol", List.of("internal.sharing", "messaging")),
+			Map.entry("internal.jobs",
+					List.of("internal.jobs.schedule", "internal.jobs.v1", "internal.ownership", "messaging",
+							"ownership")),
+			Map.entry("internal.jobs.schedule", List.of()),
+			Map.entry("internal.ownership",
+					List.of("internal.election", "internal.history", "internal.messaging", "internal.ownership.v1",
+							"internal.publishing", "internal.runtime", "internal.sharing", "messaging", "ownership")),
+			Map.entry("ownership", List.of()),
+			Map.entry("standalone",
+					List.of("internal.assembly", "internal.messaging", "internal.publishing", "internal.runtime",
+							"internal.secret", "internal.sharing", "internal.topics", "internal.transport",
+							"internal.transport.grpc", "messaging", "ownership", "topics")));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -54,7 +59,8 @@ class ArchitectureTests {
 		USES.forEach((name, used) -> {
 			String[] allowed = Stream
 				.concat(Stream.of("io.clusterboot", "io.clusterboot.settings", "io.clusterboot.internal",
-						"io.clusterboot.internal.logging"), used.stream().map(ArchitectureTests::inFull))
+						"io.clusterboot.internal.logging", "io.clusterboot.internal.feature",
+						"io.clusterboot.internal.health"), used.stream().map(ArchitectureTests::inFull))
 				.toArray(String[]::new);
 			noClasses().that()
 				.resideInAPackage(inFull(name))

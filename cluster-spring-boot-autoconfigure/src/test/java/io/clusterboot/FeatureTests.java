@@ -1,0 +1,124 @@
+package io.clusterboot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import io.clusterboot.spring.MainClasses;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that each feature is one place. Its packages have the same name below
+ * {@code internal}, {@code internal.spring} and {@code spring.autoconfigure}.
+ */
+@Tag("slow")
+class FeatureTests {
+
+	/**
+	 * Each feature, with the internal types on which others may build. All others are its
+	 * own. A new feature offers none.
+	 */
+	private static final Map<String, String> OFFERS = Map.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""),
+			Map.entry("discovery", ""), Map.entry("entities", ""), Map.entry("events", ""),
+			Map.entry("integration", ""),
+			Map.entry("jobs",
+					"CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
+							+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
+							+ "ScheduledCall SingletonJobs SpringCron"),
+			Map.entry("load", ""),
+			Map.entry("messaging",
+					"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
+							+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload "
+							+ "GenericTypes InternalHandlers Invocation JsonCodec MessageThreads PayloadHints "
+							+ "ServiceMethod"),
+			Map.entry("ownership",
+					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName "
+							+ "OwnershipRuntime ShardClaim"),
+			Map.entry("ports", "PortPublisher"), Map.entry("report", "Inspection LocalItem ReplicaCheck ReplicaWatch"),
+			Map.entry("shedlock", ""), Map.entry("stores", ""),
+			Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
+					+ "TopicObserver TopicsHolder"),
+			Map.entry("websocket", ""));
+
+	/** The node and the support for Spring. Each feature may use them. */
+	private static final Set<String> BASE = Set.of("", "agreement", "beans", "compatibility", "detection", "downing",
+			"election", "feature", "gossip", "health", "history", "joining", "logging", "membership", "node", "overlay",
+			"protocol", "publishing", "runtime", "secret", "serving", "sharing", "splits", "state", "transactions",
+			"transport", "v1");
+
+	/** They put the features together, and so does the auto-configuration. */
+	private static final Set<String> ASSEMBLY = Set.of("assembly", "usage");
+
+	private static final JavaClasses INTERNAL = MainClasses.in("io.clusterboot.internal");
+
+	@Test
+	void eachPackageIsAFeatureOrServesAllOfThem() {
+		assertThat(INTERNAL.stream().map(FeatureTests::nameOf).distinct())
+			.filteredOn((name) -> !BASE.contains(name) && !ASSEMBLY.contains(name))
+			.containsExactlyInAnyOrderElementsOf(OFFERS.keySet());
+	}
+
+	@Test
+	void featuresUseExactlyWhatOthersOffer() {
+		Set<String> used = new TreeSet<>();
+		for (JavaClass type : INTERNAL) {
+			if (!ASSEMBLY.contains(nameOf(type))) {
+				type.getDirectDependenciesFromSelf()
+					.stream()
+					.map(Dependency::getTargetClass)
+					.map(JavaClass::getBaseComponentType)
+					.filter((target) -> OFFERS.containsKey(nameOf(target)) && !nameOf(target).equals(nameOf(type)))
+					.forEach((target) -> used
+						.add(nameOf(target) + " " + target.getName().replaceAll(".*\\.|\\$.*", "")));
+			}
+		}
+		assertThat(used).containsExactlyInAnyOrderElementsOf(OFFERS.entrySet()
+			.stream()
+			.flatMap((offer) -> Stream.of(offer.getValue().split(" ", -1))
+				.filter((type) -> !type.isEmpty())
+				.map((type) -> offer.getKey() + " " + type))
+			.toList());
+	}
+
+	@Test
+	void featuresHaveNoTimerOfTheirOwn() {
+		assertThat(INTERNAL.stream()
+			.filter((type) -> OFFERS.containsKey(nameOf(type)))
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.filter((access) -> (access.getTargetOwner().getSimpleName() + "." + access.getName()).matches(
+					"CompletableFuture.delayedExecutor|Executors.*Scheduled.*|(Scheduled.*Executor|VitalTimer|Timer).<init>"))
+			.map(JavaAccess::getDescription)).isEmpty();
+	}
+
+	@Test
+	void eachFeatureHasTestsInAPackageOfItsName() throws IOException {
+		Set<String> tested = new TreeSet<>();
+		for (String module : List.of("messaging", "ownership", "spring", "stores", "spring-boot-autoconfigure")) {
+			try (Stream<Path> files = Files.walk(Path.of("../cluster-" + module, "src/test/java/io/clusterboot"))) {
+				files.filter((file) -> file.toString().endsWith("Tests.java"))
+					.forEach((file) -> file.getParent().forEach((folder) -> tested.add(folder.toString())));
+			}
+		}
+		assertThat(tested).containsAll(OFFERS.keySet());
+	}
+
+	/** Returns the name of the feature or the part of an internal type. */
+	private static String nameOf(JavaClass type) {
+		String name = type.getPackageName();
+		return name.startsWith("io.clusterboot.internal.")
+				? name.replaceFirst("io\\.clusterboot\\.internal\\.(spring\\.)?(\\w+).*", "$2") : "";
+	}
+
+}
