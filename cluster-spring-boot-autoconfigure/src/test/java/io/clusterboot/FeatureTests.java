@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.clusterboot.spring.MainClasses;
@@ -30,27 +29,26 @@ class FeatureTests {
 	 * Each feature, with the internal types on which others may build. All others are its
 	 * own. A new feature offers none.
 	 */
-	private static final Map<String, String> OFFERS = Map.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""),
-			Map.entry("discovery", ""), Map.entry("entities", ""), Map.entry("events", ""),
-			Map.entry("integration", ""),
-			Map.entry("jobs",
-					"CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
-							+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-							+ "ScheduledCall SingletonJobs SpringCron"),
-			Map.entry("load", ""),
-			Map.entry("messaging",
-					"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
-							+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload "
-							+ "GenericTypes InternalHandlers Invocation JsonCodec MessageThreads PayloadHints "
-							+ "ServiceMethod"),
-			Map.entry("ownership",
-					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName "
-							+ "OwnershipRuntime ShardClaim"),
-			Map.entry("ports", "PortPublisher"), Map.entry("report", "Inspection LocalItem ReplicaCheck ReplicaWatch"),
-			Map.entry("shedlock", ""), Map.entry("stores", ""),
-			Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
-					+ "TopicObserver TopicsHolder"),
-			Map.entry("websocket", ""));
+	private static final Map<String, String> OFFERS = Map
+		.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""), Map.entry("discovery", ""),
+				Map.entry("entities", ""), Map.entry("events", ""), Map.entry("integration", ""),
+				Map.entry("jobs", "CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
+						+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
+						+ "ScheduledCall SingletonJobs SpringCron"),
+				Map.entry("load", ""),
+				Map.entry("messaging",
+						"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
+								+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
+								+ "InternalHandlers Invocation JsonCodec MessageThreads PayloadHints ServiceMethod"),
+				Map.entry("ownership",
+						"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName "
+								+ "OwnershipRuntime ShardClaim"),
+				Map.entry("ports", "PortPublisher"),
+				Map.entry("report", "Inspection LocalItem ReplicaCheck ReplicaWatch"), Map.entry("shedlock", ""),
+				Map.entry("stores", ""),
+				Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
+						+ "TopicObserver TopicsHolder"),
+				Map.entry("websocket", ""));
 
 	/** The node and the support for Spring. Each feature may use them. */
 	private static final Set<String> BASE = Set.of("", "agreement", "beans", "compatibility", "detection", "downing",
@@ -98,8 +96,10 @@ class FeatureTests {
 			.filter((type) -> OFFERS.containsKey(nameOf(type)))
 			.flatMap((type) -> type.getAccessesFromSelf().stream())
 			.filter((access) -> (access.getTargetOwner().getSimpleName() + "." + access.getName()).matches(
-					"CompletableFuture.delayedExecutor|Executors.*Scheduled.*|(Scheduled.*Executor|VitalTimer|Timer).<init>"))
-			.map(JavaAccess::getDescription)).isEmpty();
+					"CompletableFuture.delayedExecutor|Executors.*Scheduled.*|(Scheduled.*Executor|VitalTimer).<init>"))
+			.map((access) -> access.getOriginOwner().getSimpleName()))
+			.as("its check must also run after the node has closed")
+			.containsOnly("CallbackThreads");
 	}
 
 	@Test
