@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -30,6 +31,7 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -89,6 +91,22 @@ class HiddenJobsTests {
 			int runs = journal.count("late");
 			journal.awaitMore("singleton");
 			assertThat(journal.count("late")).isEqualTo(runs);
+		});
+	}
+
+	@Test
+	void guardsTheProductOfAnAnnotatedFactory() {
+		GuardedApplication.assertGuarded(this.application.withUserConfiguration(PollerFactory.class, PollerUser.class),
+				"poller");
+	}
+
+	@Test
+	void guardsAJobThatTheApplicationHandsToTheProcessor() {
+		this.application.withUserConfiguration(Restarter.class).run((context) -> {
+			Journal journal = GuardedApplication.journal(context);
+			context.getBean(Restarter.class).processor.getObject()
+				.postProcessAfterInitialization(new Job(journal, "handed"), "handed");
+			GuardedApplication.assertIdle(context, "handed");
 		});
 	}
 
@@ -199,6 +217,66 @@ class HiddenJobsTests {
 		@OnOneMember(role = ROLE)
 		public void run() {
 			this.journal.add(this.name);
+		}
+
+	}
+
+	static class Restarter {
+
+		private final ObjectProvider<ScheduledAnnotationBeanPostProcessor> processor;
+
+		Restarter(ObjectProvider<ScheduledAnnotationBeanPostProcessor> processor) {
+			this.processor = processor;
+		}
+
+	}
+
+	@OnOneMember(role = ROLE)
+	static class PollerFactory implements FactoryBean<Poller>, SmartLifecycle {
+
+		private final Journal journal;
+
+		private volatile boolean running;
+
+		PollerFactory(Journal journal) {
+			this.journal = journal;
+		}
+
+		@Override
+		public Poller getObject() {
+			return new Poller(this.journal);
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return Poller.class;
+		}
+
+		@Override
+		public void start() {
+			this.running = true;
+		}
+
+		@Override
+		public void stop() {
+			this.running = false;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running;
+		}
+
+	}
+
+	record PollerUser(Poller poller) {
+	}
+
+	record Poller(Journal journal) {
+
+		@Scheduled(fixedDelay = 10)
+		void poll() {
+			this.journal.add("poller");
 		}
 
 	}

@@ -72,7 +72,7 @@ public final class HiddenJobsPostProcessor implements MergedBeanDefinitionPostPr
 	@Override
 	public @Nullable Object postProcessAfterInitialization(Object bean, String beanName) {
 		AnnotatedClass type = AnnotatedClass.of(bean);
-		if (type.jobs(type.isAnnotated() ? type.onBean(beans(), beanName) : null).isEmpty()) {
+		if (type.jobs(type.onBean(beans(), beanName)).isEmpty()) {
 			this.guarded.onLeftToSpring(type);
 			return bean;
 		}

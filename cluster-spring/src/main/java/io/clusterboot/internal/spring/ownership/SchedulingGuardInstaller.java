@@ -52,10 +52,14 @@ final class SchedulingGuardInstaller {
 		registry.registerBeanDefinition(NAME, original);
 	}
 
-	/** The class of a configuration also has the annotations of its factory methods. */
+	/**
+	 * The class of a configuration also has the annotations of its factory methods. A
+	 * bean that injects the processor can hand it any job.
+	 */
 	private static boolean revealsAnnotation(ConfigurableListableBeanFactory beans, String name) {
 		Class<?> type = beans.getType(name, false);
-		return type != null && AnnotatedClass.ofType(type).isAnnotated();
+		return type != null
+				&& (AnnotatedClass.ofType(type).isAnnotated() || AnnotatedClass.ofType(type).injectsScheduling());
 	}
 
 	/**
