@@ -40,13 +40,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.validation.Validator;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for messages between members.
@@ -127,30 +128,36 @@ public final class ClusterMessagingAutoConfiguration {
 	}
 
 	@Bean
-	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor() {
+	static ClusterListenerAnnotationBeanPostProcessor clusterListenerAnnotationBeanPostProcessor(
+			ObjectProvider<Validator> validator) {
 		return new ClusterListenerAnnotationBeanPostProcessor(
-				(beans) -> beans.getBean(ClusterMessagingProperties.class).listener().concurrency());
+				(beans) -> beans.getBean(ClusterMessagingProperties.class).listener().concurrency(), validator);
 	}
 
-	/** Its signature names no class of Micrometer, which may be absent. */
+	/** Its erased signature names no class of Micrometer, which may be absent. */
 	@Bean
 	@ConditionalOnBean(type = "io.micrometer.observation.ObservationRegistry")
-	@ConditionalOnMissingBean
-	MessageObserver clusterMessageObserver(ApplicationContext context) {
-		return new MicrometerMessageObserver(context.getBean(ObservationRegistry.class),
-				context.getBeanProvider(ClusterSendObservationConvention.class).getIfAvailable(),
-				context.getBeanProvider(ClusterHandleObservationConvention.class).getIfAvailable());
+	@ConditionalOnMissingBean(MessageObserver.class)
+	MicrometerMessageObserver clusterMessageObserver(ObjectProvider<ObservationRegistry> registry,
+			ObjectProvider<ClusterSendObservationConvention> sendConvention,
+			ObjectProvider<ClusterHandleObservationConvention> handleConvention) {
+		return new MicrometerMessageObserver(registry.getObject(), sendConvention.getIfAvailable(),
+				handleConvention.getIfAvailable());
 	}
 
-	/** Its signature names no class of Jackson, which may be absent. */
-	@Bean
-	@Order
-	@ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
-	MessageCodec clusterJsonCodec(ApplicationContext context) {
-		return new JsonCodec(context.getBeanProvider(JsonMapper.class).getIfAvailable(),
-				Binder.get(context.getEnvironment())
-					.bind("clusterboot.events.strict-content", Boolean.class)
-					.orElseGet(() -> false));
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(JsonMapper.class)
+	static class JsonConfiguration {
+
+		@Bean
+		@Order
+		MessageCodec clusterJsonCodec(ObjectProvider<JsonMapper> mapper, Environment environment) {
+			return new JsonCodec(mapper.getIfAvailable(),
+					Binder.get(environment)
+						.bind("clusterboot.events.strict-content", Boolean.class)
+						.orElseGet(() -> false));
+		}
+
 	}
 
 }

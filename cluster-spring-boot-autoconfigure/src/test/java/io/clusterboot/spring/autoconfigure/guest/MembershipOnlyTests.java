@@ -125,8 +125,8 @@ class MembershipOnlyTests {
 		assertThat(typesOf(this.member).keySet()).filteredOn((name) -> name.contains("io.clusterboot."))
 			.map((name) -> name.replaceAll(".*[.]|Cluster|(Auto)?Configuration", ""))
 			.containsExactlyInAnyOrder("", "Settings", "Transport", "ContactPoint", "Diagnostics", "Shutdown",
-					"Messaging", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache", "NameResolver",
-					"HealthContributor", "SecretSanitizing", "ReplicaReport",
+					"Messaging", "Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache",
+					"NameResolver", "HealthContributor", "SecretSanitizing", "ReplicaReport",
 					// Public types, whose binding also checks the values
 					"Properties", "ReadinessProperties", "WatchdogProperties", "ContactPointProperties",
 					"KubernetesProperties", "MessagingProperties", "RouterProperties", "EntityProperties",

@@ -43,6 +43,7 @@ import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
 import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.samples.clinic.PetClinic;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -156,6 +157,14 @@ class ClusterListenerTests {
 					.withMessageEndingWith(
 							"The payload is invalid: 'count' must be greater than 0, " + "'item' must not be blank");
 			});
+	}
+
+	@Test
+	void ofSeveralValidatorsTheOneWithTheUsualNameCounts() {
+		this.node.withUserConfiguration(Validated.class)
+			.withBean("validator", LocalValidatorFactoryBean.class)
+			.withBean("mvcValidator", LocalValidatorFactoryBean.class)
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -51,6 +52,8 @@ public final class ClusterListenerAnnotationBeanPostProcessor implements BeanPos
 
 	private final ToIntFunction<BeanFactory> defaultConcurrency;
 
+	private final ObjectProvider<Validator> validator;
+
 	private @Nullable ConfigurableListableBeanFactory beans;
 
 	private final Map<String, List<DetectedListener>> listenersByName = new LinkedHashMap<>();
@@ -64,7 +67,9 @@ public final class ClusterListenerAnnotationBeanPostProcessor implements BeanPos
 
 	private StringValueResolver resolver = (value) -> value;
 
-	public ClusterListenerAnnotationBeanPostProcessor(ToIntFunction<BeanFactory> defaultConcurrency) {
+	public ClusterListenerAnnotationBeanPostProcessor(ToIntFunction<BeanFactory> defaultConcurrency,
+			ObjectProvider<Validator> validator) {
+		this.validator = validator;
 		this.defaultConcurrency = defaultConcurrency;
 	}
 
@@ -172,8 +177,7 @@ public final class ClusterListenerAnnotationBeanPostProcessor implements BeanPos
 
 	private synchronized void add(MessageReceiver bean, Method method, Type beanType, ClusterListener listener) {
 		this.listenersByName.computeIfAbsent(resolve(listener.value()), (name) -> new ArrayList<>())
-			.add(new DetectedListener(
-					new ListenerMethod(bean, method, beanType, beans().getBeanProvider(Validator.class)),
+			.add(new DetectedListener(new ListenerMethod(bean, method, beanType, this.validator),
 					resolve(listener.concurrency())));
 	}
 
