@@ -39,13 +39,12 @@ class FeatureTests {
 				Map.entry("messaging",
 						"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
 								+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
-								+ "InternalHandlers Invocation JsonCodec MessageThreads PayloadHints ServiceMethod"),
+								+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
 				Map.entry("ownership",
-						"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName "
-								+ "OwnershipRuntime ShardClaim"),
-				Map.entry("ports", "PortPublisher"),
-				Map.entry("report", "Inspection LocalItem ReplicaCheck ReplicaWatch"), Map.entry("shedlock", ""),
-				Map.entry("stores", ""),
+						"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
+								+ "OwnershipRuntime ShardClaim WatchedHold"),
+				Map.entry("ports", ""), Map.entry("report", "Inspection LocalItem ReplicaCheck"),
+				Map.entry("shedlock", ""), Map.entry("stores", ""),
 				Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
 						+ "TopicObserver TopicsHolder"),
 				Map.entry("websocket", ""));

@@ -5,13 +5,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 
+import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 
 /** Warns of a singleton whose role no member has, as after a misspelling. */
@@ -35,9 +37,15 @@ final class RoleWatch {
 	 * Creates the watch.
 	 * @param roles returns the role of each singleton that needs one
 	 */
-	RoleWatch(Supplier<ClusterState> state, Supplier<Map<String, String>> roles) {
-		this(state, roles,
-				(task) -> CompletableFuture.delayedExecutor(GRACE_PERIOD.toSeconds(), TimeUnit.SECONDS).execute(task));
+	RoleWatch(Cluster cluster, Supplier<Map<String, String>> roles) {
+		this(cluster::state, roles, (task) -> {
+			Timer timer = NodeServices.of(cluster).newTimer();
+			// the task may wait for the start of a singleton
+			timer.after(GRACE_PERIOD.toMillis(), () -> {
+				timer.close();
+				ForkJoinPool.commonPool().execute(task);
+			});
+		});
 	}
 
 	RoleWatch(Supplier<ClusterState> state, Supplier<Map<String, String>> roles, Executor later) {

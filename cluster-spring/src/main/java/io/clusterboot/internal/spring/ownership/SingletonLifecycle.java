@@ -51,7 +51,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		this.jobs = jobs;
 		this.end = end;
 		this.timeout = timeout;
-		this.roles = new RoleWatch(cluster::state, singletons::roles);
+		this.roles = new RoleWatch(cluster, singletons::roles);
 		jobs.onMembersChanged(this::onJobsChanged);
 	}
 
