@@ -30,7 +30,7 @@ class DocumentationTests {
 	private static final Pattern TYPE = Pattern
 		.compile("`((?:state|overlay|detection|agreement|downing|joining|gossip|protocol|election|node|transport"
 				+ "|transport\\.grpc|runtime|publishing|history|splits|health|feature|jobs"
-+ "|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
+				+ "|messaging|topics|topics\\.protocol|ownership|routing|load|grpc|settings)\\.[A-Z]\\w+)(?:\\.([a-z]\\w+))?`");
 
 	private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)]*))?\\)");
 

@@ -31,7 +31,8 @@ final class Report {
 		long millis = System.currentTimeMillis() - started;
 		long cpuMillis = TimeUnit.NANOSECONDS.toMillis(system().getProcessCpuTime());
 		long mainMillis = TimeUnit.NANOSECONDS.toMillis(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-		return "{\"startMillis\":%d,\"cpuMillis\":%d,\"mainCpuMillis\":%d,\"beans\":%d}".formatted(millis, cpuMillis, mainMillis, beans);
+		return "{\"startMillis\":%d,\"cpuMillis\":%d,\"mainCpuMillis\":%d,\"beans\":%d}".formatted(millis, cpuMillis,
+				mainMillis, beans);
 	}
 
 	/**
