@@ -1,6 +1,5 @@
 package io.clusterboot.internal.state;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -192,7 +191,13 @@ public record GroupState(long version, @Nullable NodeId leader, VoterSet voters,
 	}
 
 	private static int compare(List<NodeAddress> some, List<NodeAddress> others) {
-		return Arrays.compare(some.toArray(NodeAddress[]::new), others.toArray(NodeAddress[]::new));
+		for (int i = 0; i < Math.min(some.size(), others.size()); i++) {
+			int order = some.get(i).compareTo(others.get(i));
+			if (order != 0) {
+				return order;
+			}
+		}
+		return Integer.compare(some.size(), others.size());
 	}
 
 	Fingerprint hash() {
