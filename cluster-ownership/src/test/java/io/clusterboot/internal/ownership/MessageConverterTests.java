@@ -73,7 +73,7 @@ class MessageConverterTests {
 	@ParameterizedTest
 	@CsvSource({ "a key that is not UTF-8, 42031a01ff", "a claim that is cut off, 420108",
 			"a negative length, 42ffffffff0f", "a length beyond the end, 42ffffffff07", "field 0, 0001",
-			"the end of no group, 0c", "an unknown wire type, 0f", "an endless number, 10ffffffffff" })
+			"the end of no group, 0c", "an unknown wire type, 0f", "a number that is cut off, 10ffffffffff" })
 	void aMalformedReportIsRefused(String fault, String hex) {
 		assertThatIOException().as(fault).isThrownBy(() -> readReport(HexFormat.of().parseHex(hex)));
 	}

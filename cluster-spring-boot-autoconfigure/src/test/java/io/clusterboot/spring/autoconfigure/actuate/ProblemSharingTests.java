@@ -3,6 +3,8 @@ package io.clusterboot.spring.autoconfigure.actuate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.clusterboot.ClusterState;
@@ -16,19 +18,22 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.FakeCluster;
-import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
+import org.springframework.test.util.ReflectionTestUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeast;
+import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.timeout;
 
 /** Tests for {@link ProblemSharing}, with 500 members that never answer. */
 class ProblemSharingTests {
@@ -52,13 +57,16 @@ class ProblemSharingTests {
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored") // of verifications
 	void sendsOnlyWithAProblemAndWaitsForNoMember() {
-		assertThat(this.sharing.tick()).isFalse();
+		assertThat(tickAndSend(this.sharing)).isFalse();
 		then(this.messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
 		given(this.messenger.ask(any(), any(), any(), any(), any(), any())).willReturn(new CompletableFuture<>());
 		this.problems.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut")));
-		assertThat(this.sharing.tick()).isTrue();
-		then(this.messenger).should(timeout(Patience.LIMIT.toMillis()).atLeast(499))
-			.ask(any(), any(), eq("split\tcut"), any(), any(), any());
+		long began = System.nanoTime();
+		IntStream.range(0, 5).forEach((tick) -> assertThat(tickAndSend(this.sharing)).isTrue());
+		this.sharing.close();
+		int pauses = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began) / 4;
+		then(this.messenger).should(atLeast(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
+		then(this.messenger).should(atMost(499 * (1 + pauses))).ask(any(), any(), any(), any(), any(), any());
 	}
 
 	@Test
@@ -75,8 +83,8 @@ class ProblemSharingTests {
 				this.problems, messenger);
 		this.problems
 			.add(() -> List.of(new Problem(Problem.Type.SPLIT, "cut"), new Problem(Problem.Type.SLOW_WORK, "slow")));
-		eleventh.tick();
-		eleventh.tick();
+		tickAndSend(eleventh);
+		tickAndSend(eleventh);
 		then(messenger).should(never()).ask(any(), any(), any(), any(), any(), any());
 		ArgumentCaptor<HandlerRegistration> registration = ArgumentCaptor.captor();
 		then(messenger).should().handle(registration.capture());
@@ -85,9 +93,9 @@ class ProblemSharingTests {
 				.handler()
 				.handle(new IncomingMessage("split\tcut", "", members[i].id(), "", Map.of()));
 		}
-		eleventh.tick();
-		then(messenger).should(timeout(Patience.LIMIT.toMillis()).atLeast(10))
-			.ask(any(), any(), eq("slow-work\tslow"), any(), any(), any());
+		tickAndSend(eleventh);
+		then(messenger).should(atLeast(10)).ask(any(), any(), eq("slow-work\tslow"), any(), any(), any());
+		then(messenger).should(never()).ask(any(), any(), contains("split"), any(), any(), any());
 		eleventh.close();
 	}
 
@@ -101,6 +109,13 @@ class ProblemSharingTests {
 		assertThat(this.sharing.reportedBy(this.members[1].id())).containsExactly(new Finding("new-type", "text"));
 		registration.getValue().handler().handle(new IncomingMessage("", "", this.members[1].id(), "", Map.of()));
 		assertThat(this.sharing.reportedBy(this.members[1].id())).isEmpty();
+	}
+
+	private static boolean tickAndSend(ProblemSharing sharing) {
+		boolean hasProblems = sharing.tick();
+		CompletableFuture.runAsync(() -> {
+		}, (Executor) ReflectionTestUtils.getField(sharing, "timer")).join();
+		return hasProblems;
 	}
 
 	private static Messenger newMessenger() {

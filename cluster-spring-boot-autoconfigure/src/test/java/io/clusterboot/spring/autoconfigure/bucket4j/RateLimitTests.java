@@ -46,7 +46,7 @@ class RateLimitTests {
 				.join())
 			.toList();
 		assertThat(threads).doesNotContain("refused")
-			.noneMatch((name) -> name.startsWith("cluster-net") || name.equals("cluster-buckets"));
+			.noneMatch((name) -> name.startsWith("cluster-net") || name.equals("cluster-timer"));
 	}
 
 	@Test
