@@ -29,25 +29,25 @@ class FeatureTests {
 	 * Each feature, with the internal types on which others may build. All others are its
 	 * own. A new feature offers none.
 	 */
-	private static final Map<String, String> OFFERS = Map
-		.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""), Map.entry("discovery", ""),
-				Map.entry("entities", ""), Map.entry("events", ""), Map.entry("integration", ""),
-				Map.entry("jobs", "CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
-						+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-						+ "ScheduledCall SingletonJobs SpringCron"),
-				Map.entry("load", ""),
-				Map.entry("messaging",
-						"AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
-								+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour GenericTypes "
-								+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
-				Map.entry("ownership",
-						"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
-								+ "OwnershipRuntime ShardClaim WatchedHold"),
-				Map.entry("ports", ""), Map.entry("report", "Inspection LocalItem ReplicaCheck"),
-				Map.entry("shedlock", ""), Map.entry("stores", ""),
-				Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
-						+ "TopicObserver TopicsHolder"),
-				Map.entry("websocket", ""));
+	private static final Map<String, String> OFFERS = Map.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""),
+			Map.entry("discovery", ""), Map.entry("entities", ""), Map.entry("events", ""),
+			Map.entry("integration", ""),
+			Map.entry("jobs",
+					"CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
+							+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
+							+ "ScheduledCall SingletonJobs SpringCron"),
+			Map.entry("load", ""),
+			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
+					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "
+					+ "Invocation JsonCodec MessageThreads PayloadHints ReturnTypeAdapter ServiceMethod"),
+			Map.entry("ownership",
+					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
+							+ "OwnershipRuntime ShardClaim WatchedHold"),
+			Map.entry("ports", ""), Map.entry("report", "Inspection LocalItem ReplicaCheck"), Map.entry("shedlock", ""),
+			Map.entry("stores", ""),
+			Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
+					+ "TopicObserver TopicsHolder"),
+			Map.entry("websocket", ""));
 
 	/** The node and the support for Spring. Each feature may use them. */
 	private static final Set<String> BASE = Set.of("", "agreement", "beans", "compatibility", "detection", "downing",

@@ -1,37 +1,44 @@
 package io.clusterboot.internal.ownership;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.Validity;
-import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
+import io.clusterboot.internal.messaging.EncodedPayload;
 import io.clusterboot.internal.ownership.v1.OwnershipCheckpoint;
-import io.clusterboot.internal.ownership.v1.OwnershipClaim;
-import io.clusterboot.internal.ownership.v1.OwnershipGrant;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipKey;
-import io.clusterboot.internal.ownership.v1.OwnershipPosition;
 import io.clusterboot.internal.ownership.v1.OwnershipProcess;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
-import io.clusterboot.internal.ownership.v1.OwnershipRelease;
-import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages to and from protobuf. */
+/**
+ * Converts messages to and from protobuf. Each lock needs two reports and an answer, so
+ * these avoid the generated classes, and use the numbers of the fields in
+ * {@code ownership.proto}.
+ */
 final class MessageConverter {
+
+	static final String REPORT = "OwnershipReport";
+
+	static final String ANSWER = "OwnershipAnswer";
+
+	private static final byte[] EMPTY = {};
 
 	private MessageConverter() {
 	}
 
 	static Object toWire(Message message) {
 		if (message instanceof Message.Report report) {
-			return toWire(report);
+			return new EncodedPayload(REPORT, write(report));
 		}
 		if (message instanceof Message.Answer answer) {
-			return toWire(answer);
+			return new EncodedPayload(ANSWER, write(answer));
 		}
 		if (message instanceof Message.Handover handover) {
 			return toWire(handover);
@@ -45,19 +52,6 @@ final class MessageConverter {
 
 	static Message.Registration fromWire(OwnershipRegistration wire) {
 		return new Message.Registration(wire.getRegistration(), wire.getBatches());
-	}
-
-	private static OwnershipPosition toWire(Message.Position position) {
-		return OwnershipPosition.newBuilder()
-			.setSent(position.sent())
-			.setReceived(position.received())
-			.setWhole(position.whole())
-			.setCheck(position.check())
-			.build();
-	}
-
-	private static Message.Position fromWire(OwnershipPosition wire) {
-		return new Message.Position(wire.getSent(), wire.getReceived(), wire.getWhole(), wire.getCheck());
 	}
 
 	/** The answer to a move, which the first release has defined as a string. */
@@ -84,69 +78,138 @@ final class MessageConverter {
 
 	static Message.Handover fromWire(OwnershipHandover wire) {
 		return new Message.Handover(wire.getBallotsList(),
-				map(wire.getOwnersList(), (owner) -> new Message.Owner(owner.getProcess(),
-						new NodeId(new NodeAddress(owner.getHost(), owner.getPort()), owner.getIncarnation()))));
+				wire.getOwnersList()
+					.stream()
+					.map((owner) -> new Message.Owner(owner.getProcess(),
+							new NodeId(new NodeAddress(owner.getHost(), owner.getPort()), owner.getIncarnation())))
+					.toList());
 	}
 
-	private static OwnershipReport toWire(Message.Report report) {
-		OwnershipReport.Builder wire = OwnershipReport.newBuilder()
-			.setProcess(report.process())
-			.setRegistration(report.registration())
-			.setNumber(report.number())
-			.setSentAt(report.sentAt())
-			.setHighest(report.highest())
-			.setRunningFor(report.runningFor())
-			.setRemembersFor(report.remembersFor())
-			.setFormerOwnersFor(report.formerOwnersFor())
-			.setOtherGroupFor(report.otherGroupFor())
-			.setComplete(report.complete());
-		if (report.position() != null) {
-			wire.setPosition(toWire(report.position()));
-		}
+	private static byte[] write(Message.Report report) {
+		FieldWriter wire = new FieldWriter().fixed(1, report.process())
+			.number(2, report.registration())
+			.number(3, report.number())
+			.signed(4, report.sentAt())
+			.number(5, report.highest())
+			.number(6, report.runningFor())
+			.flag(7, report.complete());
 		for (Message.Claim claim : report.claims()) {
-			wire.addClaims(OwnershipClaim.newBuilder()
-				.setNumber(claim.number())
-				.setLock(claim.kind() == ClaimKind.LOCK)
-				.setKey(claim.key())
-				.setToken(claim.token())
-				.setAge(claim.age())
-				.setCheckpoint(toWire(claim.checkpoint()))
-				.setKnownOwner(claim.knownOwner())
-				.setPatient(claim.patient()));
+			wire.bytes(8, write(claim));
 		}
 		for (Message.Release release : report.released()) {
-			wire.addReleased(OwnershipRelease.newBuilder()
-				.setNumber(release.number())
-				.setAbandoned(release.abandoned())
-				.setCheckpoint(toWire(release.checkpoint())));
+			wire.bytes(9, write(release));
 		}
-		return wire.build();
+		wire.number(10, report.remembersFor()).number(11, report.formerOwnersFor()).number(12, report.otherGroupFor());
+		if (report.position() != null) {
+			wire.bytes(13, write(report.position()));
+		}
+		return wire.toBytes();
 	}
 
-	private static OwnershipAnswer toWire(Message.Answer answer) {
-		OwnershipAnswer.Builder wire = OwnershipAnswer.newBuilder()
-			.setRegistration(answer.registration())
-			.setNumber(answer.number())
-			.setSentAt(answer.sentAt())
-			.setHighest(answer.highest())
-			.addAllRevoked(answer.revoked())
-			.addAllRecalled(answer.recalled())
-			.addAllWaiting(answer.waiting())
-			.setTimeoutFactor((answer.timeoutFactor() > 1) ? answer.timeoutFactor() : 0);
-		if (answer.position() != null) {
-			wire.setPosition(toWire(answer.position()));
-		}
+	static Message.Report readReport(byte[] bytes) throws IOException {
+		Fields wire = new Fields(UnsafeByteOperations.unsafeWrap(bytes));
+		return new Message.Report(wire.number(1), wire.number(2), wire.number(3), wire.signed(4), wire.number(5),
+				wire.number(6), wire.number(10), wire.number(11), wire.number(12), wire.flag(7),
+				wire.all(8, MessageConverter::readClaim), wire.all(9, MessageConverter::readRelease),
+				wire.last(13, MessageConverter::readPosition));
+	}
+
+	private static byte[] write(Message.Answer answer) {
+		FieldWriter wire = new FieldWriter().number(1, answer.registration())
+			.number(2, answer.number())
+			.signed(3, answer.sentAt())
+			.number(4, answer.highest());
 		for (Message.Grant grant : answer.grants()) {
-			wire.addGrants(OwnershipGrant.newBuilder()
-				.setNumber(grant.number())
-				.setToken(grant.token())
-				.setCheckpoint(toWire(grant.checkpoint()))
-				.setReleased(grant.released())
-				.setVacantFor(grant.vacancy().millis())
-				.setHeldBefore(grant.vacancy().heldBefore()));
+			wire.bytes(5, write(grant));
 		}
-		answer.keys().forEach((key) -> wire.addKeys(toWire(key)));
-		return wire.build();
+		wire.numbers(6, answer.revoked()).numbers(7, answer.recalled());
+		for (Message.KeyState key : answer.keys()) {
+			wire.bytes(8, toWire(key).toByteArray());
+		}
+		wire.numbers(9, answer.waiting());
+		if (answer.position() != null) {
+			wire.bytes(10, write(answer.position()));
+		}
+		return wire.number(11, (answer.timeoutFactor() > 1) ? answer.timeoutFactor() : 0).toBytes();
+	}
+
+	static Message.Answer readAnswer(byte[] bytes) throws IOException {
+		Fields wire = new Fields(UnsafeByteOperations.unsafeWrap(bytes));
+		return new Message.Answer(wire.number(1), wire.number(2), wire.signed(3), wire.number(4),
+				wire.all(5, MessageConverter::readGrant), wire.numbers(6), wire.numbers(7), wire.numbers(9),
+				wire.all(8, (key) -> fromWire(OwnershipKey.parseFrom(key))),
+				wire.last(10, MessageConverter::readPosition),
+				(int) Math.max(1, Math.min(wire.number(11), Validity.MAX_FACTOR)));
+	}
+
+	private static byte[] write(Message.Claim claim) {
+		FieldWriter wire = new FieldWriter().number(1, claim.number()).flag(2, claim.kind() == ClaimKind.LOCK);
+		if (!claim.key().isEmpty()) {
+			wire.bytes(3, claim.key().getBytes(StandardCharsets.UTF_8));
+		}
+		return wire.number(4, claim.token())
+			.number(5, claim.age())
+			.bytes(6, write(claim.checkpoint()))
+			.number(7, claim.knownOwner())
+			.flag(8, claim.patient())
+			.toBytes();
+	}
+
+	private static Message.Claim readClaim(ByteString bytes) throws IOException {
+		Fields wire = new Fields(bytes);
+		return new Message.Claim(wire.number(1), kind(wire.flag(2)), wire.text(3), wire.number(4), wire.number(5),
+				checkpointOf(wire, 6), wire.number(7), wire.flag(8));
+	}
+
+	private static byte[] write(Message.Release release) {
+		return new FieldWriter().number(1, release.number())
+			.bytes(2, write(release.checkpoint()))
+			.flag(3, release.abandoned())
+			.toBytes();
+	}
+
+	private static Message.Release readRelease(ByteString bytes) throws IOException {
+		Fields wire = new Fields(bytes);
+		return new Message.Release(wire.number(1), checkpointOf(wire, 2), wire.flag(3));
+	}
+
+	private static byte[] write(Message.Grant grant) {
+		return new FieldWriter().number(1, grant.number())
+			.number(2, grant.token())
+			.bytes(3, write(grant.checkpoint()))
+			.flag(4, grant.released())
+			.number(5, grant.vacancy().millis())
+			.flag(6, grant.vacancy().heldBefore())
+			.toBytes();
+	}
+
+	private static Message.Grant readGrant(ByteString bytes) throws IOException {
+		Fields wire = new Fields(bytes);
+		return new Message.Grant(wire.number(1), wire.number(2), checkpointOf(wire, 3), wire.flag(4),
+				new Vacancy(wire.number(5), wire.flag(6)));
+	}
+
+	private static byte[] write(Message.Position position) {
+		return new FieldWriter().number(1, position.sent())
+			.number(2, position.received())
+			.flag(3, position.whole())
+			.number(4, position.check())
+			.toBytes();
+	}
+
+	private static Message.Position readPosition(ByteString bytes) throws IOException {
+		Fields wire = new Fields(bytes);
+		return new Message.Position(wire.number(1), wire.number(2), wire.flag(3), wire.number(4));
+	}
+
+	private static byte[] write(Checkpoint checkpoint) {
+		return checkpoint.equals(Checkpoint.NONE) ? EMPTY : toWire(checkpoint).toByteArray();
+	}
+
+	private static Checkpoint checkpointOf(Fields wire, int field) throws IOException {
+		Checkpoint checkpoint = wire.last(field,
+				(bytes) -> bytes.isEmpty() ? Checkpoint.NONE : fromWire(OwnershipCheckpoint.parseFrom(bytes)));
+		return Objects.requireNonNullElse(checkpoint, Checkpoint.NONE);
 	}
 
 	static OwnershipKey toWire(Message.KeyState key) {
@@ -171,30 +234,6 @@ final class MessageConverter {
 					.build();
 	}
 
-	static Message.Report fromWire(OwnershipReport wire) {
-		return new Message.Report(wire.getProcess(), wire.getRegistration(), wire.getNumber(), wire.getSentAt(),
-				wire.getHighest(), wire.getRunningFor(), wire.getRemembersFor(), wire.getFormerOwnersFor(),
-				wire.getOtherGroupFor(), wire.getComplete(),
-				map(wire.getClaimsList(),
-						(claim) -> new Message.Claim(claim.getNumber(), kind(claim.getLock()), claim.getKey(),
-								claim.getToken(), claim.getAge(), fromWire(claim.getCheckpoint()),
-								claim.getKnownOwner(), claim.getPatient())),
-				map(wire.getReleasedList(), (release) -> new Message.Release(release.getNumber(),
-						fromWire(release.getCheckpoint()), release.getAbandoned())),
-				wire.hasPosition() ? fromWire(wire.getPosition()) : null);
-	}
-
-	static Message.Answer fromWire(OwnershipAnswer wire) {
-		return new Message.Answer(wire.getRegistration(), wire.getNumber(), wire.getSentAt(), wire.getHighest(), map(
-				wire.getGrantsList(),
-				(grant) -> new Message.Grant(grant.getNumber(), grant.getToken(), fromWire(grant.getCheckpoint()),
-						grant.getReleased(), new Vacancy(grant.getVacantFor(), grant.getHeldBefore()))),
-				wire.getRevokedList(), wire.getRecalledList(), wire.getWaitingList(),
-				map(wire.getKeysList(), MessageConverter::fromWire),
-				wire.hasPosition() ? fromWire(wire.getPosition()) : null,
-				(int) Math.max(1, Math.min(Integer.toUnsignedLong(wire.getTimeoutFactor()), Validity.MAX_FACTOR)));
-	}
-
 	static Message.KeyState fromWire(OwnershipKey wire) {
 		return new Message.KeyState(wire.getKey(), new NodeAddress(wire.getHost(), wire.getPort()), wire.getToken(),
 				wire.getAge(), fromWire(wire.getCheckpoint()), wire.getBackedUp(), kind(wire.getLock()));
@@ -203,18 +242,6 @@ final class MessageConverter {
 	private static Checkpoint fromWire(OwnershipCheckpoint wire) {
 		return (wire.getToken() == 0) ? Checkpoint.NONE
 				: new Checkpoint(wire.getToken(), wire.getNumber(), wire.getText());
-	}
-
-	/** Without a stream, because each lock needs three messages. */
-	private static <W, T> List<T> map(List<W> wire, Function<W, T> conversion) {
-		if (wire.isEmpty()) {
-			return List.of();
-		}
-		List<T> values = new ArrayList<>(wire.size());
-		for (W value : wire) {
-			values.add(conversion.apply(value));
-		}
-		return values;
 	}
 
 	static ClaimKind kind(boolean lock) {

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.ownership;
 
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,18 +29,17 @@ import io.clusterboot.internal.health.WatchedWork;
 import io.clusterboot.internal.history.HistoryEntryType;
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Notices;
-import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipHandover;
 import io.clusterboot.internal.ownership.v1.OwnershipMove;
 import io.clusterboot.internal.ownership.v1.OwnershipQuery;
 import io.clusterboot.internal.ownership.v1.OwnershipRegistration;
-import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.internal.publishing.OncePerState;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.runtime.LeaseClock;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageHandler;
+import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.Messenger;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +98,9 @@ public final class OwnershipRuntime implements AutoCloseable {
 	private final Supplier<Stream<? extends WatchedWork>> running = this::work;
 
 	/** Handles each type of message, and returns the answer, if it has one. */
-	private final Map<Class<?>, MessageHandler> routes = new HashMap<>();
+	private final Map<String, MessageHandler> routes = new HashMap<>();
+
+	private final Map<String, Type> types = new HashMap<>();
 
 	private final OncePerState states = new OncePerState((seen) -> onLatestState());
 
@@ -126,15 +128,18 @@ public final class OwnershipRuntime implements AutoCloseable {
 				cluster.timeoutFactor(), this.outbox::add, this::listener);
 		this.coordinator = new CoordinatorRuntime(cluster, messenger, capacity, this.alarm);
 		onTell(OwnershipRegistration.class, this::onRegistration);
-		onTell(OwnershipAnswer.class, this::onAnswer);
-		onTell(OwnershipReport.class,
-				(from, report) -> this.coordinator.onReport(from, MessageConverter.fromWire(report)));
+		route(MessageConverter.ANSWER, byte[].class, (message) -> {
+			onAnswer(message.sender(), MessageConverter.readAnswer((byte[]) message.payload()));
+			return null;
+		});
+		route(MessageConverter.REPORT, byte[].class, (message) -> {
+			this.coordinator.onReport(message.sender(), MessageConverter.readReport((byte[]) message.payload()));
+			return null;
+		});
 		onTell(OwnershipHandover.class, (from, handover) -> this.coordinator.onHandover(handover));
 		onAsk(OwnershipQuery.class, this.coordinator::onQuery);
 		onAsk(OwnershipMove.class, this.coordinator::onMove);
-		this.handler = messenger
-			.handle(HandlerRegistration.of(HANDLER, this::onMessage, this.routes.keySet().toArray(Class<?>[]::new))
-				.runningOnEventLoop());
+		this.handler = messenger.handle(new HandlerRegistration(HANDLER, this.types, 1, true, this::onMessage));
 		this.downs = new DownNotices(cluster, messenger, this.timer,
 				(incarnation) -> run((now) -> this.session.onDowned(incarnation, now)));
 		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.leaseTimer, this.alarm,
@@ -144,26 +149,30 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	private <M> void onTell(Class<M> type, BiConsumer<NodeId, M> handler) {
-		this.routes.put(type, (message) -> {
+		route(MessageNames.of(type), type, (message) -> {
 			handler.accept(message.sender(), type.cast(message.payload()));
 			return null;
 		});
 	}
 
 	private <M> void onAsk(Class<M> type, Function<M, Object> handler) {
-		this.routes.put(type, (message) -> handler.apply(type.cast(message.payload())));
+		route(MessageNames.of(type), type, (message) -> handler.apply(type.cast(message.payload())));
+	}
+
+	private void route(String name, Type type, MessageHandler handler) {
+		this.types.put(name, type);
+		this.routes.put(name, handler);
 	}
 
 	private @Nullable Object onMessage(IncomingMessage message) throws Exception {
-		return Objects.requireNonNull(this.routes.get(message.payload().getClass())).handle(message);
+		return Objects.requireNonNull(this.routes.get(message.type())).handle(message);
 	}
 
 	private void onRegistration(NodeId from, OwnershipRegistration wire) {
 		run((now) -> this.session.onRegistration(from, MessageConverter.fromWire(wire), now));
 	}
 
-	private void onAnswer(NodeId from, OwnershipAnswer wire) {
-		Message.Answer answer = MessageConverter.fromWire(wire);
+	private void onAnswer(NodeId from, Message.Answer answer) {
 		run((now) -> this.session.onAnswer(from, answer, now));
 	}
 

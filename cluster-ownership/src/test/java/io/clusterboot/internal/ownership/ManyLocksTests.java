@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.google.protobuf.MessageLite;
+import io.clusterboot.internal.messaging.EncodedPayload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -197,7 +198,9 @@ class ManyLocksTests {
 	}
 
 	private static int size(Message message) {
-		return ((MessageLite) MessageConverter.toWire(message)).getSerializedSize();
+		Object wire = MessageConverter.toWire(message);
+		return (wire instanceof EncodedPayload encoded) ? encoded.bytes().length
+				: ((MessageLite) wire).getSerializedSize();
 	}
 
 	private record Claim(int process, long number) {

@@ -5,21 +5,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.messaging.EncodedPayload;
 import io.clusterboot.internal.ownership.v1.OwnershipAnswer;
 import io.clusterboot.internal.ownership.v1.OwnershipReport;
 import io.clusterboot.messaging.MessageNames;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 /**
  * Compares the messages about ownership with recorded ones. If a message changes, the
@@ -48,8 +52,8 @@ class MessageConverterTests {
 	void messagesAreTheRecordedOnes() throws IOException {
 		List<String> actual = new ArrayList<>();
 		for (Message message : List.of(REPORT, ANSWER, new Message.Registration(7, false))) {
-			actual.add(MessageNames.of(MessageConverter.toWire(message).getClass()) + " "
-					+ HexFormat.of().formatHex(encode(message)));
+			EncodedPayload wire = encode(message);
+			actual.add(wire.type() + " " + HexFormat.of().formatHex(wire.bytes()));
 		}
 		Files.write(ACTUAL, actual);
 		assertThat(actual).isEqualTo(Files.readAllLines(RECORDED));
@@ -61,32 +65,48 @@ class MessageConverterTests {
 			RandomMessages random = new RandomMessages(seed);
 			Message.Report report = random.report();
 			byte[] bytes = RandomMessages.generated(report).toByteArray();
-			assertThat(encode(report)).as("seed %d", seed).isEqualTo(bytes);
-			assertThat(readReport(bytes)).as("seed %d", seed).isEqualTo(report);
+			assertThat(encode(report).bytes()).as("seed %d", seed).isEqualTo(bytes);
+			assertThat(MessageConverter.readReport(bytes)).as("seed %d", seed).isEqualTo(report);
 			Message.Answer answer = random.answer();
 			bytes = RandomMessages.generated(answer).toByteArray();
-			assertThat(encode(answer)).as("seed %d", seed).isEqualTo(bytes);
-			assertThat(readAnswer(bytes)).as("seed %d", seed).isEqualTo(answer);
+			assertThat(encode(answer).bytes()).as("seed %d", seed).isEqualTo(bytes);
+			assertThat(MessageConverter.readAnswer(bytes)).as("seed %d", seed).isEqualTo(answer);
+		}
+	}
+
+	@Test
+	void aMessageThatIsCutOffIsRefusedWhereTheGeneratedClassRefusesIt() {
+		for (int seed = 0; seed < 10; seed++) {
+			byte[] report = encode(new RandomMessages(seed).report()).bytes();
+			byte[] answer = encode(new RandomMessages(seed).answer()).bytes();
+			for (int length = 0; length < Math.max(report.length, answer.length); length++) {
+				byte[] ofReport = Arrays.copyOf(report, length);
+				byte[] ofAnswer = Arrays.copyOf(answer, length);
+				assertThat(refuses(() -> MessageConverter.readReport(ofReport))).as("seed %d, length %d", seed, length)
+					.isEqualTo(refuses(() -> OwnershipReport.parseFrom(ofReport)));
+				assertThat(refuses(() -> MessageConverter.readAnswer(ofAnswer))).as("seed %d, length %d", seed, length)
+					.isEqualTo(refuses(() -> OwnershipAnswer.parseFrom(ofAnswer)));
+			}
 		}
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "a key that is not UTF-8, 42031a01ff", "a claim that is cut off, 420108",
 			"a negative length, 42ffffffff0f", "a length beyond the end, 42ffffffff07", "field 0, 0001",
-			"the end of no group, 0c", "an unknown wire type, 0f", "a number that is cut off, 10ffffffffff" })
+			"the end of no group, 0c", "an unknown wire type, 0f", "an endless number, 10ffffffffffffffffffff01" })
 	void aMalformedReportIsRefused(String fault, String hex) {
-		assertThatIOException().as(fault).isThrownBy(() -> readReport(HexFormat.of().parseHex(hex)));
+		assertThatIOException().as(fault).isThrownBy(() -> MessageConverter.readReport(HexFormat.of().parseHex(hex)));
 	}
 
 	@Test
-	void aRevokedClaimThatIsNotPackedIsNotOverlooked() throws IOException {
-		assertThat(readAnswer(HexFormat.of().parseHex("3005")).revoked()).containsExactly(5L);
+	void aRevokedClaimThatIsNotPackedIsNotOverlooked() {
+		assertThatIOException().isThrownBy(() -> MessageConverter.readAnswer(HexFormat.of().parseHex("3005")));
 	}
 
 	@Test
 	void fieldsOfLaterVersionsAreIgnored() throws IOException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		bytes.writeBytes(encode(REPORT));
+		bytes.writeBytes(encode(REPORT).bytes());
 		CodedOutputStream later = CodedOutputStream.newInstance(bytes);
 		for (int field : List.of(14, 15, 16, 1000)) {
 			later.writeUInt64(field, 1);
@@ -95,7 +115,7 @@ class MessageConverterTests {
 			later.writeString(field, "later");
 		}
 		later.flush();
-		assertThat(readReport(bytes.toByteArray())).isEqualTo(REPORT);
+		assertThat(MessageConverter.readReport(bytes.toByteArray())).isEqualTo(REPORT);
 	}
 
 	@Test
@@ -104,20 +124,18 @@ class MessageConverterTests {
 			.stream()
 			.map((line) -> HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)))
 			.toList();
-		assertThat(readReport(recorded.get(0))).isEqualTo(REPORT);
-		assertThat(readAnswer(recorded.get(1))).isEqualTo(ANSWER);
+		assertThat(MessageConverter.readReport(recorded.get(0))).isEqualTo(REPORT);
+		assertThat(MessageConverter.readAnswer(recorded.get(1))).isEqualTo(ANSWER);
 	}
 
-	private static byte[] encode(Message message) {
-		return ((MessageLite) MessageConverter.toWire(message)).toByteArray();
+	private static EncodedPayload encode(Message message) {
+		Object wire = MessageConverter.toWire(message);
+		return (wire instanceof MessageLite generated)
+				? new EncodedPayload(MessageNames.of(wire.getClass()), generated.toByteArray()) : (EncodedPayload) wire;
 	}
 
-	private static Message.Report readReport(byte[] bytes) throws IOException {
-		return MessageConverter.fromWire(OwnershipReport.parseFrom(bytes));
-	}
-
-	private static Message.Answer readAnswer(byte[] bytes) throws IOException {
-		return MessageConverter.fromWire(OwnershipAnswer.parseFrom(bytes));
+	private static boolean refuses(ThrowingCallable reading) {
+		return catchIOException(reading) != null;
 	}
 
 }
