@@ -66,7 +66,8 @@ class ProblemSharingTests {
 		this.sharing.close();
 		int pauses = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began) / 4;
 		then(this.messenger).should(atLeast(499)).ask(any(), any(), eq("split\tcut"), any(), any(), any());
-		then(this.messenger).should(atMost(499 * (1 + pauses))).ask(any(), any(), any(), any(), any(), any());
+		int allowedSends = 499 * (1 + pauses);
+		then(this.messenger).should(atMost(allowedSends)).ask(any(), any(), any(), any(), any(), any());
 	}
 
 	@Test
