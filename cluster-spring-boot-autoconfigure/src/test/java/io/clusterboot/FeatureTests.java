@@ -35,7 +35,7 @@ class FeatureTests {
 			Map.entry("jobs",
 					"CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
 							+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-							+ "ScheduledCall SingletonJobs SpringCron"),
+							+ "ScheduledCall SingletonJobs SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
 			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
 					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "

@@ -89,9 +89,10 @@ public final class Timetable {
 		ledger.set(this.schedule, record);
 		this.ownedSince = this.ownedSince.isAfter(now) ? now : this.ownedSince;
 		Instant due = isRepeated(record) ? record.last() : this.policy.due(record, this.ownedSince, now);
-		if (found.latest().isAfter(now.plus(SchedulePolicy.CLOCK_TOLERANCE))) {
-			notices.warnOnce("ownership.run-in-future", job + found.latest(), "The last run of job '" + job
-					+ "' is recorded for " + found.latest()
+		Instant latest = this.policy.latest(found);
+		if (latest.isAfter(now.plus(SchedulePolicy.CLOCK_TOLERANCE))) {
+			notices.warnOnce("ownership.run-in-future", job + latest, "The last run of job '" + job
+					+ "' is recorded for " + latest
 					+ ", which is in the future. The clock of a member is wrong, or was. The next run is due at "
 					+ due);
 		}
@@ -110,8 +111,8 @@ public final class Timetable {
 	public Start start(RunLedger ledger, Instant due) {
 		Instant now = now();
 		RunRecord before = ledger.get(this.schedule);
-		ledger.set(this.schedule, before.withLast(this.policy.timeOfRun(due, now),
-				this.repeats ? Progress.UNFINISHED : Progress.UNKNOWN));
+		ledger.set(this.schedule,
+				this.policy.withRun(before, due, now, this.repeats ? Progress.UNFINISHED : Progress.UNKNOWN));
 		return new Start(before, this.policy.firstMissed(before, due),
 				this.repeats || this.policy.confirmsStart(Duration.between(this.confirmedAt, now).abs()));
 	}
@@ -130,7 +131,7 @@ public final class Timetable {
 	 * @return the last run that is left out because this one took long; null for none
 	 */
 	public @Nullable Instant end(RunLedger ledger, Instant due, Duration duration) {
-		RunRecord record = ledger.get(this.schedule).withLast(this.policy.timeOfRun(due, now()), Progress.ENDED);
+		RunRecord record = this.policy.withRun(ledger.get(this.schedule), due, now(), Progress.ENDED);
 		Instant overrun = this.policy.lastOverrun(due, duration);
 		ledger.set(this.schedule, (overrun != null) ? record.withSince(overrun) : record);
 		return overrun;

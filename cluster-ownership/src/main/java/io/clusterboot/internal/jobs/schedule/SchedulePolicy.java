@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of one kind of trigger. */
-public sealed interface SchedulePolicy permits CronPolicy, IntervalPolicy, OncePolicy {
+public sealed interface SchedulePolicy permits CronPolicy, IntervalPolicy, OncePolicy, TriggerPolicy {
 
 	/** The clocks of members may differ by this time without being wrong. */
 	Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -41,6 +41,11 @@ public sealed interface SchedulePolicy permits CronPolicy, IntervalPolicy, OnceP
 		return record;
 	}
 
+	/** Returns the latest time of a record that is not a plan. */
+	default Instant latest(RunRecord record) {
+		return record.latest();
+	}
+
 	/** Returns the record without the times that only a wrong clock can have written. */
 	RunRecord withoutFuture(RunRecord record, Instant now);
 
@@ -63,6 +68,11 @@ public sealed interface SchedulePolicy permits CronPolicy, IntervalPolicy, OnceP
 	/** Returns the {@link RunRecord#last} of a run that starts or ends now. */
 	default Instant timeOfRun(Instant due, Instant now) {
 		return due;
+	}
+
+	/** Returns the record with a run that starts or ends now. */
+	default RunRecord withRun(RunRecord record, Instant due, Instant now, RunRecord.Progress progress) {
+		return record.withLast(timeOfRun(due, now), progress);
 	}
 
 	/**

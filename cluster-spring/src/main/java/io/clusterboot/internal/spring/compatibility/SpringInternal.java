@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.compatibility;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,9 @@ public enum SpringInternal {
 
 	LIFECYCLE_BEANS("@OnOneMember on a Lifecycle bean", "org.springframework.context.support.DefaultLifecycleProcessor",
 			"getLifecycleBeans()", Map.class),
+
+	CRON_ZONE("A cron task of ClusterTasks", "org.springframework.scheduling.support.CronTrigger", "zoneId",
+			ZoneId.class),
 
 	POLLER_ADVICE("A poller with a role", "org.springframework.integration.endpoint.AbstractPollingEndpoint",
 			"adviceChain", List.class),

@@ -21,17 +21,21 @@ import io.clusterboot.internal.jobs.Timetable;
 import io.clusterboot.internal.jobs.WaitingJobs;
 import io.clusterboot.internal.jobs.WatchedRun;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
+import io.clusterboot.internal.jobs.schedule.RunRecord;
 import io.clusterboot.internal.jobs.schedule.Schedule;
+import io.clusterboot.internal.jobs.schedule.TriggerPolicy;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.spring.JobRun;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.TriggerContext;
 
 /**
- * A scheduled method of one bean. While this member owns its singleton, it runs whenever
- * one of its schedules is due, and one run at a time.
+ * A scheduled method of one bean, or a task. While this member owns its singleton, it
+ * runs whenever one of its schedules is due, and one run at a time.
  */
 final class Job {
 
@@ -70,6 +74,12 @@ final class Job {
 	private @Nullable Instant postponed;
 
 	private @Nullable Run running;
+
+	/** Null unless the only schedule is a trigger of the application. */
+	private @Nullable TriggerState trigger;
+
+	/** Whether a thread is in that trigger. */
+	private boolean asking;
 
 	/**
 	 * Creates a job.
@@ -144,6 +154,8 @@ final class Job {
 	synchronized void start(Tenure tenure) {
 		this.tenure = tenure;
 		this.timetables.forEach((timetable) -> timetable.takeOver(tenure));
+		Trigger own = this.calls.get(0).trigger();
+		this.trigger = (own != null) ? new TriggerState(own, clock().instant()) : null;
 		plan();
 	}
 
@@ -219,25 +231,85 @@ final class Job {
 		if (tenure == null) {
 			return;
 		}
-		if (this.running != null) {
+		if (this.running != null || this.asking) {
 			report(this.nextRun, isPaused(tenure));
 			return;
 		}
 		cancelTimer();
 		Due next = next(tenure);
-		report((next != null) ? next.time() : null, isPaused(tenure));
-		if (next == null) {
+		long number = this.timerNumber;
+		TriggerState state = this.trigger;
+		if (state != null && state.openSince != null && !isDue(next)) {
+			// the job becomes overdue if its trigger hangs or keeps failing
+			report(state.openSince, isPaused(tenure));
+			setTimer(this.calls.get(0), () -> ask(number, tenure, state),
+					state.askAt(record(tenure).last(), clock().instant()));
 			return;
 		}
-		long number = this.timerNumber;
-		Instant time = (this.postponed != null) ? next.timetable().now().plus(RETRY) : next.time();
+		report((next != null) ? next.time() : null, isPaused(tenure));
+		if (next != null) {
+			setTimer(callOf(next.timetable()), () -> onTimer(number),
+					(this.postponed != null) ? next.timetable().now().plus(RETRY) : next.time());
+		}
+	}
+
+	private void setTimer(ScheduledCall call, Runnable action, Instant time) {
 		try {
-			this.timer = callOf(next.timetable()).schedule(this.scheduler, () -> onTimer(number), time);
+			this.timer = call.schedule(this.scheduler, action, time);
 		}
 		catch (TaskRejectedException ex) {
 			// An application that stops shuts its scheduler down before its singletons.
 			Loggers.OWNERSHIP.debug("'{}' is not scheduled again", this.names.shown(), ex);
 		}
+	}
+
+	/** Asks the trigger without a lock, as it may read a database. */
+	private void ask(long number, Tenure tenure, TriggerState state) {
+		TriggerContext context;
+		synchronized (this) {
+			if (number != this.timerNumber) {
+				return;
+			}
+			cancelTimer();
+			this.asking = true;
+			context = state.context(clock(), record(tenure).last());
+		}
+		try {
+			onAnswer(tenure, state, state.trigger.nextExecution(context));
+		}
+		catch (RuntimeException | Error ex) {
+			synchronized (this) {
+				state.onFailure(clock().instant());
+			}
+			this.reports.notices()
+				.warn("ownership.trigger-failed", "The trigger of job '" + names().shown() + "' has failed, and is "
+						+ "asked again in " + TriggerState.RETRY.toSeconds() + " s", ex);
+		}
+		finally {
+			synchronized (this) {
+				this.asking = false;
+				plan();
+			}
+		}
+		if (tenure.isValid()) {
+			tenure.save();
+		}
+	}
+
+	/** A run that the former owner has planned stays if it has become due meanwhile. */
+	private synchronized void onAnswer(Tenure tenure, TriggerState state, @Nullable Instant answer) {
+		if (this.tenure != null && state.equals(this.trigger) && !isDue(next(tenure))) {
+			state.openSince = null;
+			tenure.ledger().set(schedules().get(0), TriggerPolicy.plan(record(tenure), answer, clock().instant()));
+		}
+	}
+
+	private RunRecord record(Tenure tenure) {
+		return tenure.ledger().get(schedules().get(0));
+	}
+
+	private static boolean isDue(@Nullable Due due) {
+		return due != null && !due.time().isAfter(due.timetable().now());
 	}
 
 	private void cancelTimer() {
@@ -292,7 +364,10 @@ final class Job {
 		cancelTimer();
 		Due due = next(tenure);
 		this.postponed = null;
-		if (due != null && !due.time().isAfter(due.timetable().now())) {
+		if (due != null && isDue(due)) {
+			if (this.trigger != null && !due.manual()) {
+				this.trigger.onRun(due.time(), due.timetable().now());
+			}
 			if (!tenure.isValid()) {
 				this.postponed = due.time();
 			}

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
 
 /**
- * What Spring has made of one {@code @Scheduled} annotation.
+ * What Spring has made of one {@code @Scheduled} annotation, or of a task.
  *
  * @param task calls the method and returns when its work has ended, however Spring and
  * agents have wrapped it
@@ -24,12 +25,18 @@ import org.springframework.scheduling.TaskScheduler;
  * default
  * @param policy returns the rules of the trigger, given the time zone of the scheduler
  * @param maxRunTime the longest time of a run; null for that of the watchdog
+ * @param trigger the trigger of the application that the owner asks; null if the policy
+ * knows the times
  */
 public record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy,
-		@Nullable Duration maxRunTime) {
+		@Nullable Duration maxRunTime, @Nullable Trigger trigger) {
 
 	public ScheduledCall(Runnable task, String qualifier, Function<ZoneId, SchedulePolicy> policy) {
-		this(task, qualifier, policy, null);
+		this(task, qualifier, policy, null, null);
+	}
+
+	public ScheduledCall withMaxRunTime(@Nullable Duration time) {
+		return new ScheduledCall(this.task, this.qualifier, this.policy, time, this.trigger);
 	}
 
 	/** Only a trigger gets the clock of the scheduler that the qualifier stands for. */

@@ -6,8 +6,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Delayed;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.internal.spring.jobs.JobDefinition;
@@ -90,7 +88,7 @@ final class GuardedMethod {
 			List<ScheduledCall> calls = this.schedules.values()
 				.stream()
 				.map(ScheduleReader.Result::call)
-				.map((call) -> new ScheduledCall(call.task(), call.qualifier(), call.policy(), this.maxRunTime))
+				.map((call) -> call.withMaxRunTime(this.maxRunTime))
 				.toList();
 			JobDefinition definition = new JobDefinition(this.method.getName(), this.bean, this.cover.ofClass(),
 					this.cover.annotation().afterCrash() == AfterCrash.REPEAT, calls);
@@ -134,11 +132,7 @@ final class GuardedMethod {
 		return this.schedules.containsKey(handle);
 	}
 
-	private synchronized @Nullable Instant nextRun() {
-		return (this.job != null) ? this.job.nextRun() : null;
-	}
-
-	private final class Handle implements ScheduledFuture<@Nullable Object> {
+	private final class Handle extends ScheduleHandle {
 
 		@Override
 		public boolean cancel(boolean mayInterruptIfRunning) {
@@ -151,29 +145,10 @@ final class GuardedMethod {
 		}
 
 		@Override
-		public boolean isDone() {
-			return isCancelled();
-		}
-
-		@Override
-		public @Nullable Object get() {
-			throw new UnsupportedOperationException("A schedule has no result");
-		}
-
-		@Override
-		public @Nullable Object get(long timeout, TimeUnit unit) {
-			return get();
-		}
-
-		@Override
-		public long getDelay(TimeUnit unit) {
-			Instant next = nextRun();
-			return (next != null) ? unit.convert(Duration.between(Instant.now(), next)) : 0;
-		}
-
-		@Override
-		public int compareTo(Delayed other) {
-			return Long.compare(getDelay(TimeUnit.MILLISECONDS), other.getDelay(TimeUnit.MILLISECONDS));
+		@Nullable Instant nextRun() {
+			synchronized (GuardedMethod.this) {
+				return (GuardedMethod.this.job != null) ? GuardedMethod.this.job.nextRun() : null;
+			}
 		}
 
 	}

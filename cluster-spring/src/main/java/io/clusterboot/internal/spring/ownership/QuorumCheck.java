@@ -31,6 +31,10 @@ public final class QuorumCheck implements Runnable {
 
 	@Override
 	public void run() {
+		this.singletons.afterTasks(this::log);
+	}
+
+	private void log() {
 		boolean enabled = this.beans.getBeanProvider(EndpointCommands.class)
 			.stream()
 			.anyMatch(EndpointCommands::allowed);

@@ -79,6 +79,11 @@ public final class RelatedContextCheck implements ApplicationListener<ContextRef
 		}
 	}
 
+	/** Whether a context or one of its relatives has the auto-configuration. */
+	static boolean hasGuardInFamily(ConfigurableApplicationContext context) {
+		return hasGuard(context) || Contexts.relatives(context).stream().anyMatch(RelatedContextCheck::hasGuard);
+	}
+
 	private static boolean hasGuard(ConfigurableApplicationContext context) {
 		return context.isActive() && has(context.getBeanFactory(), SingletonBeanPostProcessor.class);
 	}

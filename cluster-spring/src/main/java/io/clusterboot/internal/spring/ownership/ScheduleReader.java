@@ -13,12 +13,15 @@ import io.clusterboot.internal.jobs.schedule.CronPolicy;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
+import io.clusterboot.internal.jobs.schedule.TriggerPolicy;
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import io.clusterboot.internal.spring.jobs.ScheduledCall;
 import io.clusterboot.internal.spring.jobs.SpringCron;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -26,10 +29,14 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.config.TriggerTask;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.support.PeriodicTrigger;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
@@ -78,6 +85,61 @@ final class ScheduleReader extends ScheduledAnnotationBeanPostProcessor {
 		}
 		return new Result(task, new ScheduledCall(Objects.requireNonNull(receiver.task), scheduled.scheduler(),
 				policy(task.getTask(), resolver.resolveStringValue(scheduled.zone()), place)));
+	}
+
+	/** Reads a task of {@code ClusterTasks}. */
+	static Result read(Task task, String name, ScheduledFuture<?> future) {
+		Receiver receiver = new Receiver(future);
+		ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
+		registrar.setTaskScheduler(receiver);
+		ScheduledTask scheduled = schedule(registrar, task, name);
+		Runnable runnable = Objects.requireNonNull(receiver.task);
+		String qualifier = (task.getRunnable() instanceof SchedulingAwareRunnable aware)
+				? Objects.requireNonNullElse(aware.getQualifier(), "") : "";
+		if (!(task instanceof TriggerTask triggered)) {
+			return new Result(scheduled, new ScheduledCall(runnable, qualifier, policy(task, null, name)));
+		}
+		Trigger trigger = triggered.getTrigger();
+		Function<ZoneId, SchedulePolicy> known = policy(trigger);
+		return new Result(scheduled, (known != null) ? new ScheduledCall(runnable, qualifier, known)
+				: new ScheduledCall(runnable, qualifier, (zone) -> new TriggerPolicy(), null, trigger));
+	}
+
+	/** Passes a task to the method of a registrar for its kind. */
+	static ScheduledTask schedule(ScheduledTaskRegistrar registrar, Task task, String name) {
+		if (task instanceof IntervalTask interval && interval.getIntervalDuration().compareTo(Duration.ZERO) <= 0) {
+			throw UnguardedAnnotationException.ofTask(name, "has the interval " + interval.getIntervalDuration(),
+					"Use a positive duration");
+		}
+		if (task instanceof TriggerTask triggered) {
+			return Objects.requireNonNull(registrar.scheduleTriggerTask(triggered));
+		}
+		if (task instanceof FixedRateTask rate) {
+			return Objects.requireNonNull(registrar.scheduleFixedRateTask(rate));
+		}
+		if (task instanceof FixedDelayTask delay) {
+			return Objects.requireNonNull(registrar.scheduleFixedDelayTask(delay));
+		}
+		if (task instanceof OneTimeTask once) {
+			return Objects.requireNonNull(registrar.scheduleOneTimeTask(once));
+		}
+		throw UnguardedAnnotationException.ofTask(name, "is a " + task.getClass().getName() + ", which has no rule",
+				"Use a CronTask, FixedRateTask, FixedDelayTask, OneTimeTask or TriggerTask");
+	}
+
+	/** Returns null for any other class, as even a subclass may have other times. */
+	private static @Nullable Function<ZoneId, SchedulePolicy> policy(Trigger trigger) {
+		if (trigger instanceof CronTrigger cron && cron.getClass() == CronTrigger.class) {
+			ZoneId zone = (ZoneId) SpringInternal.CRON_ZONE.get(cron);
+			return (defaultZone) -> new CronPolicy(new SpringCron(cron.getExpression()),
+					(zone != null) ? zone : defaultZone);
+		}
+		if (trigger instanceof PeriodicTrigger periodic && periodic.getClass() == PeriodicTrigger.class) {
+			SchedulePolicy policy = new IntervalPolicy(periodic.isFixedRate(), periodic.getPeriodDuration(),
+					Objects.requireNonNullElse(periodic.getInitialDelayDuration(), Duration.ZERO));
+			return (defaultZone) -> policy;
+		}
+		return null;
 	}
 
 	/** Returns what advisors of a scheduler make of a task. */

@@ -161,7 +161,7 @@ public final class SingletonBeanPostProcessor implements BeanFactoryPostProcesso
 		return !hasOwnership(beans) && Contexts.hasFakeCluster(beans);
 	}
 
-	private static boolean hasOwnership(ListableBeanFactory beans) {
+	static boolean hasOwnership(ListableBeanFactory beans) {
 		return beans.getBeanNamesForType(SingletonLifecycle.class, true, false).length > 0;
 	}
 

@@ -60,6 +60,10 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		this.singletons.verifyNotStarted();
 		this.running = true;
 		this.singletons.start(this.node);
+		this.singletons.afterTasks(this::watchMembers);
+	}
+
+	private void watchMembers() {
 		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {
 			this.subscription = this.cluster.subscribe(new OncePerState((state) -> onMembersChanged()));
 		}

@@ -1,10 +1,12 @@
 package io.clusterboot.internal.spring.ownership;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +64,9 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 
 	private boolean running;
 
+	/** What waits for the tasks of the configurers; null if none are expected. */
+	private @Nullable List<Runnable> afterTasks;
+
 	@Override
 	public void setBeanFactory(BeanFactory beanFactory) {
 		this.beans = (beanFactory instanceof ConfigurableBeanFactory configurable) ? configurable : null;
@@ -105,6 +110,60 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 		this.schedules += job.calls.size();
 		singleton.jobs().add(job);
 		update(singleton);
+	}
+
+	/** Adds a task, which has its name to itself, and returns its singleton. */
+	synchronized Singleton addTask(String name, String role, JobDefinition job) {
+		if (this.schedules >= MAX_SCHEDULES) {
+			throw UnguardedAnnotationException.ofTask(name,
+					"exceeds the limit of " + MAX_SCHEDULES + " schedules in one application",
+					"Let one task do the work of several");
+		}
+		Singleton singleton = this.byName.computeIfAbsent(name, (key) -> new Singleton(name, role, true));
+		if (singleton.hasWork()) {
+			throw UnguardedAnnotationException.ofTask(name, "has the name of another task or of an @OnOneMember",
+					"Give it a name of its own, or cancel the other task first");
+		}
+		if (!singleton.role().equals(role)) {
+			throw UnguardedAnnotationException.ofTask(name,
+					"has the role '" + role + "', but its name had the role '" + singleton.role() + "'",
+					"Use one role for each name");
+		}
+		add(singleton, job);
+		return singleton;
+	}
+
+	/** Spring calls the configurers only after all lifecycle beans have started. */
+	synchronized void expectTasks() {
+		this.afterTasks = new ArrayList<>();
+	}
+
+	/** Runs an action as soon as the work that the application starts with is known. */
+	void afterTasks(Runnable action) {
+		synchronized (this) {
+			if (this.afterTasks != null) {
+				this.afterTasks.add(action);
+				return;
+			}
+		}
+		action.run();
+	}
+
+	/**
+	 * All configurers have added their tasks.
+	 * @param scheduler null if scheduling is not enabled
+	 */
+	void onTasks(@Nullable TaskScheduler scheduler) {
+		List<Runnable> waiting;
+		synchronized (this) {
+			waiting = Objects.requireNonNullElse(this.afterTasks, List.of());
+			this.afterTasks = null;
+			// a processor of the application does not tell its scheduler
+			if (scheduler != null && this.scheduler == null) {
+				onScheduler(scheduler);
+			}
+		}
+		waiting.forEach(Runnable::run);
 	}
 
 	synchronized void addDisabled(Singleton singleton) {
@@ -244,7 +303,7 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 	 * @param removed all singletons whose jobs a deployment has removed
 	 */
 	synchronized void retire(Set<String> removed) {
-		if (!this.running || this.node == null) {
+		if (!this.running || this.node == null || this.afterTasks != null) {
 			return;
 		}
 		SingletonClaims claims = this.node.claims();

@@ -2,7 +2,9 @@ package io.clusterboot.internal.spring.ownership;
 
 import io.clusterboot.spring.OnOneMember;
 
-/** An {@link OnOneMember @OnOneMember} cannot keep its work to one member. */
+/**
+ * An {@link OnOneMember @OnOneMember} or a named task cannot keep its work to one member.
+ */
 @SuppressWarnings("serial")
 public final class UnguardedAnnotationException extends IllegalStateException {
 
@@ -17,9 +19,17 @@ public final class UnguardedAnnotationException extends IllegalStateException {
 	 * these
 	 */
 	UnguardedAnnotationException(String place, String problem, String action) {
-		super("@OnOneMember on " + place + " " + problem + ". " + action);
-		this.problem = "@OnOneMember on " + place + " " + problem + ".";
+		this("@OnOneMember on " + place + " " + problem, action);
+	}
+
+	private UnguardedAnnotationException(String problem, String action) {
+		super(problem + ". " + action);
+		this.problem = problem + ".";
 		this.action = action + ".";
+	}
+
+	static UnguardedAnnotationException ofTask(String name, String problem, String action) {
+		return new UnguardedAnnotationException("The task '" + name + "' " + problem, action);
 	}
 
 	public String getProblem() {

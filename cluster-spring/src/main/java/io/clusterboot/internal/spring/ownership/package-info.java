@@ -5,7 +5,8 @@
  * {@code HiddenJobsPostProcessor}, {@code LifecycleGuard} hides their beans from its
  * lifecycle processor, and
  * {@link io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor} fails the
- * start if an annotation has neither guard.
+ * start if an annotation has neither guard. {@code TaskConfigurer} adds the tasks that
+ * code has named.
  * <p>
  * {@link io.clusterboot.internal.spring.ownership.Singletons} claims the key of each
  * name. While this member owns it, a {@code Singleton} runs its {@code OwnedBean}s and

@@ -37,6 +37,7 @@ class SpringInternalTests {
 				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain",
 				"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport.awaitTerminationMillis",
 				"org.springframework.scheduling.quartz.SchedulerFactoryBean.waitForJobsToCompleteOnShutdown",
+				"org.springframework.scheduling.support.CronTrigger.zoneId",
 				"org.springframework.core.task.SimpleAsyncTaskExecutor.activeThreads",
 				"org.springframework.core.task.SimpleAsyncTaskExecutor.taskTerminationTimeout");
 	}
