@@ -1,5 +1,6 @@
 package io.clusterboot.spring.autoconfigure.ownership;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -22,12 +23,15 @@ import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.AheadOfTime;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +39,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
+import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint.ScheduledTasksDescriptor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -46,6 +51,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -115,6 +122,53 @@ class ClusterTasksTests {
 	void withoutAClusterEachKindIsAnOrdinaryTask() {
 		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues(DISABLED)
 			.run((context) -> GuardedApplication.journal(context).awaitEntries(KINDS));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void actuatorShowsEachKind(boolean enabled) {
+		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues("clusterboot.enabled=" + enabled)
+			.run((context) -> {
+				ScheduledTasksDescriptor tasks = new ScheduledTasksEndpoint(
+						List.of(context.getBean(TaskConfigurer.class)))
+					.scheduledTasks();
+				assertThat(List.of(tasks.getCron(), tasks.getFixedRate(), tasks.getFixedDelay(), tasks.getCustom()))
+					.map(List::size)
+					.containsExactly(1, 1, 3, 1);
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void worksIfEventsAreAsynchronous(boolean enabled) {
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+		multicaster.setTaskExecutor(new SimpleAsyncTaskExecutor());
+		with(this.application, ClusterTasksTests::scheduleEachKind)
+			.withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> multicaster)
+			.withPropertyValues("clusterboot.enabled=" + enabled, GuardedApplication.WITH_ROLE)
+			.run((context) -> GuardedApplication.journal(context).awaitEntries(KINDS));
+	}
+
+	@Test
+	void aContextThatWasPausedContinuesItsTasks() {
+		with(this.application, ClusterTasksTests::scheduleEachKind).withPropertyValues(GuardedApplication.WITH_ROLE)
+			.run((context) -> {
+				Journal journal = GuardedApplication.journal(context);
+				journal.awaitEntries("own", "once");
+				context.pause();
+				context.restart();
+				journal.awaitMore("own");
+				journal.awaitMore("delay");
+				assertThat(journal.count("once")).isOne();
+			});
+	}
+
+	@Test
+	@Tag("long")
+	@Tag("turn-stores")
+	void worksAheadOfTime(@TempDir Path directory) throws Exception {
+		assertThat(AheadOfTime.run(TasksAotApplication.class, directory)).contains("Starting AOT-processed",
+				"ran [owned]");
 	}
 
 	private static void scheduleEachKind(ScheduledTaskRegistrar registrar, Journal journal) {

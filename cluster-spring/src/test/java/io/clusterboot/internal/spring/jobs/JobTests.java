@@ -3,11 +3,13 @@ package io.clusterboot.internal.spring.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.clusterboot.internal.jobs.JobCommand;
@@ -18,11 +20,13 @@ import io.clusterboot.internal.jobs.schedule.CronPolicy;
 import io.clusterboot.internal.jobs.schedule.IntervalPolicy;
 import io.clusterboot.internal.jobs.schedule.OncePolicy;
 import io.clusterboot.internal.jobs.schedule.SchedulePolicy;
+import io.clusterboot.internal.jobs.schedule.TriggerPolicy;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.ownership.CheckpointKeeper;
 import io.clusterboot.internal.spring.ownership.TestSingleton;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.spring.JobRun;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +35,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -43,6 +50,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -51,6 +59,8 @@ import static org.mockito.Mockito.mock;
 class JobTests {
 
 	private static final SchedulePolicy EACH_MINUTE = new CronPolicy(new SpringCron("0 * * * * *"), ZoneOffset.UTC);
+
+	private static final SchedulePolicy TRIGGER = new TriggerPolicy();
 
 	private final SteppedScheduler scheduler = new SteppedScheduler("2026-12-20T12:00:30Z");
 
@@ -67,6 +77,8 @@ class JobTests {
 	};
 
 	private boolean repeats;
+
+	private Trigger trigger;
 
 	private String copy;
 
@@ -427,6 +439,180 @@ class JobTests {
 				Stream.iterate(2, (i) -> i + 1).limit(2 * 59).map((i) -> "%02d:00".formatted(i / 2)).toList());
 	}
 
+	@Test
+	void aTriggerIsAskedByTheOwnerAtFirstAndAfterEachScheduledRun() {
+		List<String> contexts = new ArrayList<>();
+		this.trigger = (context) -> {
+			contexts.add(
+					Stream.of(context.lastScheduledExecution(), context.lastActualExecution(), context.lastCompletion())
+						.map((time) -> (time != null) ? time.toString().substring(14, 19) : "-")
+						.collect(Collectors.joining(" ")));
+			return new CronTrigger("0 * * * * *").nextExecution(context);
+		};
+		this.work = () -> this.scheduler.now = this.scheduler.now.plusSeconds(7);
+		declare(TRIGGER);
+		pass(10);
+		assertThat(contexts).isEmpty();
+		grant();
+		pass(30);
+		execute(JobCommand.RUN, "job");
+		pass(10);
+		handOver();
+		takeOver(TRIGGER);
+		pass(0);
+		assertThat(this.runs).containsExactly("01:00", "01:10");
+		assertThat(contexts).containsExactly("- - -", "01:00 01:00 01:07", "01:07 01:07 01:07");
+	}
+
+	@Test
+	void theNextOwnerMakesUpForTheRunThatATriggerHasPlanned() {
+		this.trigger = (context) -> context.getClock().instant().plusSeconds(100);
+		takeOver(TRIGGER);
+		pass(10);
+		crash();
+		pass(300);
+		takeOver(TRIGGER);
+		pass(100);
+		assertThat(this.runs).containsExactly("02:10", "07:20");
+		assertThat(this.reports.notices().count("ownership.run-in-future")).isZero();
+	}
+
+	@Test
+	void aPlannedRunStaysIfItBecomesDueWhileTheNextOwnerAsks() {
+		this.trigger = (context) -> {
+			this.scheduler.now = this.scheduler.now.plusSeconds(2);
+			return new CronTrigger("0 * * * * *").nextExecution(context);
+		};
+		takeOver(TRIGGER);
+		pass(29);
+		handOver();
+		takeOver(TRIGGER);
+		pass(10);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@Test
+	void theNextOwnerFollowsAChangedTrigger() {
+		this.trigger = (context) -> Instant.MAX;
+		takeOver(TRIGGER);
+		pass(10);
+		handOver();
+		this.trigger = new CronTrigger("0 * * * * *");
+		takeOver(TRIGGER);
+		pass(30);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@Test
+	void anOwnerWithASlowClockDoesNotRepeatTheRunOfATrigger() {
+		this.trigger = (context) -> context.getClock().instant().truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
+		takeOver(TRIGGER);
+		pass(31);
+		handOver();
+		this.scheduler.now = this.scheduler.now.minusSeconds(5);
+		takeOver(TRIGGER);
+		pass(70);
+		assertThat(this.runs).containsExactly("01:00", "02:00");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 01:00 02:00", "true, 01:00 01:00 02:00" })
+	void theInterruptedRunOfATriggerIsRepeatedOnlyOnRequest(boolean repeats, String expected) {
+		this.repeats = repeats;
+		this.trigger = new CronTrigger("0 * * * * *");
+		this.work = this::crash;
+		takeOver(TRIGGER);
+		pass(40);
+		this.work = Thread::onSpinWait;
+		takeOver(TRIGGER);
+		pass(60);
+		assertThat(String.join(" ", this.runs)).isEqualTo(expected);
+	}
+
+	@Test
+	void withOnlyACopyOfTheCheckpointThePlannedRunOfATriggerIsNotMadeUpFor() {
+		this.trigger = new CronTrigger("0 * * * * *");
+		takeOver(TRIGGER);
+		pass(40);
+		crash();
+		pass(120);
+		this.claim.checkpoint = "";
+		takeOver(TRIGGER);
+		pass(60);
+		assertThat(this.runs).containsExactly("01:00", "04:00");
+	}
+
+	@Test
+	void aTriggerThatFailsIsAskedAgainAndItsJobIsLateMeanwhile() {
+		Instant start = this.scheduler.now;
+		this.trigger = (context) -> {
+			Assert.state(context.getClock().instant().isAfter(start.plusSeconds(12)), "no database");
+			return new CronTrigger("0 * * * * *").nextExecution(context);
+		};
+		takeOver(TRIGGER);
+		pass(6);
+		clearInvocations(this.reports);
+		pass(5);
+		then(this.reports).should().onPlanned("job", "trigger", start, false);
+		pass(20);
+		assertThat(this.reports.notices().count("ownership.trigger-failed")).isEqualTo(3);
+		assertThat(this.runs).containsExactly("01:00");
+	}
+
+	@Test
+	void aTriggerThatHasEndedDoesNotRunOnTheNextOwner() {
+		this.trigger = (context) -> (context.lastCompletion() == null) ? Instant.MIN : null;
+		takeOver(TRIGGER);
+		pass(60);
+		crash();
+		takeOver(TRIGGER);
+		pass(60);
+		assertThat(this.runs).containsExactly("00:30");
+	}
+
+	@Test
+	void aPauseSkipsTheRunsOfATrigger() {
+		this.trigger = new CronTrigger("0 * * * * *");
+		takeOver(TRIGGER);
+		execute(JobCommand.PAUSE, "job");
+		pass(120);
+		execute(JobCommand.RESUME, "job");
+		pass(60);
+		assertThat(this.runs).containsExactly("03:00");
+	}
+
+	@Test
+	void aTriggerThatHangsDelaysNoHandOverAndItsAnswerIsIgnored() {
+		this.trigger = (context) -> {
+			assertThat(CompletableFuture.runAsync(this::handOver)).succeedsWithin(Patience.LIMIT);
+			return context.getClock().instant();
+		};
+		takeOver(TRIGGER);
+		pass(60);
+		assertThat(this.runs).isEmpty();
+		assertThat(this.reports.notices().count("ownership.trigger-failed")).isZero();
+	}
+
+	@Test
+	void eachRunOfATriggerHappensOnceWhileOwnersChange() {
+		Random random = new Random(1);
+		this.trigger = new CronTrigger("0 * * * * *");
+		takeOver(TRIGGER);
+		while (this.runs.size() < 50) {
+			pass(random.nextInt(40));
+			if (random.nextBoolean()) {
+				crash();
+			}
+			else {
+				handOver();
+			}
+			pass(random.nextInt(20));
+			takeOver(TRIGGER);
+		}
+		assertThat(this.runs)
+			.containsExactlyElementsOf(Stream.iterate(1, (i) -> i + 1).limit(50).map("%02d:00"::formatted).toList());
+	}
+
 	private void takeOver(SchedulePolicy... policies) {
 		declare(policies);
 		grant();
@@ -442,7 +628,9 @@ class JobTests {
 		for (String bean : this.beans) {
 			this.owner.jobs()
 				.add(new JobDefinition("run", bean, false, this.repeats,
-						Stream.of(policies).map((policy) -> new ScheduledCall(task, "", (zone) -> policy)).toList()));
+						Stream.of(policies)
+							.map((policy) -> new ScheduledCall(task, "", (zone) -> policy, null, this.trigger))
+							.toList()));
 		}
 		this.owner.jobs().activate(this.scheduler, this.reports, true);
 	}
