@@ -1,6 +1,7 @@
 package io.clusterboot.entities;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The surroundings of one instance of an entity. Safe for use by many threads.
@@ -33,5 +34,18 @@ public interface EntityContext {
 	 * @throws IllegalStateException if this instance has 1,000 timers already
 	 */
 	EntityTimer schedule(Duration delay, Runnable task);
+
+	/**
+	 * Hands this instance a task from any thread, such as that of a connection. It does
+	 * not wait. Tasks run like timers, in the order in which they are submitted. If one
+	 * throws an exception, the instance is discarded.
+	 * @param task the task
+	 * @return completes when the task has run, and fails with its exception. It fails
+	 * with an {@link UndeliveredException} if the task never runs, because the mailbox is
+	 * full or the instance has ended
+	 */
+	default CompletableFuture<Void> submit(Runnable task) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement submit");
+	}
 
 }

@@ -24,6 +24,9 @@ public record Problem(Type type, String message) {
 		/** The stored deadlines of a type of entities cannot be read. */
 		UNREAD_DEADLINES,
 
+		/** The list of the entities that are always on cannot be read. */
+		UNREAD_IDS,
+
 		/** A run, a hold or an entity call takes unusually long. */
 		SLOW_WORK,
 

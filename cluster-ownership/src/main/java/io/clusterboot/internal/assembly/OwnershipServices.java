@@ -96,8 +96,8 @@ public final class OwnershipServices implements AutoCloseable {
 	 */
 	public EntityRuntime createEntities(EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer) {
-		EntityRuntime entities = EntityRuntime.clustered(this.cluster, this.messenger, this.runtime, settings, executor,
-				observer);
+		EntityRuntime entities = EntityRuntime.clustered(this.cluster, this.messenger, this.runtime,
+				this.ownership::owners, settings, executor, observer);
 		Duration timeout = this.shutdown.timeout();
 		// the other half remains for the last calls and the passivation
 		this.shutdown.node()

@@ -1,11 +1,14 @@
 package io.clusterboot.internal.entities;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
@@ -39,6 +42,7 @@ import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -61,7 +65,11 @@ final class ClusteredNetwork implements EntityNetwork {
 
 	private final OwnershipRuntime ownership;
 
-	ClusteredNetwork(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership) {
+	private final Supplier<CompletableFuture<List<OwnedKey>>> owners;
+
+	ClusteredNetwork(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
+			Supplier<CompletableFuture<List<OwnedKey>>> owners) {
+		this.owners = owners;
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.ownership = ownership;
@@ -233,6 +241,15 @@ final class ClusteredNetwork implements EntityNetwork {
 		ShardClaim claim = new ShardClaim(this.ownership, name, onChange);
 		later.execute(claim::start);
 		return new ClaimedLock(claim, later);
+	}
+
+	/** Passes on all keys that are held, or none if the leader does not answer. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the callback gets each outcome
+	void askForOwners(Consumer<List<OwnedKey>> then) {
+		this.owners.get().exceptionally((failure) -> {
+			Loggers.ENTITIES.debug("The leader has not listed the hosts of a range: {}", failure.getMessage());
+			return List.of();
+		}).thenAccept(then);
 	}
 
 	private record View(ClusterState state, Hosts hosts) {

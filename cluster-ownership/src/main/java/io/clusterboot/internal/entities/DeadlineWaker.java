@@ -1,20 +1,13 @@
 package io.clusterboot.internal.entities;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
@@ -25,15 +18,9 @@ import org.slf4j.event.Level;
  * Polls the stored deadlines of one type, and activates their entities with an empty
  * call. The database is the only record, so the next poll makes up for any failure.
  */
-final class DeadlineWaker {
+final class DeadlineWaker extends Poller {
 
 	private static final long INTERVAL_MS = 5000;
-
-	/** Shards arrive in bursts, which share a poll. */
-	private static final long AFTER_NEW_SHARD_MS = 1000;
-
-	/** How soon the end of a poll is noticed that has outlasted its interval. */
-	private static final long OVERRUN_CHECK_MS = 100;
 
 	/** Keeps a backlog of deadlines from crowding out the calls of users. */
 	private static final int MAX_WAKING = 64;
@@ -51,71 +38,21 @@ final class DeadlineWaker {
 
 	private final Target host;
 
-	private final long intervalMs;
-
-	private Future<?> poll = CompletableFuture.completedFuture(null);
-
-	private long polledAt;
-
-	/** Why the deadlines are unknown; null after a query that has succeeded. */
-	private volatile @Nullable String failure;
-
-	private volatile boolean querying;
-
-	private int shards;
-
 	DeadlineWaker(EntityType type, Target host, Notices notices) {
+		// an entity that was woken must not become idle before the next poll
+		super(Math.min(INTERVAL_MS, Math.max(100, TimeUnit.MILLISECONDS.convert(type.idleTimeout()) / 2)));
 		this.notices = notices;
 		this.type = type;
 		this.host = host;
-		// an entity that was woken must not become idle before the next poll
-		this.intervalMs = Math.min(INTERVAL_MS, Math.max(100, TimeUnit.MILLISECONDS.convert(type.idleTimeout()) / 2));
-		this.polledAt = Timer.now() - this.intervalMs;
 	}
 
-	/**
-	 * Starts a poll if one is due. Only the thread of the host calls it.
-	 * @return when to call it again
-	 */
-	long tick(int shards, Duration timeout, Executor executor, long now) {
-		long age = now - this.polledAt;
-		if (this.querying && age > timeout.toMillis()) {
-			onFailure("the query takes more than " + timeout.toMillis() + " ms", null);
-		}
-		long pause = (shards > this.shards) ? Math.min(this.intervalMs, AFTER_NEW_SHARD_MS) : this.intervalMs;
-		if (age < pause) {
-			return this.polledAt + pause;
-		}
-		if (this.poll.isDone()) {
-			this.shards = shards;
-			this.polledAt = now;
-			this.poll = CompletableFuture.runAsync(this::poll, executor);
-			return now + this.intervalMs;
-		}
-		return now + OVERRUN_CHECK_MS;
-	}
-
-	private void poll() {
-		try {
-			Set<String> ids = query();
-			this.failure = null;
-			this.withoutTimer.retainAll(ids);
-			ids.forEach(this::wake);
-		}
-		catch (Throwable ex) {
-			onFailure(ex.toString(), ex);
-		}
-	}
-
-	private Set<String> query() {
-		this.querying = true;
-		try {
-			return new LinkedHashSet<>(
-					Objects.requireNonNull(this.type.deadlines()).dueBy(Instant.now().plusMillis(2 * this.intervalMs)));
-		}
-		finally {
-			this.querying = false;
-		}
+	@Override
+	void poll() {
+		Set<String> ids = query(() -> Objects.requireNonNull(this.type.deadlines())
+			.dueBy(Instant.now().plusMillis(2 * this.intervalMs)));
+		this.problem = null;
+		this.withoutTimer.retainAll(ids);
+		ids.forEach(this::wake);
 	}
 
 	private void wake(@Nullable String id) {
@@ -154,16 +91,13 @@ final class DeadlineWaker {
 		}
 	}
 
-	private void onFailure(@Nullable String cause, @Nullable Throwable exception) {
+	@Override
+	void onFailure(@Nullable String cause, @Nullable Throwable exception) {
 		String message = Printable
 			.of("Deadlines of " + this.type.name() + " cannot be read: " + cause + ". They may fire late");
 		this.notices.log(Level.WARN, "entities.deadlines-unread", this.type.name(), message,
-				(this.failure == null) ? exception : null);
-		this.failure = message;
-	}
-
-	Stream<Problem> problems() {
-		return Stream.ofNullable(this.failure).map((message) -> new Problem(Problem.Type.UNREAD_DEADLINES, message));
+				(this.problem == null) ? exception : null);
+		this.problem = new Problem(Problem.Type.UNREAD_DEADLINES, message);
 	}
 
 	/** The type at its host. */

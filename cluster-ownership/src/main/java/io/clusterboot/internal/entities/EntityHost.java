@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -12,12 +13,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.entities.EntityIds;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.HostedType;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.IdList;
 import io.clusterboot.internal.entities.protocol.Mailbox;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Placement;
+import io.clusterboot.internal.entities.protocol.RangeGate;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
@@ -28,10 +32,12 @@ import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.ownership.ShardClaim;
 import io.clusterboot.internal.sharing.Finding;
 import io.clusterboot.internal.sharing.Question;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -58,7 +64,11 @@ final class EntityHost {
 
 	private final Duration timeout;
 
+	private final int maxInstances;
+
 	private final Watchdog watchdog;
+
+	private volatile boolean paused;
 
 	EntityHost(List<EntityType> types, EntityNetwork network, EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer, NodeServices node, Timer timer) {
@@ -68,8 +78,10 @@ final class EntityHost {
 		this.network = network;
 		this.executor = executor;
 		this.timeout = settings.timeout();
+		this.maxInstances = settings.limits().instances();
 		this.workers = new EntityWorkers(new Mailboxes(settings.limits(), this::wake), timer, executor,
-				new TurnRunner(observer, this.notices), watchdog::onWork);
+				new TurnRunner(observer, this.notices), (name) -> Objects.requireNonNull(this.types.get(name)).type,
+				watchdog::onWork);
 		types.forEach((type) -> this.types.put(type.name(), new Hosted(type)));
 	}
 
@@ -87,6 +99,12 @@ final class EntityHost {
 	void onCall(NodeId sender, EntityCall call, Ticket ticket, Map<String, String> headers, long startWithinMs,
 			Consumer<Reply> onReply) {
 		Hosted hosted = this.types.get(call.entity().type());
+		if (hosted != null && hosted.reader != null && call.method().equals(IdReader.REFRESH)) {
+			hosted.reader.pollSoon();
+			wake();
+			onReply.accept(new Reply.Value(null));
+			return;
+		}
 		EntityMethod method = (hosted != null) ? hosted.type.methods().get(call.method()) : null;
 		if (hosted == null || method == null) {
 			// the holder may run another version, which has the method
@@ -158,8 +176,8 @@ final class EntityHost {
 		return this.types.values()
 			.stream()
 			.filter((hosted) -> !hosted.draining)
-			.flatMap((hosted) -> Stream.ofNullable(hosted.waker))
-			.flatMap(DeadlineWaker::problems)
+			.flatMap((hosted) -> Stream.concat(Stream.ofNullable(hosted.waker), Stream.ofNullable(hosted.reader)))
+			.flatMap((poller) -> Stream.ofNullable(poller.problem))
 			.toList();
 	}
 
@@ -168,6 +186,12 @@ final class EntityHost {
 		String[] key = subject.split(",", 2);
 		Hosted hosted = this.types.get(key[0]);
 		return (hosted != null) ? this.workers.call((now) -> hosted.state.find(key[1], now)) : List.of();
+	}
+
+	/** Hands the types that are always on over, as on standby, or takes them again. */
+	void setPaused(boolean paused) {
+		this.paused = paused;
+		wake();
 	}
 
 	/** See {@link Placement#drain}. */
@@ -189,7 +213,7 @@ final class EntityHost {
 		this.workers.detour.drain();
 	}
 
-	private final class Hosted implements Placement.Output, DeadlineWaker.Target {
+	private final class Hosted implements Placement.Output, RangeGate.Output, DeadlineWaker.Target {
 
 		private final EntityType type;
 
@@ -201,23 +225,35 @@ final class EntityHost {
 
 		private final @Nullable DeadlineWaker waker;
 
+		private final @Nullable IdReader reader;
+
+		private final @Nullable RangeGate gate;
+
 		private volatile boolean draining;
 
 		private Hosted(EntityType type) {
 			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
 			this.type = type;
 			this.waker = (type.deadlines() != null) ? new DeadlineWaker(type, this, EntityHost.this.notices) : null;
-			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()));
+			EntityType.Listing listing = type.listing();
+			this.reader = (listing != null) ? new IdReader(type.name(), listing, this::onList, EntityHost.this.notices)
+					: null;
+			this.gate = (listing != null && listing.ids() instanceof EntityIds.Range range
+					&& EntityHost.this.network instanceof ClusteredNetwork)
+							? new RangeGate(type.name(), range.size(), this) : null;
+			this.state = mailboxes.addType(type.name(), TimeUnit.MILLISECONDS.convert(type.idleTimeout()),
+					listing != null);
 			this.shardLog = new ShardLog(this.state.statistics());
 			this.placement = new Placement(this.state, mailboxes, EntityHost.this.network.hosts(type.name()),
-					EntityHost.this.network.timeoutFactor(), this, Timer.now());
+					EntityHost.this.network.timeoutFactor(), this.gate, this, Timer.now());
 		}
 
 		/** Returns whether the type has drained. */
 		private boolean tick() {
 			Hosts hosts = EntityHost.this.network.hosts(this.type.name());
 			return EntityHost.this.workers.call((now) -> {
-				this.placement.onHosts(hosts, now);
+				this.placement.onHosts((EntityHost.this.paused && this.reader != null) ? hosts.onStandby() : hosts,
+						now);
 				Alarm alarm = EntityHost.this.alarm;
 				alarm.setFor(this.placement.tick(now));
 				EntityStatistics statistics = this.state.statistics();
@@ -225,13 +261,61 @@ final class EntityHost {
 				this.draining = draining;
 				EntityHost.this.workers.later
 					.execute(() -> alarm.setFor(this.shardLog.update(statistics, draining, now)));
-				DeadlineWaker waker = this.waker;
-				if (waker != null && !draining) {
-					EntityHost.this.workers.later.execute(() -> alarm.setFor(
-							waker.tick(statistics.shards(), EntityHost.this.timeout, EntityHost.this.executor, now)));
-				}
-				return this.placement.isDrained();
+				boolean drained = this.placement.isDrained();
+				poll(draining ? null : this.waker, statistics, now);
+				// a host on standby must know the list when it becomes active
+				poll((drained || EntityHost.this.paused) ? null : this.reader, statistics, now);
+				return drained;
 			});
+		}
+
+		private void poll(@Nullable Poller poller, EntityStatistics statistics, long now) {
+			if (poller != null) {
+				EntityHost.this.workers.later.execute(() -> EntityHost.this.alarm
+					.setFor(poller.tick(statistics.shards(), EntityHost.this.timeout, EntityHost.this.executor, now)));
+			}
+		}
+
+		/** Each host must have room for all listed ids, as it may be the last one. */
+		private void onList(IdList ids) {
+			EntityHost.this.workers.run((now) -> {
+				long all = ids.size() + EntityHost.this.types.values()
+					.stream()
+					.filter((other) -> !other.equals(this))
+					.flatMap((other) -> Stream.ofNullable(other.state.list()))
+					.mapToLong(IdList::size)
+					.sum();
+				if (all > EntityHost.this.maxInstances) {
+					throw new IdReader.Refusal(
+							"the lists of all types would have " + all + " ids, but a member has room for "
+									+ EntityHost.this.maxInstances + ". Raise clusterboot.entities.max-instances");
+				}
+				EntityHost.this.workers.mailboxes.onList(this.state, ids, now);
+			});
+		}
+
+		@Override
+		public ShardLock claimTicket(String name) {
+			return EntityHost.this.network.claim(name, EntityHost.this.workers.later, EntityHost.this::wake);
+		}
+
+		@Override
+		public void askForOwners() {
+			EntityWorkers workers = EntityHost.this.workers;
+			workers.later.execute(
+					() -> ((ClusteredNetwork) EntityHost.this.network).askForOwners((keys) -> workers.offer((now) -> {
+						Objects.requireNonNull(this.gate).onOwners(keys, now);
+						workers.later.execute(EntityHost.this::wake);
+					})));
+		}
+
+		@Override
+		public void onWaitingFor(OwnedKey ticket) {
+			EntityHost.this.workers.later.execute(() -> EntityHost.this.notices
+				.log(Level.INFO, "entities.range-waits", this.type.name(), "Range waits: " + this.type.name()
+						+ " has another size on " + ticket.owner()
+						+ ". This member runs its partitions once all earlier members with another size have stopped",
+						null));
 		}
 
 		@Override
@@ -251,7 +335,7 @@ final class EntityHost {
 
 		@Override
 		public ShardLock claim(String name) {
-			return EntityHost.this.network.claim(name, EntityHost.this.workers.later, EntityHost.this::wake);
+			return claimTicket(ShardClaim.PREFIX + name);
 		}
 
 		@Override

@@ -2,17 +2,18 @@ package io.clusterboot.internal.entities;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.entities.EntityTimer;
-import io.clusterboot.internal.entities.protocol.Call;
+import io.clusterboot.internal.entities.protocol.ListedId;
 import io.clusterboot.internal.entities.protocol.Mailbox;
-import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -26,7 +27,7 @@ final class EntityInstance implements EntityContext {
 
 	final EntityType type;
 
-	private final Mailbox mailbox;
+	final Mailbox mailbox;
 
 	private final long token;
 
@@ -35,6 +36,9 @@ final class EntityInstance implements EntityContext {
 
 	/** Null until the first timer. The lock of the workers guards it. */
 	private @Nullable Map<Timer, ScheduledFuture<?>> timers;
+
+	/** The runs of its schedules. Only turns use it. */
+	private List<ScheduledRun> runs = List.of();
 
 	private boolean destroyed;
 
@@ -59,6 +63,19 @@ final class EntityInstance implements EntityContext {
 		}
 	}
 
+	/** Continues the schedules of an id that is always on. */
+	void startSchedules(ListedId listed) {
+		if (listed.schedules == null) {
+			listed.schedules = Objects.requireNonNull(this.type.listing())
+				.schedules()
+				.stream()
+				.map((schedule) -> new ScheduledRun(schedule, this.workers))
+				.toArray(ScheduledRun[]::new);
+		}
+		this.runs = List.of((ScheduledRun[]) listed.schedules);
+		this.runs.forEach((run) -> run.plan(this));
+	}
+
 	void passivate() {
 		try {
 			if (this.entity instanceof EntityLifecycle lifecycle) {
@@ -71,6 +88,7 @@ final class EntityInstance implements EntityContext {
 	}
 
 	void destroy() {
+		this.runs.forEach(ScheduledRun::cancel);
 		this.workers.run((now) -> {
 			this.destroyed = true;
 			int dropped = cancelTimers();
@@ -95,12 +113,12 @@ final class EntityInstance implements EntityContext {
 
 	void onDropped(int timers) {
 		this.mailbox.onTimersDropped(timers);
-		boolean woken = this.type.deadlines() != null;
+		boolean woken = this.type.deadlines() != null || this.type.listing() != null;
 		this.workers.later.execute(() -> this.workers.runner.notices.log(woken ? Level.DEBUG : Level.WARN,
 				"entities.timers-dropped", this.type.name(),
 				"Timers dropped: the instance of " + this.mailbox + " has ended before " + timers
 						+ " of its timers ran. "
-						+ (woken ? "Its stored deadlines wake it again"
+						+ (woken ? "Its stored deadlines or its list wake it again"
 								: "Store a deadline that must fire, and set 'deadlines' in @ClusterEntity. Cancel other timers in passivate"),
 				null));
 	}
@@ -146,6 +164,19 @@ final class EntityInstance implements EntityContext {
 		return timer;
 	}
 
+	@Override
+	public CompletableFuture<Void> submit(Runnable task) {
+		SubmittedTask submitted = new SubmittedTask(Objects.requireNonNull(task, "'task' must not be null"),
+				this.workers);
+		this.workers.run((now) -> this.workers.mailboxes.onTask(this.mailbox, this, submitted, now));
+		return submitted.result;
+	}
+
+	void runTimer(Runnable task) {
+		// only a lifecycle gets the context
+		((EntityLifecycle) entity()).runTimer(task);
+	}
+
 	private void onDue(Timer timer) {
 		this.workers.run((now) -> {
 			if (this.timers != null && this.timers.containsKey(timer)) {
@@ -166,7 +197,7 @@ final class EntityInstance implements EntityContext {
 	}
 
 	/** A timer, which waits in the mailbox once it is due. */
-	final class Timer implements EntityTimer, Call, Runnable {
+	final class Timer implements EntityTimer, OwnWork {
 
 		private final Runnable task;
 
@@ -175,41 +206,15 @@ final class EntityInstance implements EntityContext {
 		}
 
 		@Override
-		public void run() {
+		public void run(EntityInstance instance) {
 			if (remove(this)) {
-				// only a lifecycle gets the context
-				((EntityLifecycle) entity()).runTimer(this.task);
+				runTimer(this.task);
 			}
 		}
 
 		@Override
 		public void cancel() {
 			remove(this);
-		}
-
-		@Override
-		public int depth() {
-			return 0;
-		}
-
-		@Override
-		public int bytes() {
-			return 0;
-		}
-
-		@Override
-		public long deadline() {
-			return Long.MAX_VALUE;
-		}
-
-		@Override
-		public boolean isTimer() {
-			return true;
-		}
-
-		@Override
-		public void refuse(Reply reply) {
-			// it has no caller
 		}
 
 		@Override

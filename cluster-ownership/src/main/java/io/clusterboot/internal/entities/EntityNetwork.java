@@ -53,7 +53,7 @@ interface EntityNetwork {
 	void announce(NodeId to, String type, ShardAnnouncement announcement);
 
 	/**
-	 * Claims the lock of a shard.
+	 * Claims a lock by its full name.
 	 * @param later runs the requests to the leader in order, outside the lock of the
 	 * caller
 	 * @param onChange runs after the grant or the loss

@@ -8,17 +8,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeId;
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.ownership.OwnershipRuntime;
 import io.clusterboot.internal.runtime.ClusterRuntime;
@@ -27,7 +31,9 @@ import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.MessageObserver;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.ownership.OwnedKey;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * The entities of one node: it calls them, and may host some types. It has a thread only
@@ -72,9 +78,10 @@ public final class EntityRuntime implements AutoCloseable {
 	 * @param executor runs entities and the callbacks of their callers, many in parallel
 	 */
 	public static EntityRuntime clustered(ClusterRuntime cluster, Messenger messenger, OwnershipRuntime ownership,
-			EntitySettings settings, Executor executor, @Nullable MessageObserver observer) {
-		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership), settings, executor, observer,
-				cluster.services());
+			Supplier<CompletableFuture<List<OwnedKey>>> owners, EntitySettings settings, Executor executor,
+			@Nullable MessageObserver observer) {
+		return new EntityRuntime(new ClusteredNetwork(cluster, messenger, ownership, owners), settings, executor,
+				observer, cluster.services());
 	}
 
 	/** Creates the entities of an application without a cluster, which hosts them all. */
@@ -128,6 +135,32 @@ public final class EntityRuntime implements AutoCloseable {
 	 */
 	public CompletableFuture<byte @Nullable []> call(EntityCall call) {
 		return this.caller.call(call);
+	}
+
+	/** Asks the reachable hosts of a type to read its list of ids, without blocking. */
+	public void refresh(String type) {
+		EntityCall call = new EntityCall(new EntityKey(type, "*"), IdReader.REFRESH, new Arguments(List.of()),
+				CallChain.NONE);
+		for (NodeId to : this.network.hosts(type).reachable().values()) {
+			this.network.send(to, call, Ticket.NONE, Map.of(), this.settings.timeout().toMillis(), (reply) -> {
+				if (reply instanceof Reply.Undelivered failure) {
+					boolean unlisted = failure.reason() == UndeliveredException.Reason.NO_HANDLER;
+					notices()
+						.log(unlisted ? Level.WARN : Level.DEBUG, "entities.not-refreshed", type,
+								"Ids not refreshed: " + type + " on " + to.address() + ". "
+										+ (unlisted ? "Its @ClusterEntity has no 'ids' there" : failure.detail()),
+								null);
+				}
+			});
+		}
+	}
+
+	/** Hands the entities that are always on to other members, or takes them again. */
+	public void setPaused(boolean paused) {
+		EntityHost host = this.host;
+		if (host != null) {
+			host.setPaused(paused);
+		}
 	}
 
 	/** Returns the state of each type that this node hosts. */

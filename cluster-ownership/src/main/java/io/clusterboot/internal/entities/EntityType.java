@@ -1,12 +1,14 @@
 package io.clusterboot.internal.entities;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.clusterboot.entities.EntityDeadlines;
+import io.clusterboot.entities.EntityIds;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.logging.Printable;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param destroy destroys an object, also after a failure
  * @param methods the methods by their names on the wire
  * @param deadlines names the ids to wake; null if the type stores no deadlines
+ * @param listing which ids are always on; null if none is
  */
 public record EntityType(String name, Duration idleTimeout, @Nullable Duration maxCallTime, Supplier<Object> create,
-		Consumer<Object> destroy, Map<String, EntityMethod> methods, @Nullable EntityDeadlines deadlines) {
+		Consumer<Object> destroy, Map<String, EntityMethod> methods, @Nullable EntityDeadlines deadlines,
+		@Nullable Listing listing) {
 
 	/** How many types a node may host. */
 	public static final int MAX_TYPES = 16;
@@ -40,6 +44,11 @@ public record EntityType(String name, Duration idleTimeout, @Nullable Duration m
 		methods = Map.copyOf(methods);
 	}
 
+	public EntityType with(@Nullable Listing listing) {
+		return new EntityType(this.name, this.idleTimeout, this.maxCallTime, this.create, this.destroy, this.methods,
+				this.deadlines, listing);
+	}
+
 	/**
 	 * Checks that a name fits into the metadata and into the names of locks.
 	 * @throws IllegalArgumentException if it does not
@@ -50,6 +59,16 @@ public record EntityType(String name, Duration idleTimeout, @Nullable Duration m
 					"The name of a type of entities must have between 1 and 100 printable characters, without commas and slashes, but is '"
 							+ Printable.of(name) + "'");
 		}
+	}
+
+	/**
+	 * The entities of a type that are always on.
+	 *
+	 * @param ids lists them
+	 * @param interval the time between two queries
+	 * @param schedules what each of them runs
+	 */
+	public record Listing(EntityIds ids, Duration interval, List<EntitySchedule> schedules) {
 	}
 
 }

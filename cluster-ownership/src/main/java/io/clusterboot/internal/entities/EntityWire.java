@@ -148,7 +148,7 @@ final class EntityWire {
 	static EntityReport toWire(List<EntityStatistics> statistics) {
 		EntityReport.Builder report = EntityReport.newBuilder();
 		for (EntityStatistics type : statistics) {
-			report.addTypes(EntityTypeReport.newBuilder()
+			EntityTypeReport.Builder wire = EntityTypeReport.newBuilder()
 				.setType(type.type())
 				.setShards(type.shards())
 				.setEntities(type.entities())
@@ -159,7 +159,17 @@ final class EntityWire {
 				.setRejections(type.rejections())
 				.setShardsMoved(type.shardsMoved())
 				.setShardsLost(type.shardsLost())
-				.setTimersDropped(type.timersDropped()));
+				.setTimersDropped(type.timersDropped());
+			EntityStatistics.Listed listed = type.listed();
+			if (listed != null) {
+				wire.setListed(listed.ids()).setFailing(listed.failing());
+				listed.examples()
+					.forEach((example) -> wire.addFailingIds(EntityTypeReport.FailingId.newBuilder()
+						.setId(example.id())
+						.setFailures(example.failures())
+						.setCause(example.cause())));
+			}
+			report.addTypes(wire);
 		}
 		return report.build();
 	}
@@ -169,8 +179,18 @@ final class EntityWire {
 			.stream()
 			.map((type) -> new EntityStatistics(type.getType(), type.getShards(), type.getEntities(), type.getQueued(),
 					type.getActivations(), type.getPassivations(), type.getDiscards(), type.getRejections(),
-					type.getShardsMoved(), type.getShardsLost(), type.getTimersDropped()))
+					type.getShardsMoved(), type.getShardsLost(), type.getTimersDropped(),
+					type.hasListed() ? listedOf(type) : null))
 			.toList();
+	}
+
+	private static EntityStatistics.Listed listedOf(EntityTypeReport type) {
+		return new EntityStatistics.Listed(type.getListed(), type.getFailing(),
+				type.getFailingIdsList()
+					.stream()
+					.map((example) -> new EntityStatistics.FailingId(example.getId(), example.getFailures(),
+							example.getCause()))
+					.toList());
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.messaging.AfterFrame;
+import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.messaging.Detour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -43,6 +45,12 @@ final class EntityWorkers {
 	 */
 	final Executor later = this::defer;
 
+	/** Runs the callbacks of the application. */
+	final Executor callbacks;
+
+	/** The types by their names. */
+	private final Function<String, EntityType> types;
+
 	private final Lock lock = new ReentrantLock();
 
 	final Detour detour;
@@ -61,7 +69,10 @@ final class EntityWorkers {
 	/** Set under the lock, and cleared also by the thread that fails to start one. */
 	private volatile boolean starting;
 
-	EntityWorkers(Mailboxes mailboxes, Timer timer, Executor executor, TurnRunner runner, Runnable onTurn) {
+	EntityWorkers(Mailboxes mailboxes, Timer timer, Executor executor, TurnRunner runner,
+			Function<String, EntityType> types, Runnable onTurn) {
+		this.types = types;
+		this.callbacks = BoundedExecutor.forCallbacks(executor);
 		this.onTurn = onTurn;
 		this.mailboxes = mailboxes;
 		this.timer = timer;
@@ -237,7 +248,7 @@ final class EntityWorkers {
 	}
 
 	private Object newInstance(Turn activation) {
-		return new EntityInstance(this, ((ReceivedCall) activation.call()).type(), activation.mailbox(),
+		return new EntityInstance(this, this.types.apply(activation.mailbox().type()), activation.mailbox(),
 				activation.token());
 	}
 

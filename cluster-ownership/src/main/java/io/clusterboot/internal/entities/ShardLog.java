@@ -40,10 +40,10 @@ final class ShardLog {
 					draining ? "to go out of service" : "for a rebalance", present.shards(), Shards.COUNT);
 		}
 		if (present.shardsLost() > this.logged.shardsLost()) {
-			Loggers.ENTITIES.warn(
-					"Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
-							+ "Their entities were interrupted and discarded, and start again with their next call",
-					present.shardsLost() - this.logged.shardsLost(), present.type());
+			Loggers.ENTITIES
+				.warn("Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
+						+ "Their entities were interrupted and discarded, and start again with their next call, or at once if they are always on",
+						present.shardsLost() - this.logged.shardsLost(), present.type());
 		}
 		this.logged = present;
 		return Long.MAX_VALUE;

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.clusterboot.entities.EntityCycleException;
+import io.clusterboot.internal.entities.protocol.ListedId;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Turn;
 import io.clusterboot.internal.logging.Loggers;
@@ -44,8 +45,10 @@ final class TurnRunner {
 		EntityInstance instance = (EntityInstance) turn.instance();
 		try {
 			return switch (turn.kind()) {
-				case ACTIVATE -> activate(turn, instance, (ReceivedCall) turn.call());
-				case CALL -> (turn.call() instanceof ReceivedCall call) ? call(turn, instance, call) : runTimer(turn);
+				case ACTIVATE -> (turn.call() instanceof ReceivedCall cause) ? activate(turn, instance, cause)
+						: runAlone(turn, instance::activate);
+				case CALL ->
+					(turn.call() instanceof ReceivedCall call) ? call(turn, instance, call) : runOwn(turn, instance);
 				case PASSIVATE -> runAlone(turn, instance::passivate);
 				case DISCARD -> runAlone(turn, instance::destroy);
 			};
@@ -58,8 +61,13 @@ final class TurnRunner {
 		}
 	}
 
-	private static Outcome runTimer(Turn turn) {
-		runAlone(turn, (EntityInstance.Timer) turn.call());
+	private static Outcome runOwn(Turn turn, EntityInstance instance) throws Exception {
+		if (turn.call() instanceof ListedId listed) {
+			instance.startSchedules(listed);
+			return SOUND;
+		}
+		enterAlone(turn);
+		((OwnWork) turn.call()).run(instance);
 		return end(turn);
 	}
 
@@ -73,10 +81,14 @@ final class TurnRunner {
 	}
 
 	private static Outcome runAlone(Turn turn, Runnable work) {
-		CallChain.setFrame(new CallChain.Frame(List.of(), new EntityKey(turn.mailbox().type(), turn.mailbox().id()),
-				turn.depth(), false, turn));
+		enterAlone(turn);
 		work.run();
 		return SOUND;
+	}
+
+	private static void enterAlone(Turn turn) {
+		CallChain.setFrame(new CallChain.Frame(List.of(), new EntityKey(turn.mailbox().type(), turn.mailbox().id()),
+				turn.depth(), false, turn));
 	}
 
 	private Outcome activate(Turn turn, EntityInstance instance, ReceivedCall cause) throws Exception {
@@ -186,7 +198,9 @@ final class TurnRunner {
 			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded",
 					turn.mailbox().type() + turn.kind(),
 					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
-							+ ". The next call activates a new instance",
+							+ ((((EntityInstance) turn.instance()).type.listing() != null)
+									? ". A listed id starts again, after a pause that grows with its failures"
+									: ". The next call activates a new instance"),
 					(failure instanceof UndeliveredException) ? null : failure);
 		}
 		catch (RuntimeException ex) {

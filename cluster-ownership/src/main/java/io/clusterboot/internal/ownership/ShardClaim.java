@@ -1,9 +1,10 @@
 package io.clusterboot.internal.ownership;
 
-/** The lock of a shard of entities, which this process waits for or holds. */
+/** The lock of a shard or a range of entities, which this process waits for or holds. */
 public final class ShardClaim implements ClaimListener {
 
-	private static final String PREFIX = "clusterboot.shard/";
+	/** The start of the names of shards, which the leader does not list. */
+	public static final String PREFIX = "clusterboot.shard/";
 
 	private final OwnershipRuntime runtime;
 
@@ -21,9 +22,9 @@ public final class ShardClaim implements ClaimListener {
 	 * Prepares a claim.
 	 * @param onChange runs after the grant or the loss, and must return at once
 	 */
-	public ShardClaim(OwnershipRuntime runtime, String name, Runnable onChange) {
+	public ShardClaim(OwnershipRuntime runtime, String key, Runnable onChange) {
 		this.runtime = runtime;
-		this.key = PREFIX + name;
+		this.key = key;
 		this.onChange = onChange;
 	}
 

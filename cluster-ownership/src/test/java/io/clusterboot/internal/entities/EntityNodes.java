@@ -77,7 +77,7 @@ final class EntityNodes implements AutoCloseable {
 		node.entities.host(this.types.stream()
 			.map((type) -> new EntityType(type, Duration.ofMinutes(2), null, () -> new Probe(node),
 					(probe) -> this.events.add("destroy " + ((Probe) probe).context.id()),
-					Map.of("run", new RunScript()), null))
+					Map.of("run", new RunScript()), null, null))
 			.toList());
 		await(() -> this.nodes.stream()
 			.allMatch((other) -> Hosts.of(other.cluster.state(), TYPE).up().contains(node.cluster.self())));

@@ -51,7 +51,7 @@ final class EntityProcess implements Placement.Output {
 
 	final Mailboxes mailboxes = new Mailboxes(LIMITS, this::wake);
 
-	final HostedType type = this.mailboxes.addType(EntitySimulation.TYPE, 5000);
+	final HostedType type = this.mailboxes.addType(EntitySimulation.TYPE, 5000, false);
 
 	/** The token of each instance. */
 	final Map<String, Long> instances = new HashMap<>();
@@ -94,7 +94,7 @@ final class EntityProcess implements Placement.Output {
 		this.order = new CallOrder<>(simulation.random.nextLong());
 		this.locks = new SimulatedLocks(this);
 		this.hosts = new Hosts(new NodeId(node.address(), 1), false, false, Set.of(), Map.of(), List.of());
-		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, this, now());
+		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, null, this, now());
 		node.setBeforeLeaving((leave) -> this.leave = leave);
 		after(TICK_MS, this::tick);
 	}

@@ -17,7 +17,7 @@ public interface Call {
 	 */
 	int depth();
 
-	/** Returns the memory that the call needs; 0 for a timer. */
+	/** Returns the memory that the call needs; 0 if it has no caller. */
 	int bytes();
 
 	/** Returns the time from which the call must not start. */
@@ -25,6 +25,11 @@ public interface Call {
 
 	/** Whether it belongs to the present instance, and ends with it. */
 	boolean isTimer();
+
+	/** Whether it is the run of a schedule, which follows its entity to another host. */
+	default boolean isScheduled() {
+		return false;
+	}
 
 	default Ticket ticket() {
 		return Ticket.NONE;

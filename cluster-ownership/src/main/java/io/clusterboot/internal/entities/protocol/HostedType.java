@@ -1,6 +1,7 @@
 package io.clusterboot.internal.entities.protocol;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import io.clusterboot.internal.sharing.Finding;
@@ -18,10 +19,13 @@ public final class HostedType {
 
 	final List<Shard> shards;
 
-	/** The instances that are not about to end. The first one was called longest ago. */
+	/** The instances that may become idle. The first one was called longest ago. */
 	final MailboxList byLastCall = new MailboxList();
 
 	final ActivationBackoff backoff = new ActivationBackoff();
+
+	/** Null for a type without a list of ids. */
+	final @Nullable AlwaysOn alwaysOn;
 
 	final Lane calls;
 
@@ -58,7 +62,8 @@ public final class HostedType {
 
 	long timersDropped;
 
-	HostedType(String name, long idleTimeoutMs, MailboxLimits limits) {
+	HostedType(String name, long idleTimeoutMs, boolean alwaysOn, MailboxLimits limits) {
+		this.alwaysOn = alwaysOn ? new AlwaysOn(limits.activations()) : null;
 		this.name = name;
 		this.idleTimeoutMs = idleTimeoutMs;
 		this.calls = new Lane(limits.calls());
@@ -67,6 +72,13 @@ public final class HostedType {
 		this.nestedStarts = new Lane(NESTED_FACTOR * limits.activations());
 		this.endings = new Lane(limits.activations());
 		this.shards = IntStream.range(0, Shards.COUNT).mapToObj((number) -> new Shard(this, number)).toList();
+	}
+
+	/**
+	 * Returns the ids that are always on; null until they are read, or without a list.
+	 */
+	public @Nullable IdList list() {
+		return (this.alwaysOn != null) ? this.alwaysOn.list : null;
 	}
 
 	/** Returns the answer to all calls for an id; null if this host takes them. */
@@ -89,6 +101,11 @@ public final class HostedType {
 			case FINISHING, PASSIVATING -> " is about to move";
 			case ABORTING -> " was lost";
 		};
+		ListedId listed = shard.listed.get(id);
+		if (listed != null && Objects.requireNonNull(this.alwaysOn).isFailing(listed)) {
+			return List.of(new Finding("failing",
+					"It has failed " + listed.failures + " times in a row, last with " + listed.cause + ". " + place));
+		}
 		if (mailbox == null) {
 			return shard.isOwned() ? List.of(new Finding("inactive", place)) : List.of();
 		}
@@ -103,12 +120,15 @@ public final class HostedType {
 	public EntityStatistics statistics() {
 		int held = 0;
 		int queued = 0;
+		int listed = 0;
 		for (Shard shard : this.shards) {
 			held += shard.isOwned() ? 1 : 0;
 			queued += shard.queued;
+			listed += shard.listed.size();
 		}
 		return new EntityStatistics(this.name, held, this.instances, queued, this.activations, this.passivations,
-				this.discards, this.rejections, this.shardsMoved, this.shardsLost, this.timersDropped);
+				this.discards, this.rejections, this.shardsMoved, this.shardsLost, this.timersDropped,
+				(this.alwaysOn != null) ? this.alwaysOn.statistics(listed) : null);
 	}
 
 }

@@ -55,6 +55,11 @@ public record Hosts(NodeId self, boolean leaving, boolean standby, Set<NodeId> a
 		return new Hosts(self, false, false, Set.of(self), Map.of(self.address(), self), List.of(self));
 	}
 
+	/** Returns the same hosts, with this node on standby. */
+	public Hosts onStandby() {
+		return new Hosts(this.self, this.leaving, true, this.all, this.reachable, this.up);
+	}
+
 	private static boolean isLeaving(Member member) {
 		return member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.EXITING;
 	}

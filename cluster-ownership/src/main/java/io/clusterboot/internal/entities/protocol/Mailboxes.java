@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -72,8 +73,12 @@ public final class Mailboxes {
 		this.placementDue = placementDue;
 	}
 
-	public HostedType addType(String name, long idleTimeoutMs) {
-		HostedType type = new HostedType(name, idleTimeoutMs, this.limits);
+	/**
+	 * Adds a type.
+	 * @param alwaysOn whether it gets {@linkplain #onList a list of ids}
+	 */
+	public HostedType addType(String name, long idleTimeoutMs, boolean alwaysOn) {
+		HostedType type = new HostedType(name, idleTimeoutMs, alwaysOn, this.limits);
 		this.types.add(type);
 		return type;
 	}
@@ -97,8 +102,7 @@ public final class Mailboxes {
 			call.refuse(new Reply.Redirect(null));
 		}
 		else if (mailbox.size() >= this.limits.queuedCalls()) {
-			call.refuse(reject(mailbox, Reason.QUEUE_FULL,
-					mailbox.size() + " calls already wait for it (clusterboot.entities.mailbox-size)"));
+			call.refuse(overflow(mailbox));
 		}
 		else if (type.bytes > 0 && mailbox.bytes + call.bytes() > this.limits.freeBytes(type.bytes, this.bytes)) {
 			// one entity gets no more than remains free, which leaves room for the others
@@ -131,11 +135,130 @@ public final class Mailboxes {
 		return Math.floorMod(ticket, this.admitted.length);
 	}
 
-	/** Queues a timer that is due, unless its instance ends. */
+	/** Queues a timer that is due, or refuses it if its instance ends. */
 	public void onTimer(Mailbox mailbox, Object instance, Call timer, long now) {
 		if (instance.equals(mailbox.instance) && mailbox.ending == null) {
 			mailbox.add(timer);
 			schedule(mailbox, now);
+		}
+		else {
+			timer.refuse(ended(mailbox));
+		}
+	}
+
+	/** Like {@link #onTimer}, but within the limit of the mailbox. */
+	public void onTask(Mailbox mailbox, Object instance, Call task, long now) {
+		if (mailbox.size() >= this.limits.queuedCalls()) {
+			task.refuse(overflow(mailbox));
+		}
+		else {
+			onTimer(mailbox, instance, task, now);
+		}
+	}
+
+	private static Reply overflow(Mailbox mailbox) {
+		return reject(mailbox, Reason.QUEUE_FULL,
+				mailbox.size() + " calls already wait for it (clusterboot.entities.mailbox-size)");
+	}
+
+	private static Reply ended(Mailbox mailbox) {
+		return new Reply.Undelivered(Reason.STOPPED, mailbox + " was not called: its instance has ended", false);
+	}
+
+	/** Sets the ids of a type that are always on. */
+	public void onList(HostedType type, IdList ids, long now) {
+		Objects.requireNonNull(type.alwaysOn).list = ids;
+		type.shards.forEach((shard) -> updateListed(shard, now));
+		this.placementDue.run();
+	}
+
+	/** Adapts the listed ids of a shard to its state and to the list. */
+	private void updateListed(Shard shard, long now) {
+		AlwaysOn alwaysOn = shard.type.alwaysOn;
+		if (alwaysOn == null) {
+			return;
+		}
+		Set<String> ids = shard.isOwned() ? alwaysOn.idsOf(shard) : Set.of();
+		ids.forEach((id) -> shard.listed.computeIfAbsent(id, (absent) -> new ListedId(shard, id)));
+		for (ListedId listed : List.copyOf(shard.listed.values())) {
+			boolean stays = ids.contains(listed.id);
+			Mailbox mailbox = shard.mailboxes.get(listed.id);
+			boolean withdrawn = mailbox != null && (!stays || shard.state != Shard.State.SERVING)
+					&& !take(mailbox, listed::equals).isEmpty();
+			if (!stays) {
+				shard.listed.remove(listed.id);
+				alwaysOn.forget(listed);
+			}
+			else if (withdrawn || listed.state == ListedId.State.ASLEEP) {
+				alwaysOn.sleep(listed);
+			}
+			if (mailbox != null && mailbox.instance != null && !stays) {
+				end(mailbox, Turn.Kind.PASSIVATE, now);
+			}
+			else if (mailbox != null) {
+				// a listed id is never idle
+				mailbox.age.remove();
+				schedule(mailbox, now);
+			}
+		}
+	}
+
+	private void wakeListed(long now) {
+		for (HostedType type : this.types) {
+			AlwaysOn alwaysOn = type.alwaysOn;
+			if (alwaysOn != null) {
+				for (ListedId next = alwaysOn.next(now); next != null; next = alwaysOn.next(now)) {
+					wake(next, alwaysOn, now);
+				}
+				tickBy(alwaysOn.dueAt(), now);
+			}
+		}
+	}
+
+	private void wake(ListedId listed, AlwaysOn alwaysOn, long now) {
+		Mailbox mailbox = listed.shard.mailboxes.computeIfAbsent(listed.id, (id) -> new Mailbox(listed.shard, id));
+		alwaysOn.onWaking(listed);
+		mailbox.add(listed);
+		schedule(mailbox, now);
+	}
+
+	/** Reports the end of a turn of a listed id, which its mailbox has handled. */
+	private void onListedEnded(Turn turn, ListedId listed, @Nullable Reply failure, long now) {
+		AlwaysOn alwaysOn = Objects.requireNonNull(listed.shard.type.alwaysOn);
+		switch (turn.kind()) {
+			case ACTIVATE -> {
+				if (failure != null) {
+					take(turn.mailbox(), listed::equals);
+					alwaysOn.onFailed(listed, turn.call(), failure, now);
+					alwaysOn.sleep(listed);
+				}
+				else {
+					if (listed.state == ListedId.State.ASLEEP && listed.shard.state == Shard.State.SERVING) {
+						// a call has activated it, so there is no reason to wait
+						wake(listed, alwaysOn, now);
+					}
+					alwaysOn.onActive(listed);
+				}
+			}
+			case CALL -> {
+				if (listed.equals(turn.call())) {
+					alwaysOn.onAwake(listed, now);
+				}
+				if (failure != null && turn.call().bytes() == 0) {
+					alwaysOn.onFailed(listed, turn.call(), failure, now);
+				}
+				else if (failure == null && turn.call().equals(listed.failedRun)) {
+					alwaysOn.onSound(listed);
+				}
+			}
+			case PASSIVATE, DISCARD -> {
+				if (listed.state == ListedId.State.AWAKE) {
+					if (turn.kind() == Turn.Kind.PASSIVATE) {
+						alwaysOn.onPassivated(listed, now);
+					}
+					alwaysOn.sleep(listed);
+				}
+			}
 		}
 	}
 
@@ -159,7 +282,7 @@ public final class Mailboxes {
 			// only the time ends the pause after a failed activation
 			tickBy(now, now);
 		}
-		else if (mailbox.instance != null && mailbox.ending == null && mailbox.isIdle()) {
+		else if (mailbox.age.isIn(mailbox.shard.type.byLastCall) && mailbox.isIdle()) {
 			tickBy(idleUntil(mailbox), now);
 		}
 		if (list == null) {
@@ -219,6 +342,7 @@ public final class Mailboxes {
 	}
 
 	private @Nullable Mailbox nextMailbox(long now) {
+		wakeListed(now);
 		makeRoom(now);
 		for (int i = 0; i < this.types.size(); i++) {
 			HostedType type = this.types.get((this.firstType + i) % this.types.size());
@@ -353,6 +477,10 @@ public final class Mailboxes {
 				removeInstance(mailbox);
 			}
 		}
+		ListedId listed = shard.listed.isEmpty() ? null : shard.listed.get(mailbox.id);
+		if (listed != null) {
+			onListedEnded(turn, listed, failure, now);
+		}
 		mailbox.turn = null;
 		shard.countTurn(turn.depth(), -1);
 		if (turn.pending) {
@@ -388,7 +516,7 @@ public final class Mailboxes {
 	}
 
 	private static void touch(Mailbox mailbox, long now) {
-		if (mailbox.ending == null) {
+		if (mailbox.ending == null && !mailbox.shard.listed.containsKey(mailbox.id)) {
 			mailbox.calledAt = now;
 			mailbox.age.moveToEndOf(mailbox.shard.type.byLastCall);
 		}
@@ -401,7 +529,7 @@ public final class Mailboxes {
 			mailbox.shard.type.endingInstances++;
 			mailbox.age.remove();
 			tickBy(now, now);
-			take(mailbox, Call::isTimer);
+			take(mailbox, Call::isTimer).forEach((timer) -> timer.refuse(ended(mailbox)));
 		}
 		if (mailbox.ending != Turn.Kind.DISCARD) {
 			mailbox.ending = kind;
@@ -421,6 +549,7 @@ public final class Mailboxes {
 
 	/** Adapts the mailboxes of a shard to its new state or redirect. */
 	void onShardChanged(Shard shard, long now) {
+		updateListed(shard, now);
 		Reply redirect = shard.redirect;
 		if (redirect != null && shard.queued > 0) {
 			// these calls will be sent again, so no later one may rely on their admission

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * shard, the holder offers it and keeps serving. The successor claims it, and accepts
  * once the leader has granted it a private lock. Only then does the holder finish its
  * calls, passivate and release. So calls do not wait while a new leader withholds keys.
+ * <p>
+ * A shard with listed ids needs no call. The host that {@link Spread} names claims it,
+ * and any other one if it stays without a holder, as the lists of hosts may differ.
  */
 public final class Placement {
 
@@ -25,6 +28,12 @@ public final class Placement {
 
 	/** How long a rebalance waits for running calls. */
 	private static final long FINISH_MS = 1000;
+
+	/** How much longer it waits while that delays only the runs of schedules. */
+	private static final long FINISH_RUNS_MS = 30_000;
+
+	/** How long a shard with listed ids is left to the host that should claim it. */
+	private static final long ORPHAN_MS = 2000;
 
 	/** How long a rebalance waits for passivations: well below the timeout of a call. */
 	private static final long PASSIVATE_MS = 5000;
@@ -89,6 +98,20 @@ public final class Placement {
 
 	private final @Nullable NodeId[] preferred = new NodeId[Shards.COUNT];
 
+	/** The preferred hosts of the shards with listed ids. */
+	private @Nullable NodeId[] plan = new NodeId[Shards.COUNT];
+
+	/** What that plan follows from. */
+	private List<Object> planned = List.of();
+
+	/** From when this host claims each shard with listed ids and without a holder. */
+	private long adoptAt = Long.MAX_VALUE;
+
+	private final @Nullable RangeGate gate;
+
+	/** Whether the gate keeps this host from taking shards. */
+	private boolean barred;
+
 	private long candidatesSince;
 
 	private long offerAt = Long.MIN_VALUE;
@@ -121,8 +144,11 @@ public final class Placement {
 	/**
 	 * Creates the placement.
 	 * @param timeoutFactor stretches the times that follow from those of leases
+	 * @param gate null unless the ids are a range
 	 */
-	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, int timeoutFactor, Output output, long now) {
+	public Placement(HostedType type, Mailboxes mailboxes, Hosts hosts, int timeoutFactor, @Nullable RangeGate gate,
+			Output output, long now) {
+		this.gate = gate;
 		this.timeoutFactor = timeoutFactor;
 		this.type = type;
 		this.mailboxes = mailboxes;
@@ -199,10 +225,63 @@ public final class Placement {
 	}
 
 	private @Nullable NodeId preferredHost(Shard shard) {
+		if (shard.isListed()) {
+			return (shard.successor != null && this.candidates.contains(shard.successor)) ? shard.successor
+					: this.plan[shard.number];
+		}
 		if (this.preferred[shard.number] == null) {
 			this.preferred[shard.number] = Shards.preferredHost(this.type.name, shard.number, this.candidates);
 		}
 		return this.preferred[shard.number];
+	}
+
+	/** Returns whether the plan may have changed. */
+	private boolean updatePlan() {
+		IdList ids = this.type.list();
+		if (ids == null) {
+			return false;
+		}
+		@Nullable NodeId[] holders = new NodeId[Shards.COUNT];
+		for (Shard shard : this.type.shards) {
+			holders[shard.number] = shard.isOwned()
+					? Objects.requireNonNullElse(shard.successor, this.peers.hosts().self())
+					: this.peers.holder(shard.number);
+		}
+		List<Object> facts = List.of(ids, this.candidates, Arrays.asList(holders));
+		if (facts.equals(this.planned)) {
+			return false;
+		}
+		this.planned = facts;
+		this.plan = Spread.plan(this.type.name, ids, holders, this.candidates);
+		return true;
+	}
+
+	/** While this host waits for a lock, the others probably wait for theirs too. */
+	private void watchOrphans(long now) {
+		boolean orphans = this.type.alwaysOn != null && this.candidates.contains(this.peers.hosts().self())
+				&& this.type.shards.stream().anyMatch(this::isOrphan) && this.type.shards.stream()
+					.noneMatch((shard) -> shard.state == Shard.State.CLAIMING && isOrphan(shard));
+		this.adoptAt = orphans ? Math.min(this.adoptAt, now + ORPHAN_MS) : Long.MAX_VALUE;
+	}
+
+	private boolean isOrphan(Shard shard) {
+		return !shard.isOwned() && shard.isListed() && this.peers.holder(shard.number) == null;
+	}
+
+	/** Returns when the gate is due. */
+	private long watchGate(long now) {
+		if (this.gate == null) {
+			return Long.MAX_VALUE;
+		}
+		Hosts hosts = this.peers.hosts();
+		long due = this.gate.tick(hosts.self(), !isDraining(),
+				this.type.shards.stream().anyMatch((shard) -> shard.lock != null), now);
+		if (this.barred == this.gate.isOpen()) {
+			this.barred = !this.barred;
+			this.changed = true;
+			updateCandidates(now);
+		}
+		return due;
 	}
 
 	/**
@@ -212,6 +291,8 @@ public final class Placement {
 	public long tick(long now) {
 		watchLease(now);
 		watchLostShards(now);
+		watchGate(now);
+		updatePlan();
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
 			Shard.State before;
@@ -224,7 +305,11 @@ public final class Placement {
 			accepted.set(shard.number, shard.probe != null && shard.probe.token() != 0);
 		}
 		offerShards(now);
-		if (!this.involved && (this.type.called || this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
+		watchOrphans(now);
+		// the steps may have freed the last shard
+		long gateDue = watchGate(now);
+		if (!this.involved && (this.type.called || this.type.alwaysOn != null
+				|| this.type.shards.stream().anyMatch((shard) -> shard.lock != null))) {
 			this.involved = true;
 			this.changed = true;
 		}
@@ -237,10 +322,11 @@ public final class Placement {
 		}
 		long due = Math.min(this.peers.flush(now), (this.leaseBy != Long.MAX_VALUE) ? now + TICK_MS : Long.MAX_VALUE);
 		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidatesSince + RECOVERY_MS, now)));
+		due = Math.min(due, Math.min(gateDue, ahead(this.adoptAt, now)));
 		for (Shard shard : this.type.shards) {
 			due = Math.min(due, dueAt(shard, now));
 		}
-		return due;
+		return updatePlan() ? now : due;
 	}
 
 	private static long ahead(long time, long now) {
@@ -297,14 +383,15 @@ public final class Placement {
 
 	/**
 	 * While an entity outlasts the loss of its shard, this host takes no shards, or the
-	 * calls would return to that entity. If all hosts refuse, the first one serves.
+	 * calls would return to that entity. Nor does it before it knows which ids are always
+	 * on. If all hosts refuse, the first one serves.
 	 */
 	private void watchLostShards(long now) {
 		Hosts hosts = this.peers.hosts();
 		boolean stuck = this.type.shards.stream()
 			.anyMatch((shard) -> shard.instances > 0 && (shard.state == Shard.State.FREE
 					|| (shard.state == Shard.State.ABORTING && now >= shard.until)));
-		boolean givesWay = stuck
+		boolean givesWay = (stuck || (this.type.alwaysOn != null && this.type.list() == null))
 				&& (hosts.up().indexOf(hosts.self()) != 0 || !this.candidates.stream().allMatch(hosts.self()::equals));
 		if (givesWay != this.givesWay) {
 			this.givesWay = givesWay;
@@ -314,7 +401,7 @@ public final class Placement {
 	}
 
 	private boolean refusesShards() {
-		return this.givesWay || isDraining() || this.leaseProbe != null;
+		return this.givesWay || this.barred || isDraining() || this.leaseProbe != null;
 	}
 
 	private void step(Shard shard, long now) {
@@ -328,7 +415,8 @@ public final class Placement {
 		switch (shard.state) {
 			case FREE -> {
 				if (now >= shard.until && wants(shard, now)) {
-					shard.lock = this.output.claim(this.type.name + "/" + shard.number);
+					ShardLock lock = this.output.claim(this.type.name + "/" + shard.number);
+					shard.lock = (this.gate != null) ? this.gate.guard(lock) : lock;
 					enter(shard, Shard.State.CLAIMING, now, now);
 				}
 			}
@@ -348,7 +436,8 @@ public final class Placement {
 	 * decides.
 	 */
 	private boolean wants(Shard shard, long now) {
-		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING;
+		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING || (shard.isListed()
+				&& (now >= this.adoptAt || this.peers.hosts().self().equals(preferredHost(shard))));
 		return !refusesShards() && (this.peers.isOffered(shard.number) || shard.keepsRedirecting(now)
 				|| (called && this.peers.holder(shard.number) == null));
 	}
@@ -359,7 +448,8 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
-			enter(shard, Shard.State.SERVING, now, now);
+			// hosts with different lists must not pass a shard to and fro
+			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
 		}
 		else if (!wants(shard, now)) {
 			release(shard, now, now);
@@ -402,7 +492,7 @@ public final class Placement {
 			this.type.shardsMoved++;
 			release(shard, now, now);
 		}
-		else if (!isDraining() && now >= shard.until) {
+		else if (!isDraining() && now >= shard.until && !waitsForRuns(shard, now)) {
 			shard.mailboxes.values()
 				.stream()
 				.filter((mailbox) -> mailbox.turn != null)
@@ -421,6 +511,12 @@ public final class Placement {
 			shard.unblockAt = now + (shard.unblocking ? UNBLOCK_MS : now - shard.since);
 			this.mailboxes.onShardChanged(shard, now);
 		}
+	}
+
+	/** A worker with a backlog is always busy, and would otherwise never move. */
+	private static boolean waitsForRuns(Shard shard, long now) {
+		return shard.state == Shard.State.FINISHING && shard.isListed() && now < shard.until + FINISH_RUNS_MS
+				&& shard.delaysOnlySchedules();
 	}
 
 	private void offerShards(long now) {

@@ -22,6 +22,9 @@ final class Shard {
 
 	final Map<String, Mailbox> mailboxes = new LinkedHashMap<>();
 
+	/** Its ids that are always on, while this host holds it. */
+	final Map<String, ListedId> listed = new LinkedHashMap<>();
+
 	State state = State.FREE;
 
 	/** Null while the shard is free. */
@@ -83,6 +86,16 @@ final class Shard {
 
 	boolean isOwned() {
 		return this.state == State.SERVING || this.state == State.FINISHING || this.state == State.PASSIVATING;
+	}
+
+	/** Whether it has ids that are always on, wherever it is. */
+	boolean isListed() {
+		return this.type.alwaysOn != null && !this.type.alwaysOn.idsOf(this).isEmpty();
+	}
+
+	/** Whether all that waits here is the run of a schedule. */
+	boolean delaysOnlySchedules() {
+		return this.mailboxes.values().stream().allMatch((box) -> box.calls().stream().allMatch(Call::isScheduled));
 	}
 
 	/** Returns whether it is the first call with which it {@link #keepsRedirecting}. */

@@ -347,9 +347,9 @@ class MailboxesTests {
 	}
 
 	private void useType(String name) {
-		this.type = this.mailboxes.addType(name, 60_000);
+		this.type = this.mailboxes.addType(name, 60_000, false);
 		this.placement = new Placement(this.type, this.mailboxes, Hosts.alone(new NodeId(new NodeAddress("a", 1), 1)),
-				1, new GrantingOutput(), 0);
+				1, null, new GrantingOutput(), 0);
 	}
 
 	private void call(String id, int depth, int bytes) {

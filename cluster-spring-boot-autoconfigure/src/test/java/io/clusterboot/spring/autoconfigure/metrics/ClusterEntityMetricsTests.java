@@ -27,7 +27,7 @@ class ClusterEntityMetricsTests {
 		given(this.entities.typeNames()).willReturn(List.of("Auction", "Room"));
 		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
 		given(this.entities.statistics())
-			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10)));
+			.willReturn(List.of(new EntityStatistics("Room", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, null)));
 		assertThat(values("Auction").values()).hasSize(10).containsOnly(0.0);
 		assertThat(values("Room"))
 			.isEqualTo(Map.of("clusterboot.entity.shards GAUGE", 1.0, "clusterboot.entity.instances GAUGE", 2.0,

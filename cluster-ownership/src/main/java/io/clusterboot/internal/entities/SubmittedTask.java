@@ -1,0 +1,53 @@
+package io.clusterboot.internal.entities;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.clusterboot.internal.entities.protocol.Reply;
+import io.clusterboot.messaging.UndeliveredException;
+import org.slf4j.event.Level;
+
+/** A task that another thread has handed to an instance. */
+final class SubmittedTask implements OwnWork {
+
+	final CompletableFuture<Void> result = new CompletableFuture<>();
+
+	private final Runnable task;
+
+	private final EntityWorkers workers;
+
+	SubmittedTask(Runnable task, EntityWorkers workers) {
+		this.task = task;
+		this.workers = workers;
+	}
+
+	@Override
+	public void run(EntityInstance instance) {
+		try {
+			instance.runTimer(this.task);
+		}
+		catch (Throwable ex) {
+			this.result.completeExceptionally(ex);
+			throw ex;
+		}
+		this.result.complete(null);
+	}
+
+	@Override
+	public void refuse(Reply reply) {
+		UndeliveredException failure = (reply instanceof Reply.Undelivered refusal)
+				? new UndeliveredException(refusal.reason(), refusal.detail(), false)
+				: new UndeliveredException(UndeliveredException.Reason.STOPPED, "The instance has ended", false);
+		this.workers.later.execute(() -> this.workers.callbacks.execute(() -> {
+			this.result.completeExceptionally(failure);
+			// a task whose result is ignored must not vanish silently
+			this.workers.runner.notices.log(Level.WARN, "entities.task-dropped",
+					"Task dropped: " + failure.getMessage());
+		}));
+	}
+
+	@Override
+	public String toString() {
+		return "a submitted task";
+	}
+
+}

@@ -1,0 +1,182 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the listed ids of one type are woken: whenever one has no instance, its
+ * shard is served, and the pause after its last failure has ended. {@link Mailboxes}
+ * report the facts and queue the wake-ups.
+ */
+final class AlwaysOn {
+
+	private static final long LONGEST_PAUSE_MS = 30_000;
+
+	/** Keeps an entity that passivates itself at once from spinning. */
+	private static final long AFTER_PASSIVATION_MS = 1000;
+
+	/**
+	 * An instance that lasts this long ends the failures, unless a schedule has failed.
+	 */
+	private static final long SOUND_MS = 10_000;
+
+	/** From this number of failures in a row, an id counts as failing. */
+	private static final int FAILING = 2;
+
+	private static final int MAX_EXAMPLES = 10;
+
+	private static final int MAX_CAUSE_LENGTH = 200;
+
+	/** Null until the list has been read. */
+	@Nullable IdList list;
+
+	/** No more wake-ups wait than can run, so the activation for a call need not wait. */
+	private final int maxWaking;
+
+	private final Set<ListedId> due = new LinkedHashSet<>();
+
+	private final NavigableSet<ListedId> paused = new TreeSet<>(
+			Comparator.<ListedId>comparingLong((listed) -> listed.wakeAt).thenComparing((listed) -> listed.id));
+
+	private final Set<ListedId> waking = new HashSet<>();
+
+	/** Those of them that have failed. They may hang again, so they get half the room. */
+	private final Set<ListedId> retrying = new HashSet<>();
+
+	/** When the ids that are awake after a failure count as sound, in that order. */
+	private final Map<ListedId, Long> soundAt = new LinkedHashMap<>();
+
+	private final Set<ListedId> failing = new LinkedHashSet<>();
+
+	AlwaysOn(int maxWaking) {
+		this.maxWaking = maxWaking;
+	}
+
+	Set<String> idsOf(Shard shard) {
+		return ((this.list != null) ? this.list : IdList.EMPTY).of(shard.number);
+	}
+
+	/** Returns the next id to wake; null if none is due, or if there is no room. */
+	@Nullable ListedId next(long now) {
+		while (now >= nextSoundAt()) {
+			onSound(this.soundAt.keySet().iterator().next());
+		}
+		if (now >= nextRetryAt()) {
+			return this.paused.first();
+		}
+		return (this.waking.size() < this.maxWaking && !this.due.isEmpty()) ? this.due.iterator().next() : null;
+	}
+
+	/** Returns when {@link #next} has something to do without an input. */
+	long dueAt() {
+		return Math.min(nextSoundAt(), nextRetryAt());
+	}
+
+	private long nextSoundAt() {
+		return this.soundAt.isEmpty() ? Long.MAX_VALUE : this.soundAt.values().iterator().next();
+	}
+
+	private long nextRetryAt() {
+		boolean room = this.waking.size() < this.maxWaking && 2 * this.retrying.size() < this.maxWaking;
+		return (room && !this.paused.isEmpty()) ? this.paused.first().wakeAt : Long.MAX_VALUE;
+	}
+
+	void onWaking(ListedId listed) {
+		dequeue(listed);
+		listed.state = ListedId.State.WAKING;
+		this.waking.add(listed);
+		if (listed.failures > 0) {
+			this.retrying.add(listed);
+		}
+	}
+
+	/** The instance exists, so the wake-up no longer keeps others waiting. */
+	void onActive(ListedId listed) {
+		dequeue(listed);
+	}
+
+	void onAwake(ListedId listed, long now) {
+		dequeue(listed);
+		listed.state = ListedId.State.AWAKE;
+		if (listed.failures > 0 && listed.failedRun == null) {
+			this.soundAt.put(listed, now + SOUND_MS);
+		}
+	}
+
+	/**
+	 * It has neither an instance with schedules nor a wake-up, or its shard has changed.
+	 */
+	void sleep(ListedId listed) {
+		dequeue(listed);
+		listed.state = ListedId.State.ASLEEP;
+		if (listed.shard.state == Shard.State.SERVING) {
+			((listed.wakeAt == Long.MIN_VALUE) ? this.due : this.paused).add(listed);
+		}
+	}
+
+	void onPassivated(ListedId listed, long now) {
+		listed.wakeAt = now + AFTER_PASSIVATION_MS;
+	}
+
+	/**
+	 * The activation or the own work of an id has failed. A failed call of another does
+	 * not count, as bad input must not keep an entity off.
+	 */
+	void onFailed(ListedId listed, Call work, Reply failure, long now) {
+		dequeue(listed);
+		listed.wakeAt = now + listed.pauses.next(LONGEST_PAUSE_MS);
+		listed.failedRun = work.isScheduled() ? work : null;
+		String cause = (failure instanceof Reply.Failure thrown) ? thrown.type() + ": " + thrown.message()
+				: failure.toString();
+		listed.cause = cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH));
+		if (++listed.failures >= FAILING) {
+			this.failing.add(listed);
+		}
+		if (listed.state == ListedId.State.ASLEEP) {
+			sleep(listed);
+		}
+	}
+
+	void onSound(ListedId listed) {
+		listed.failures = 0;
+		listed.failedRun = null;
+		listed.pauses.reset();
+		this.soundAt.remove(listed);
+		this.failing.remove(listed);
+	}
+
+	/** The id has left the list, or its shard has left this host. */
+	void forget(ListedId listed) {
+		dequeue(listed);
+		this.failing.remove(listed);
+	}
+
+	private void dequeue(ListedId listed) {
+		this.due.remove(listed);
+		this.paused.remove(listed);
+		this.waking.remove(listed);
+		this.retrying.remove(listed);
+		this.soundAt.remove(listed);
+	}
+
+	boolean isFailing(ListedId listed) {
+		return this.failing.contains(listed);
+	}
+
+	EntityStatistics.Listed statistics(int ids) {
+		return new EntityStatistics.Listed(ids, this.failing.size(),
+				this.failing.stream()
+					.limit(MAX_EXAMPLES)
+					.map((listed) -> new EntityStatistics.FailingId(listed.id, listed.failures, listed.cause))
+					.toList());
+	}
+
+}

@@ -1,0 +1,85 @@
+package io.clusterboot.internal.entities.protocol;
+
+import io.clusterboot.internal.ExponentialBackoff;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An id that is always on, while this host holds its shard. It is also the call that
+ * wakes it: that activates an instance if there is none, and starts its schedules.
+ */
+public final class ListedId implements Call {
+
+	private static final long FIRST_PAUSE_MS = 100;
+
+	final Shard shard;
+
+	final String id;
+
+	final ExponentialBackoff pauses = new ExponentialBackoff(FIRST_PAUSE_MS);
+
+	State state = State.ASLEEP;
+
+	/** The end of its pause. It changes only while the id is in no queue. */
+	long wakeAt = Long.MIN_VALUE;
+
+	/** Its failures in a row. */
+	int failures;
+
+	/** Why it has failed last. */
+	String cause = "";
+
+	/** The schedule that has failed last, whose success ends the failures. */
+	@Nullable Call failedRun;
+
+	/** The state of its schedules, which outlasts an instance. Only its turns use it. */
+	public @Nullable Object schedules;
+
+	ListedId(Shard shard, String id) {
+		this.shard = shard;
+		this.id = id;
+	}
+
+	@Override
+	public int depth() {
+		return 0;
+	}
+
+	@Override
+	public int bytes() {
+		return 0;
+	}
+
+	@Override
+	public long deadline() {
+		return Long.MAX_VALUE;
+	}
+
+	@Override
+	public boolean isTimer() {
+		return false;
+	}
+
+	@Override
+	public void refuse(Reply reply) {
+		// it has no caller, and AlwaysOn learns of the cause
+	}
+
+	@Override
+	public String toString() {
+		return "its start";
+	}
+
+	enum State {
+
+		/** It needs to be woken. */
+		ASLEEP,
+
+		/** It is in the mailbox. */
+		WAKING,
+
+		/** The present instance has its schedules. */
+		AWAKE
+
+	}
+
+}

@@ -1,0 +1,116 @@
+package io.clusterboot.internal.entities.protocol;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.clusterboot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads the shards with listed ids over the hosts. A hash is too uneven for few ids. A
+ * shard stays with its holder unless a move makes the hosts more even, so a changed list
+ * moves few others. Hosts that know the same find the same result.
+ */
+final class Spread {
+
+	/** Hosts are even enough if they differ by up to this part of their average. */
+	private static final int TOLERANCE = 8;
+
+	private final String type;
+
+	private final IdList ids;
+
+	private final List<NodeId> hosts;
+
+	/** The shards with ids, the largest first. */
+	private final List<Integer> shards;
+
+	/** For each shard, the index of its host; -1 for none. */
+	private final int[] places = new int[Shards.COUNT];
+
+	/** For each host, the number of its ids. */
+	private final int[] loads;
+
+	private Spread(String type, IdList ids, List<NodeId> hosts) {
+		this.type = type;
+		this.ids = ids;
+		this.hosts = hosts;
+		this.loads = new int[hosts.size()];
+		this.shards = IntStream.range(0, Shards.COUNT)
+			.filter((shard) -> weight(shard) > 0 && !hosts.isEmpty())
+			.boxed()
+			.sorted(Comparator.comparing((shard) -> -weight(shard)))
+			.toList();
+		Arrays.fill(this.places, -1);
+	}
+
+	/**
+	 * Returns the host for each shard; null for one without ids, or without any host.
+	 * @param holders the holder of each shard, which need not be among the hosts
+	 */
+	static @Nullable NodeId[] plan(String type, IdList ids, @Nullable NodeId[] holders, List<NodeId> hosts) {
+		Spread spread = new Spread(type, ids, hosts);
+		for (int shard : spread.shards) {
+			if (holders[shard] != null && hosts.contains(holders[shard])) {
+				spread.put(shard, hosts.indexOf(holders[shard]));
+			}
+		}
+		for (int shard : spread.shards) {
+			if (spread.places[shard] < 0) {
+				spread.put(shard, spread.emptiestFor(shard));
+			}
+		}
+		spread.balance();
+		@Nullable NodeId[] plan = new NodeId[Shards.COUNT];
+		spread.shards.forEach((shard) -> plan[shard] = hosts.get(spread.places[shard]));
+		return plan;
+	}
+
+	/** Each move lowers the sum of the squares of the loads, so it ends. */
+	private void balance() {
+		int tolerance = this.ids.size() / Math.max(1, this.hosts.size()) / TOLERANCE;
+		while (true) {
+			int least = leastLoad();
+			int next = -1;
+			int fullest = least + tolerance;
+			for (int shard : this.shards) {
+				int load = this.loads[this.places[shard]];
+				if (load > fullest && load - least > weight(shard)) {
+					next = shard;
+					fullest = load;
+				}
+			}
+			if (next < 0) {
+				return;
+			}
+			this.loads[this.places[next]] -= weight(next);
+			put(next, emptiestFor(next));
+		}
+	}
+
+	/** The hash decides among equals, so that small types do not all choose one host. */
+	private int emptiestFor(int shard) {
+		int least = leastLoad();
+		return this.hosts.indexOf(Shards.preferredHost(this.type, shard,
+				IntStream.range(0, this.loads.length)
+					.filter((host) -> this.loads[host] == least)
+					.mapToObj(this.hosts::get)
+					.toList()));
+	}
+
+	private int leastLoad() {
+		return Arrays.stream(this.loads).min().orElse(0);
+	}
+
+	private void put(int shard, int host) {
+		this.places[shard] = host;
+		this.loads[host] += weight(shard);
+	}
+
+	private int weight(int shard) {
+		return this.ids.of(shard).size();
+	}
+
+}
