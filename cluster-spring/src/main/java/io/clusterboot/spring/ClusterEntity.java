@@ -26,6 +26,17 @@ import org.springframework.stereotype.Component;
  * The first call of an id creates its instance, with injection and proxies like any other
  * bean. The class cannot be injected: call it through {@link ClusterEntities}. Implement
  * {@link EntityLifecycle} to learn the id.
+ * <p>
+ * With {@link #ids}, the entities are always on, and their {@code @Scheduled} methods run
+ * like calls:
+ *
+ * <pre class="code">
+ * &#064;ClusterEntity(ids = "partitions")
+ * class OutboxPartition implements EntityLifecycle {
+ *     &#064;Scheduled(fixedDelay = 100)
+ *     void publish() { ... }
+ * }
+ * </pre>
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -36,10 +47,11 @@ public @interface ClusterEntity {
 
 	/**
 	 * The interface that callers use. Its simple name or its
-	 * {@link MessageName @MessageName} identifies the type on all members.
+	 * {@link MessageName @MessageName} identifies the type on all members. An entity with
+	 * {@link #ids} needs none, and its class then gives the name.
 	 * @return an interface that the class implements
 	 */
-	Class<?> value();
+	Class<?> value() default void.class;
 
 	/**
 	 * The role of the members that host the entities. It may contain placeholders.
@@ -67,5 +79,20 @@ public @interface ClusterEntity {
 	 * @return the name of the bean; by default only a call activates an entity
 	 */
 	String deadlines() default "";
+
+	/**
+	 * The {@link EntityIds} bean that lists the entities that are always on. Each has an
+	 * instance without any call, and is passivated when it leaves the list.
+	 * @return the name of the bean; by default no entity is always on
+	 */
+	String ids() default "";
+
+	/**
+	 * How often each host reads the {@link #ids}, such as {@code 1m}. It may contain
+	 * placeholders.
+	 * @return the interval
+	 * @see ClusterEntities#refresh
+	 */
+	String idsInterval() default "10s";
 
 }

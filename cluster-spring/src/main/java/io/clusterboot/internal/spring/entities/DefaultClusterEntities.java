@@ -5,17 +5,21 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.entities.EntityKey;
+import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
 import io.clusterboot.internal.spring.messaging.Invocation;
+import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntities;
+import io.clusterboot.spring.ClusterEntity;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -47,6 +51,23 @@ public final class DefaultClusterEntities implements ClusterEntities {
 		}
 		return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type },
 				new Reference(new EntityKey(called.name(), id), called)));
+	}
+
+	@Override
+	public void refresh(Class<?> type) {
+		Assert.notNull(type, "'type' must not be null");
+		ClusterEntity entity = EntityGuard.annotationOf(type);
+		Assert.isTrue((entity != null) ? !entity.ids().isEmpty() : EntityInterface.canBeProxied(type),
+				() -> type.getName() + " is neither a @ClusterEntity with 'ids', nor the interface of one");
+		String name = MessageNames.of((entity != null) ? EntityDefinition.typeOf(type, entity) : type);
+		EntityRuntime runtime = this.node.runtime();
+		Transaction transaction = Transaction.current();
+		if (transaction == null) {
+			runtime.refresh(name);
+			return;
+		}
+		// a needless query after a rollback does no harm
+		transaction.join(Transaction.Stage.ENTITIES, List.of(this, name), () -> (outcome) -> runtime.refresh(name));
 	}
 
 	private CalledType read(Class<?> type) {

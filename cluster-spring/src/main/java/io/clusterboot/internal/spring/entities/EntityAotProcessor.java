@@ -43,7 +43,7 @@ final class EntityAotProcessor implements BeanRegistrationAotProcessor {
 		Class<?> beanClass = ClassUtils.getUserClass(bean.getBeanClass());
 		Set<Class<?>> types = new LinkedHashSet<>();
 		ClusterEntity entity = EntityGuard.annotationOf(beanClass);
-		if (entity != null) {
+		if (entity != null && entity.value() != void.class) {
 			types.add(entity.value());
 		}
 		if (usesEntities(beanClass)) {
@@ -52,9 +52,13 @@ final class EntityAotProcessor implements BeanRegistrationAotProcessor {
 				types.addAll(interfacesNamedBy(type));
 			}
 		}
-		return types.isEmpty() ? null : (generation, code) -> {
+		return (types.isEmpty() && entity == null) ? null : (generation, code) -> {
 			types.forEach((type) -> register(type, generation.getRuntimeHints()));
 			if (entity != null) {
+				// the proxies of Spring invoke their targets by reflection
+				generation.getRuntimeHints()
+					.reflection()
+					.registerType(EntityLifecycle.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 				// a host searches them for transaction managers and for the id
 				ReflectionUtils.doWithFields(beanClass, generation.getRuntimeHints().reflection()::registerField);
 			}
@@ -96,8 +100,6 @@ final class EntityAotProcessor implements BeanRegistrationAotProcessor {
 				.forEach((exception) -> hints.reflection()
 					.registerType(exception, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
 		}
-		// the proxies of Spring invoke their targets by reflection
-		hints.reflection().registerType(EntityLifecycle.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 	}
 
 	private static final class ClassLiterals extends ClassVisitor {

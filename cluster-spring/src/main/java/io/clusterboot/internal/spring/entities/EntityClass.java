@@ -31,6 +31,8 @@ final class EntityClass {
 
 	final Class<?> type;
 
+	final boolean isScheduled;
+
 	private final String beanName;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -38,6 +40,7 @@ final class EntityClass {
 	EntityClass(EntityDefinition definition, ConfigurableListableBeanFactory beans, Notices notices) {
 		this.notices = notices;
 		this.type = definition.beanClass();
+		this.isScheduled = !ScheduledMethod.methodsOf(this.type).isEmpty();
 		this.beanName = definition.beanName();
 		this.beans = beans;
 

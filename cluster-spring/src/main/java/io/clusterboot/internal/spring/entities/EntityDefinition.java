@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityDeadlines;
+import io.clusterboot.entities.EntityIds;
+import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +44,34 @@ import org.springframework.util.ClassUtils;
  */
 record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annotation) {
 
+	/**
+	 * Returns the interface of an entity, or else its class. Its name is that of the
+	 * type.
+	 */
+	static Class<?> typeOf(Class<?> beanClass, ClusterEntity annotation) {
+		return (annotation.value() != void.class) ? annotation.value() : beanClass;
+	}
+
+	String typeName() {
+		return MessageNames.of(typeOf(this.beanClass, this.annotation));
+	}
+
+	boolean hasInterface() {
+		return this.annotation.value() != void.class;
+	}
+
 	/** Checks what is known before any bean exists. */
 	void check(ConfigurableListableBeanFactory beans) {
 		Class<?> type = this.annotation.value();
-		if (!type.isAssignableFrom(this.beanClass)) {
+		boolean alwaysOn = !this.annotation.ids().isEmpty();
+		if (!hasInterface() && !alwaysOn) {
+			throw invalid("has neither an interface nor 'ids', so nothing would activate it",
+					"Name the interface of its callers in @ClusterEntity, or an EntityIds bean in 'ids'");
+		}
+		if (hasInterface() && !type.isAssignableFrom(this.beanClass)) {
 			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
 		}
-		MailboxBypasses.check(this.beanClass);
+		MailboxBypasses.check(this.beanClass, alwaysOn);
 		MailboxBypasses.annotationsOf(this.beanClass).forEach((found) -> checkRisk(found, beans));
 		if (!beans.containsBeanDefinition(this.beanName)
 				|| !(definition(beans).isPrototype() || EntityGuard.SCOPE.equals(definition(beans).getScope()))
@@ -57,6 +81,10 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		}
 		if (beans.findAnnotationOnBean(this.beanName, OnOneMember.class, false) != null) {
 			throw invalid("has @OnOneMember on its @Bean method", "Remove it, as each id is on one member anyway");
+		}
+		if (!hasInterface()) {
+			EntityInterface.checkName(this.beanClass);
+			return;
 		}
 		EntityInterface.check(type);
 		for (Method method : type.getMethods()) {
@@ -118,11 +146,8 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 	 * a missing bean only at the first call.
 	 */
 	void checkDependencies(ConfigurableListableBeanFactory beans) {
-		String deadlines = this.annotation.deadlines();
-		if (!deadlines.isEmpty()
-				&& !(beans.containsBean(deadlines) && beans.getBean(deadlines) instanceof EntityDeadlines)) {
-			throw invalid("has the deadlines '" + deadlines + "', which is no bean of the type EntityDeadlines",
-					"Define that bean, or correct the name");
+		if (!this.annotation.deadlines().isEmpty()) {
+			bean("deadlines", this.annotation.deadlines(), EntityDeadlines.class, beans);
 		}
 		RootBeanDefinition definition = definition(beans);
 		Constructor<?>[] constructors = this.beanClass.getDeclaredConstructors();
@@ -145,13 +170,30 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		}
 	}
 
-	/** Refuses a bean whose deadlines no host would read. */
-	static void checkUnnamedDeadlines(List<EntityDefinition> entities, ConfigurableListableBeanFactory beans) {
-		List<String> named = entities.stream().map((entity) -> entity.annotation.deadlines()).toList();
-		for (String name : beans.getBeanNamesForType(EntityDeadlines.class, false, false)) {
+	private <T> T bean(String attribute, String name, Class<T> type, ConfigurableListableBeanFactory beans) {
+		if (!beans.containsBean(name) || !type.isInstance(beans.getBean(name))) {
+			throw invalid(
+					"has the " + attribute + " '" + name + "', which is no bean of the type " + type.getSimpleName(),
+					"Define that bean, or correct the name");
+		}
+		return beans.getBean(name, type);
+	}
+
+	/** Refuses a bean whose deadlines or ids no host would read. */
+	static void checkUnnamed(List<EntityDefinition> entities, ConfigurableListableBeanFactory beans) {
+		checkUnnamed("deadlines", EntityDeadlines.class,
+				entities.stream().map((entity) -> entity.annotation.deadlines()).toList(), beans);
+		checkUnnamed("ids", EntityIds.class, entities.stream().map((entity) -> entity.annotation.ids()).toList(),
+				beans);
+	}
+
+	private static void checkUnnamed(String attribute, Class<?> type, List<String> named,
+			ConfigurableListableBeanFactory beans) {
+		for (String name : beans.getBeanNamesForType(type, false, false)) {
 			if (!named.contains(name) && Stream.of(beans.getAliases(name)).noneMatch(named::contains)) {
-				throw new InvalidEntityException("No entity names the EntityDeadlines bean '" + name + "'",
-						"Add deadlines = \"" + name + "\" to the @ClusterEntity that it wakes, or remove the bean");
+				throw new InvalidEntityException("No entity names the " + type.getSimpleName() + " bean '" + name + "'",
+						"Add " + attribute + " = \"" + name
+								+ "\" to the @ClusterEntity that it wakes, or remove the bean");
 			}
 		}
 	}
@@ -167,10 +209,23 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 
 	@Nullable Duration maxCallTime(ConfigurableListableBeanFactory beans) {
 		String text = resolve("maxCallTime", this.annotation.maxCallTime(), beans);
+		return text.isEmpty() ? null : parseWithUnit("maxCallTime", text);
+	}
+
+	private Duration parseWithUnit(String attribute, String text) {
 		if (text.matches("[+0-9]+")) {
-			throw invalid("has the maxCallTime '" + text + "'", "Add a unit, as in 30s or 2m");
+			throw invalid("has the " + attribute + " '" + text + "'", "Add a unit, as in 30s or 2m");
 		}
-		return text.isEmpty() ? null : parse("maxCallTime", text);
+		return parse(attribute, text);
+	}
+
+	/** Creates the bean of the ids, so call it only when all other beans exist. */
+	EntityType.@Nullable Listing listing(ConfigurableListableBeanFactory beans) {
+		String name = this.annotation.ids();
+		return name.isEmpty() ? null
+				: new EntityType.Listing(bean("ids", name, EntityIds.class, beans),
+						parseWithUnit("idsInterval", resolve("idsInterval", this.annotation.idsInterval(), beans)),
+						ScheduledMethod.of(this, beans));
 	}
 
 	@Nullable EntityDeadlines deadlines(ConfigurableListableBeanFactory beans) {

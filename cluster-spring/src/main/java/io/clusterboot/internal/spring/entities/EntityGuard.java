@@ -9,21 +9,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.Scope;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -80,7 +82,7 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		Map<String, EntityDefinition> byName = new TreeMap<>();
 		for (EntityDefinition entity : this.definitions) {
 			entity.check(beans);
-			String name = MessageNames.of(entity.annotation().value());
+			String name = entity.typeName();
 			EntityDefinition other = byName.put(name, entity);
 			if (other != null) {
 				throw entity.invalid("has the type '" + name + "', as does the bean '" + other.beanName() + "'",
@@ -92,6 +94,11 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 			}
 			beans.getBeanDefinition(entity.beanName()).setAutowireCandidate(false);
 			beans.getBeanDefinition(entity.beanName()).setScope(SCOPE);
+			if (!ScheduledMethod.methodsOf(entity.beanClass()).isEmpty()) {
+				// a proxy of its interfaces would lack those methods
+				beans.getBeanDefinition(entity.beanName())
+					.setAttribute(AutoProxyUtils.PRESERVE_TARGET_CLASS_ATTRIBUTE, true);
+			}
 			beans.registerScope(SCOPE, this);
 		}
 	}
@@ -102,10 +109,11 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 
 	/** Creates an instance for an activation. */
 	static EntityBean create(String beanName, BeanFactory beans, EntityClass type, @Nullable ActiveEntities active) {
-		Activation activation = new Activation(beanName);
+		Activation activation = new Activation(beanName, type.isScheduled);
 		ACTIVATION.set(activation);
 		try {
-			Object exposed = beans.getBean(beanName);
+			Object created = beans.getBean(beanName);
+			Object exposed = Objects.requireNonNullElse(activation.exposed, created);
 			return new EntityBean(exposed, Objects.requireNonNullElse(activation.target, exposed), type, active);
 		}
 		finally {
@@ -168,13 +176,58 @@ public final class EntityGuard implements BeanFactoryPostProcessor, BeanPostProc
 		return bean;
 	}
 
+	/**
+	 * Keeps an instance from the processors of {@code @Scheduled}, which would call it
+	 * outside its mailbox. They follow this one, and no processor can skip only some. So
+	 * it calls the others itself, and returns null, after which Spring calls none.
+	 */
+	@Override
+	public @Nullable Object postProcessAfterInitialization(Object bean, String beanName) {
+		Activation activation = ACTIVATION.get();
+		if (activation == null || !activation.isScheduled || !activation.beanName.equals(beanName)) {
+			return bean;
+		}
+		List<BeanPostProcessor> all = processors(Objects.requireNonNull(this.context).getAutowireCapableBeanFactory());
+		Object exposed = bean;
+		for (BeanPostProcessor next : all.subList(all.indexOf(this) + 1, all.size())) {
+			Object result = (next instanceof ScheduledTaskHolder) ? exposed
+					: next.postProcessAfterInitialization(exposed, beanName);
+			if (result == null) {
+				break;
+			}
+			exposed = result;
+		}
+		activation.exposed = exposed;
+		return null;
+	}
+
+	/** Checks that {@link #postProcessAfterInitialization} precedes all that schedule. */
+	void checkScheduling(EntityDefinition entity, BeanFactory beans) {
+		if (processors(beans).stream()
+			.takeWhile((processor) -> !equals(processor))
+			.anyMatch(ScheduledTaskHolder.class::isInstance)) {
+			throw entity.invalid("has @Scheduled, which a processor of the application would run outside its mailbox",
+					"Replace that processor with @EnableScheduling");
+		}
+	}
+
+	private static List<BeanPostProcessor> processors(BeanFactory beans) {
+		return List.copyOf(((AbstractBeanFactory) beans).getBeanPostProcessors());
+	}
+
 	private static final class Activation {
 
 		private final String beanName;
 
+		private final boolean isScheduled;
+
 		private @Nullable Object target;
 
-		private Activation(String beanName) {
+		/** Null unless it differs from what Spring returns. */
+		private @Nullable Object exposed;
+
+		private Activation(String beanName, boolean isScheduled) {
+			this.isScheduled = isScheduled;
 			this.beanName = beanName;
 		}
 

@@ -50,7 +50,11 @@ final class EntityInterface {
 						"Let only the class implement " + lifecycle.getSimpleName());
 			}
 		}
-		MailboxBypasses.check(type);
+		MailboxBypasses.check(type, false);
+		checkName(type);
+	}
+
+	static void checkName(Class<?> type) {
 		try {
 			EntityType.checkName(MessageNames.of(type));
 		}

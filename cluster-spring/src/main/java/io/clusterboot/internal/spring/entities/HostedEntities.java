@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.entities;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,23 +13,31 @@ import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
-import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
 
 import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The types of entities that this member hosts. The bean exists only in an application
  * with a {@link ClusterEntity @ClusterEntity}.
  */
-public final class HostedEntities implements SmartInitializingSingleton {
+public final class HostedEntities implements SmartInitializingSingleton, ApplicationListener<ApplicationContextEvent> {
 
 	private final List<EntityDefinition> declared;
 
-	private final List<EntityDefinition> hosted = new ArrayList<>();
+	/** Their lists are missing until all beans exist. */
+	private final Map<EntityDefinition, EntityType> hosted = new LinkedHashMap<>();
+
+	private final EntityGuard guard;
+
+	private final EntityNode node;
 
 	private final List<String> typeNames;
 
@@ -37,35 +46,34 @@ public final class HostedEntities implements SmartInitializingSingleton {
 	private final EntityRuntime runtime;
 
 	public HostedEntities(EntityGuard guard, EntityNode node, Codecs codecs, ConfigurableListableBeanFactory beans) {
+		this.guard = guard;
+		this.node = node;
 		this.beans = beans;
 		this.runtime = node.runtime();
 		this.declared = guard.definitions();
-		List<EntityType> types = new ArrayList<>();
 		for (EntityDefinition entity : this.declared) {
 			EntityType type = read(entity, node.context, codecs, beans);
 			String role = entity.role(beans);
 			beans.getBeanProvider(PlacedWork.class).ifAvailable((checks) -> checks.addEntityType(type.name(), role));
 			if (role.isEmpty() || node.hasRole(role)) {
 				SecuredMethods.check(entity, node.context.hasSecurity(), beans);
-				this.hosted.add(entity);
-				types.add(type);
+				this.hosted.put(entity, type);
 			}
 
 		}
-		this.typeNames = types.stream().map(EntityType::name).toList();
-		if (types.size() > EntityType.MAX_TYPES) {
+		this.typeNames = this.hosted.values().stream().map(EntityType::name).toList();
+		if (this.hosted.size() > EntityType.MAX_TYPES) {
 			throw new InvalidEntityException("A member can host up to " + EntityType.MAX_TYPES
 					+ " types of entities, but this one has " + this.typeNames,
 					"Combine some types, or spread them over members with different roles");
 		}
-		node.hostAtStart(types);
 	}
 
 	private EntityType read(EntityDefinition entity, CallerContext context, Codecs codecs,
 			ConfigurableListableBeanFactory beans) {
-		Class<?> type = entity.annotation().value();
 		Map<String, EntityMethod> methods = new HashMap<>();
-		for (Operation operation : EntityInterface.operations(type, codecs)) {
+		for (Operation operation : entity.hasInterface()
+				? EntityInterface.operations(entity.annotation().value(), codecs) : List.<Operation>of()) {
 			operation.service().checkImplementation(entity.beanClass());
 			operation.exceptions().check();
 			methods.put(operation.name(), new HostedMethod(operation, context, this.runtime.notices()));
@@ -73,23 +81,48 @@ public final class HostedEntities implements SmartInitializingSingleton {
 		ActiveEntities active = beans.getBeanProvider(ActiveEntities.class).getIfAvailable();
 		SingletonSupplier<EntityClass> shared = SingletonSupplier
 			.of(() -> new EntityClass(entity, beans, this.runtime.notices()));
-		return new EntityType(MessageNames.of(type), entity.idleTimeout(beans), entity.maxCallTime(beans),
+		return new EntityType(entity.typeName(), entity.idleTimeout(beans), entity.maxCallTime(beans),
 				() -> shared.obtain().create(active),
 				(instance) -> ((EntityBean) instance).destroy(entity.beanName(), beans), methods,
-				entity.deadlines(beans));
+				entity.deadlines(beans), null);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		for (EntityDefinition entity : this.hosted) {
+		List<EntityType> types = new ArrayList<>();
+		this.hosted.forEach((entity, type) -> {
 			entity.checkDependencies(this.beans);
+			EntityType.Listing listing = entity.listing(this.beans);
+			if (listing != null && !listing.schedules().isEmpty()) {
+				this.guard.checkScheduling(entity, this.beans);
+			}
+			types.add(type.with(listing));
 			// The first calls would wait for the class of the proxy. With the name of the
 			// bean, that class would hide the entity from a search by type.
 			this.beans.getBeansOfType(AbstractAutoProxyCreator.class, false, false)
 				.values()
 				.forEach((proxies) -> proxies.determineBeanType(entity.beanClass(), ""));
+		});
+		EntityDefinition.checkUnnamed(this.declared, this.beans);
+		this.node.hostAtStart(types);
+	}
+
+	/**
+	 * Like jobs, entities that are always on do not run in a paused or stopped context.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationContextEvent event) {
+		if ((event instanceof ContextStoppedEvent || event instanceof ContextStartedEvent)
+				&& event.getApplicationContext().getAutowireCapableBeanFactory().equals(this.beans)) {
+			this.runtime.setPaused(event instanceof ContextStoppedEvent);
 		}
-		EntityDefinition.checkUnnamedDeadlines(this.declared, this.beans);
+	}
+
+	/** Whether a type has entities that are always on. */
+	public boolean isAlwaysOn(String type) {
+		return this.hosted.keySet()
+			.stream()
+			.anyMatch((entity) -> entity.typeName().equals(type) && !entity.annotation().ids().isEmpty());
 	}
 
 	/**

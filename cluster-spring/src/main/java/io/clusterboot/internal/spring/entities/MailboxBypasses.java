@@ -13,6 +13,7 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -40,8 +41,8 @@ final class MailboxBypasses {
 			"org.springframework.integration.annotation.Transformer",
 			"org.springframework.jmx.export.annotation.ManagedResource",
 			"org.springframework.messaging.handler.annotation.MessageMapping",
-			"org.springframework.scheduling.annotation.Async", Scheduled.class.getName(),
-			"org.springframework.stereotype.Controller", "org.springframework.web.bind.annotation.ControllerAdvice",
+			"org.springframework.scheduling.annotation.Async", "org.springframework.stereotype.Controller",
+			"org.springframework.web.bind.annotation.ControllerAdvice",
 			"org.springframework.web.bind.annotation.RequestMapping");
 
 	private static final Set<String> INTERFACES = Set.of("io.grpc.BindableService",
@@ -61,11 +62,12 @@ final class MailboxBypasses {
 
 	/**
 	 * Checks a class or an interface, with all that it inherits.
+	 * @param alwaysOn whether its host runs its scheduled methods
 	 * @throws InvalidEntityException if it has a bypass
 	 */
-	static void check(Class<?> entity) {
+	static void check(Class<?> entity, boolean alwaysOn) {
 		checkInterfaces(entity, entity);
-		checkAnnotations(entity);
+		checkAnnotations(entity, alwaysOn);
 	}
 
 	/** Returns those of a type and of its methods, with all that they inherit. */
@@ -84,16 +86,17 @@ final class MailboxBypasses {
 			.forEach((parent) -> checkInterfaces(entity, parent));
 	}
 
-	private static void checkAnnotations(Class<?> entity) {
+	private static void checkAnnotations(Class<?> entity, boolean alwaysOn) {
 		annotationsOf(entity).forEach((annotation) -> {
 			String place = (annotation.getSource() instanceof Method method) ? " on " + method.getName() + "()" : "";
-			if (ANNOTATIONS.contains(annotation.getType().getName())) {
-				throw new InvalidEntityException(entity,
-						"has @" + annotation.getRoot().getType().getSimpleName() + place
-								+ ", which would bypass its mailbox",
-						Scheduled.class.equals(annotation.getType())
-								? "Use EntityContext.schedule, or let a job call the entity through ClusterEntities"
-								: MOVE);
+			boolean scheduled = Scheduled.class.equals(annotation.getType())
+					|| Schedules.class.equals(annotation.getType());
+			if (scheduled ? !alwaysOn : ANNOTATIONS.contains(annotation.getType().getName())) {
+				throw new InvalidEntityException(entity, "has @" + annotation.getRoot()
+					.getType()
+					.getSimpleName() + place + ", which would bypass its mailbox", scheduled
+							? "Use EntityContext.schedule, or let a job call the entity through ClusterEntities. The class of an entity with 'ids' may have @Scheduled"
+							: MOVE);
 			}
 		});
 	}

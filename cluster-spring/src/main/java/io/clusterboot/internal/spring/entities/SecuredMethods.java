@@ -38,7 +38,9 @@ final class SecuredMethods {
 
 	static void check(EntityDefinition entity, boolean carried, ConfigurableListableBeanFactory beans) {
 		String carry = "Add 'security' to " + CallerContext.PROPERTY + " on callers and hosts";
-		if (!carried) {
+		ScheduledMethod.methodsOf(entity.beanClass())
+			.forEach((method) -> check(entity, method, "Remove the check, as a scheduled run has no caller", beans));
+		if (!carried && entity.hasInterface()) {
 			ServiceMethod.methods(entity.annotation().value()).forEach((method) -> check(entity, method, carry, beans));
 		}
 		for (Method method : EntityLifecycle.class.getMethods()) {
