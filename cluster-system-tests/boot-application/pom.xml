@@ -94,6 +94,12 @@
 					<artifactId>quartz</artifactId>
 					<scope>test</scope>
 				</dependency>
+				<dependency>
+					<!-- SpringInternalTests also looks at Spring's support for this one. -->
+					<groupId>com.github.ben-manes.caffeine</groupId>
+					<artifactId>caffeine</artifactId>
+					<scope>test</scope>
+				</dependency>
 			</dependencies>
 		</profile>
 		<profile>

@@ -9,6 +9,8 @@ clusterboot:
   app-version: 1.0.0
   dashboard:
     enabled: true
+  replica-report:
+    accepted: [ "sse:*.ChatController.listen" ]
 management:
   endpoints:
     web:

@@ -43,8 +43,9 @@ class FeatureTests {
 			Map.entry("ownership",
 					"CheckpointKeeper DaemonThreads DefaultClusterLocks LockClaim LockName NodeStart "
 							+ "OwnershipRuntime ShardClaim WatchedHold"),
-			Map.entry("ports", ""), Map.entry("report", "Inspection LocalItem ReplicaCheck"), Map.entry("shedlock", ""),
-			Map.entry("stores", ""),
+			Map.entry("ports", ""),
+			Map.entry("report", "Inspection LocalItem RateLimitCheck ReplicaCheck ReplicaWatch"),
+			Map.entry("shedlock", ""), Map.entry("stores", ""),
 			Map.entry("topics", "DefaultClusterTopics DefaultTopic IncompleteMessageException TopicFormat "
 					+ "TopicObserver TopicsHolder"),
 			Map.entry("websocket", ""));

@@ -198,16 +198,25 @@ public final class Clusterctl {
 		JsonObject report = askAny((node) -> readFromNewer(node, "replica-report"));
 		List<JsonObject> open = Report.list(report, "open");
 		List<String> lines = new ArrayList<>();
-		for (JsonObject group : open) {
-			group.getAsJsonArray("ids").forEach((id) -> lines.add(id.getAsString()));
-			lines.addAll(List.of("  " + Report.text(group, "consequence"), "  " + Report.text(group, "remedy"), ""));
+		open.forEach((group) -> describe(group, "", lines));
+		// Nodes of earlier releases have no hints
+		if (report.has("hints")) {
+			Report.list(report, "hints").forEach((group) -> describe(group, " (hint)", lines));
 		}
 		lines.add(open.isEmpty() ? "No item is open"
 				: "If an item is intended, add its id to clusterboot.replica-report.accepted");
 		lines.add("Accepted: " + Report.text(report, "accepted"));
 		lines.add("Accepted, but not found: " + Report.text(report, "unmatched"));
+		if (report.has("unseen")) {
+			lines.add(Report.text(report, "unseen"));
+		}
 		print(report, lines);
 		return open.isEmpty() ? 0 : CommandException.FAILED;
+	}
+
+	private static void describe(JsonObject group, String suffix, List<String> lines) {
+		group.getAsJsonArray("ids").forEach((id) -> lines.add(id.getAsString() + suffix));
+		lines.addAll(List.of("  " + Report.text(group, "consequence"), "  " + Report.text(group, "remedy"), ""));
 	}
 
 	@Command(description = "Shows whether a cache is coherent on each member. Exits with 1 if it is not.")

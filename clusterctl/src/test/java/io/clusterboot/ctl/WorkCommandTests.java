@@ -119,6 +119,24 @@ class WorkCommandTests {
 	}
 
 	@Test
+	void replicaReportWithOnlyHintsSucceedsAndSaysWhatItCannotSee() {
+		this.answers.put("/replica-report", """
+				{ "open": [], "accepted": [], "unmatched": [], "unseen": "It cannot see fields.",
+				  "hints": [ { "ids": [ "sse:a" ], "consequence": "Missed.", "remedy": "Publish" } ] }""");
+		assertThat(run("replica-report")).isZero();
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				sse:a (hint)
+				  Missed.
+				  Publish
+
+				No item is open
+				Accepted: -
+				Accepted, but not found: -
+				It cannot see fields.
+				""");
+	}
+
+	@Test
 	void listsJobsWithProblemsFirst() {
 		assertThat(run("jobs")).isZero();
 		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""

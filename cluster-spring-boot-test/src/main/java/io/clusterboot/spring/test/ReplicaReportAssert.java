@@ -27,7 +27,8 @@ public final class ReplicaReportAssert extends AbstractAssert<ReplicaReportAsser
 
 	/**
 	 * Verifies that {@code clusterboot.replica-report.accepted} lists each item that the
-	 * report has at this moment.
+	 * report has at this moment, except hints. The report cannot see state in fields or
+	 * files, so this does not prove that the application works with several replicas.
 	 * @return this
 	 */
 	public ReplicaReportAssert hasNoOpenItems() {

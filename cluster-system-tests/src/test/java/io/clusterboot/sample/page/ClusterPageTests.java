@@ -159,6 +159,17 @@ class ClusterPageTests {
 		assertThat(new AxeBuilder(page).include("#report-card").analyze().getViolations()).isEmpty();
 	}
 
+	@Test
+	void replicaReportWithOnlyAHintSaysWhatItCannotSee(@Autowired Fake application) {
+		application.items = List.of(new LocalItem("sse:a", "It is missed.", "Publish", true));
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#report strong")).hasText("sse:a (hint)");
+		assertThat(page.locator("#report-notes")).containsText("No item is open");
+		assertThat(page.locator("#report-notes")).containsText("The report cannot see");
+		assertThat(page.locator("#verdict")).not().containsText("local to each replica");
+	}
+
 	private static TopicStatistics topic(String name, int laggingMembers, long behindMillis) {
 		return new TopicStatistics(name, 1, 1000, 2000, 3, 4, 5, 65_536, laggingMembers,
 				Duration.ofMillis(behindMillis));

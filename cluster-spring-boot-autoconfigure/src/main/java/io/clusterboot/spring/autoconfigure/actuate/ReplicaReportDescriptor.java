@@ -10,11 +10,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * A description of a {@link ReplicaReport}, for serialization to JSON. Tools rely on the
  * names, also on those of a group, so they must not change.
  */
-record ReplicaReportDescriptor(List<ReplicaReport.Group> open, List<String> accepted,
-		List<String> unmatched) implements OperationResponseBody {
+record ReplicaReportDescriptor(List<ReplicaReport.Group> open, List<String> accepted, List<String> unmatched,
+		List<ReplicaReport.Group> hints, String unseen) implements OperationResponseBody {
 
 	static ReplicaReportDescriptor of(ReplicaReport report) {
-		return new ReplicaReportDescriptor(report.open(), report.accepted(), report.unmatched());
+		return new ReplicaReportDescriptor(report.open(), report.accepted(), report.unmatched(), report.hints(),
+				ReplicaReport.UNSEEN);
 	}
 
 }

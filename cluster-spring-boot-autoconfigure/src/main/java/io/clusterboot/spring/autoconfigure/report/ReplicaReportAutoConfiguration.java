@@ -1,17 +1,24 @@
 package io.clusterboot.spring.autoconfigure.report;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.cache.CacheCheck;
 import io.clusterboot.internal.spring.cache.CacheStart;
 import io.clusterboot.internal.spring.cache.hibernate.HibernateCheck;
 import io.clusterboot.internal.spring.ownership.JobCheck;
+import io.clusterboot.internal.spring.ownership.TaskCheck;
 import io.clusterboot.internal.spring.report.BrokerCheck;
+import io.clusterboot.internal.spring.report.EventStreamCheck;
 import io.clusterboot.internal.spring.report.LogoutCheck;
+import io.clusterboot.internal.spring.report.QuartzCheck;
 import io.clusterboot.internal.spring.report.RateLimitCheck;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
+import io.clusterboot.internal.spring.report.RepublicationCheck;
 import io.clusterboot.internal.spring.report.SecurityCheck;
 import io.clusterboot.internal.spring.report.SessionCheck;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
@@ -25,6 +32,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -43,9 +52,22 @@ public final class ReplicaReportAutoConfiguration {
 	ReplicaReporter clusterReplicaReporter(ConfigurableApplicationContext context, ReplicaReportProperties properties,
 			CacheStart caches, ClusterWebSocketProperties websocket) {
 		return new ReplicaReporter(context.getBeanFactory(), properties.accepted(),
-				() -> List.of(new JobCheck(), new CacheCheck(caches.caches()), new HibernateCheck(),
-						new BrokerCheck(!websocket.destinations().isEmpty()), new SessionCheck(),
-						new LogoutCheck(websocket.closeOnLogout()), new SecurityCheck(), new RateLimitCheck()));
+				() -> List.of(new JobCheck(), new TaskCheck(), new QuartzCheck(),
+						new RepublicationCheck(context.getEnvironment()),
+						new CacheCheck(caches.caches(), () -> cachesOfBuckets(Binder.get(context.getEnvironment()))),
+						new HibernateCheck(), new BrokerCheck(!websocket.destinations().isEmpty()),
+						new EventStreamCheck(), new SessionCheck(), new LogoutCheck(websocket.closeOnLogout()),
+						new SecurityCheck(), new RateLimitCheck()));
+	}
+
+	/** Returns the names of the caches in which bucket4j-spring-boot-starter counts. */
+	private static Set<String> cachesOfBuckets(Binder binder) {
+		return Stream.of("bucket4j.filters", "bucket4j.methods")
+			.flatMap((list) -> Stream.iterate(0, (index) -> index + 1)
+				.map((index) -> list + "[" + index + "]")
+				.takeWhile((entry) -> binder.bind(entry, Bindable.mapOf(String.class, Object.class)).isBound()))
+			.map((entry) -> binder.bind(entry + ".cache-name", String.class).orElse("buckets"))
+			.collect(Collectors.toSet());
 	}
 
 	@Bean

@@ -15,14 +15,17 @@ let count = 0;
 /** Returns the number of items that are not accepted. */
 export const openItems = () => count;
 
-export function drawReport({ open, accepted, unmatched }) {
+export function drawReport({ open, accepted, unmatched, hints = [], unseen }) {
 	count = open.reduce((sum, { ids }) => sum + ids.length, 0);
 	byId("report-summary").textContent = (count === 0) ? "" : `${count} local ${(count === 1) ? "item" : "items"}`;
-	byId("report-card").hidden = count + accepted.length + unmatched.length === 0;
-	drawItems(byId("report"), open, ({ ids, consequence, remedy }) => element("li", "",
-		element("strong", "", list(ids)), element("p", "", consequence), element("p", "", ...withCode(remedy))));
+	byId("report-card").hidden = false;
+	const groups = [...open, ...hints.map((group) => ({ ...group, suffix: " (hint)" }))];
+	drawItems(byId("report"), groups, ({ ids, consequence, remedy, suffix = "" }) => element("li", "",
+		element("strong", "", list(ids) + suffix), element("p", "", consequence), element("p", "", ...withCode(remedy))));
 	drawItems(byId("report-notes"), [
-		count > 0 && "If an item is intended, add its id to clusterboot.replica-report.accepted.",
+		count === 0 && "No item is open.",
+		groups.length > 0 && "If an item is intended, add its id to clusterboot.replica-report.accepted.",
 		accepted.length > 0 && `Accepted: ${list(accepted)}`,
-		unmatched.length > 0 && `Accepted, but not found: ${list(unmatched)}`].filter(Boolean), (note) => element("p", "help", note));
+		unmatched.length > 0 && `Accepted, but not found: ${list(unmatched)}`,
+		unseen].filter(Boolean), (note) => element("p", "help", note));
 }

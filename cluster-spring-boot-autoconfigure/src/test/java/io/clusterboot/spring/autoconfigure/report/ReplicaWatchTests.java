@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.spring.report.ReplicaReport;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
@@ -70,11 +71,16 @@ class ReplicaWatchTests {
 		RestTestClient client = RestTestClient.bindToServer()
 			.baseUrl("http://127.0.0.1:" + first.getEnvironment().getProperty("local.server.port"))
 			.build();
-		client.get().uri("/actuator/cluster/replica-report").exchange().expectBody().json("""
-				{ "open": [ { "ids": [ "cache:prices" ],
-				    "consequence": "After a change on one replica, the others serve the old value.",
-				    "remedy": "Set `clusterboot.cache.names=prices`, and add `@EnableCaching`" } ],
-				  "accepted": [], "unmatched": [ "cache:tpyo" ] }""");
+		client.get()
+			.uri("/actuator/cluster/replica-report")
+			.exchange()
+			.expectBody()
+			.json("""
+					{ "open": [ { "ids": [ "cache:prices" ],
+					    "consequence": "After a change on one replica, the others serve the old value.",
+					    "remedy": "Set `clusterboot.cache.names=prices`, and add `@EnableCaching`" } ],
+					  "accepted": [], "unmatched": [ "cache:tpyo" ], "hints": [], "unseen": "%s" }"""
+				.formatted(ReplicaReport.UNSEEN));
 
 		start(Plain.class, "spring.application.name=billing");
 		start(Plain.class, "spring.application.name=shop", "clusterboot.roles=lighthouse");
@@ -107,6 +113,16 @@ class ReplicaWatchTests {
 		assertThat(log).doesNotContain("Local to each replica");
 		first.getBean(ConcurrentMapCacheManager.class);
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log).contains("Local to each replica: cache:prices."));
+	}
+
+	@Test
+	void emptyReportSaysWhatItCannotSeeAndLogsItsHints(CapturedOutput log) {
+		start(Plain.class, "spring.modulith.events.republish-outstanding-events-on-restart=true",
+				"clusterboot.replica-report.strict=true");
+		start(Plain.class);
+		await().atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(log).contains("Possibly local to each replica: modulith-republication.",
+					"No item of the replica report is open. The report cannot see state in your own fields"));
 	}
 
 	private static long watchingThreads() {

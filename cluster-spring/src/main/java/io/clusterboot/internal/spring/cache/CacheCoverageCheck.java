@@ -143,7 +143,8 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 		}
 		if (!found && managers.stream().noneMatch((manager) -> check(name, manager))) {
 			throw invalid("no cache manager has a cache '" + name + "'. The caches are " + namesIn(managers)
-					+ ". Correct the name, or add the cache, for example to spring.cache.cache-names");
+					+ ". Correct the name, or add the cache to those that its manager declares. If that is "
+					+ "spring.cache.cache-names, keep all other caches in the list");
 		}
 	}
 
@@ -195,7 +196,7 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 		return cache != null;
 	}
 
-	private static String whyNoProxy(Candidate manager) {
+	static String whyNoProxy(Candidate manager) {
 		Class<?> type = AopUtils.getTargetClass(manager.bean());
 		return CacheManagerPostProcessor.findObstacle(type)
 			.map((obstacle) -> "needs a proxy of its manager, but " + type.getName() + " " + obstacle

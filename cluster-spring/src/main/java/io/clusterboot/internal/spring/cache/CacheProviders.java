@@ -11,11 +11,15 @@ import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import io.clusterboot.internal.spring.report.Inspection;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -62,6 +66,31 @@ final class CacheProviders {
 			return ConcurrentMapView.factory(simple, watch);
 		}
 		return isA(cache, CAFFEINE) ? CaffeineView.factory(cache, watch) : JCacheView.factory(cache, watch);
+	}
+
+	/**
+	 * Returns a cache like the one that a manager would create, without adding it. Null
+	 * if the manager is unknown, or has a fixed list such as
+	 * {@code spring.cache.cache-names}.
+	 */
+	static @Nullable Cache preview(CacheManager manager, String name) {
+		boolean caffeine = Inspection.isA(manager.getClass(), CAFFEINE + "Manager");
+		SpringInternal dynamic = caffeine ? SpringInternal.CAFFEINE_DYNAMIC : SpringInternal.SIMPLE_DYNAMIC;
+		if (!(caffeine || manager instanceof ConcurrentMapCacheManager)
+				|| (dynamic.isPresentOrWarn() && Boolean.FALSE.equals(dynamic.get(manager)))) {
+			return null;
+		}
+		// A subclass may do more than to create the cache
+		return (manager.getClass().getName().equals(CAFFEINE + "Manager")
+				&& SpringInternal.CAFFEINE_CACHE.isPresentOrWarn())
+						? (Cache) SpringInternal.CAFFEINE_CACHE.get(manager, name) : new ConcurrentMapCache(name);
+	}
+
+	/** Returns one of the values, if that is cheap and no meter counts it. */
+	static Optional<Object> anyValueOf(Cache cache) {
+		Map<Object, Object> entries = (ProviderView.isView(cache) || findObstacle(cache).isPresent()) ? null
+				: entriesOf(cache);
+		return (entries != null) ? entries.values().stream().findAny() : Optional.empty();
 	}
 
 	/** Returns the value of a key. Where possible, the meters do not count a miss. */

@@ -17,6 +17,7 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.cache.Cache;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.ResolvableType;
@@ -75,6 +76,18 @@ public enum SpringInternal {
 	KEY_ELEMENTS("The eviction of one key with several parameters", "org.springframework.cache.interceptor.SimpleKey",
 			"params", Object[].class),
 
+	ONE_TIME_TASKS("The report of tasks that run once", "org.springframework.scheduling.config.ScheduledTaskRegistrar",
+			"oneTimeTasks", List.class),
+
+	SIMPLE_DYNAMIC("The report of unused caches", "org.springframework.cache.concurrent.ConcurrentMapCacheManager",
+			"dynamic", boolean.class),
+
+	CAFFEINE_DYNAMIC("The report of unused caches", "org.springframework.cache.caffeine.CaffeineCacheManager",
+			"dynamic", boolean.class),
+
+	CAFFEINE_CACHE("The report of unused caches", "org.springframework.cache.caffeine.CaffeineCacheManager",
+			"createCaffeineCache()", Cache.class, String.class),
+
 	SERVLET_INITIALIZER("Telling a WAR from a process of its own",
 			"org.springframework.boot.web.servlet.support.SpringBootServletInitializer");
 
@@ -113,12 +126,12 @@ public enum SpringInternal {
 			return null;
 		}
 		Class<?> owner = ClassUtils.resolveClassName(className, loader);
-		if (name.endsWith("()")) {
-			Method method = ReflectionUtils.findMethod(owner, name.replace("()", ""), parameters);
-			return (method != null && type.isAssignableFrom(method.getReturnType()) && method.trySetAccessible())
-					? method : null;
-		}
 		try {
+			if (name.endsWith("()")) {
+				Method method = ReflectionUtils.findMethod(owner, name.replace("()", ""), parameters);
+				return (method != null && type.isAssignableFrom(method.getReturnType()) && method.trySetAccessible())
+						? method : null;
+			}
 			Field field = ReflectionUtils.findField(owner, name);
 			return (field != null && type.isAssignableFrom(field.getType()) && field.trySetAccessible()) ? field : null;
 		}

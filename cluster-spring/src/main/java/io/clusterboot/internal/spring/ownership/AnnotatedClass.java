@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.report.Inspection;
+import io.clusterboot.spring.OnEachMember;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -225,6 +226,7 @@ final class AnnotatedClass {
 
 	/** Fails if each member would start a bean, or the beans that do its work. */
 	void verifyBean(RootBeanDefinition definition) {
+		verifyUnmarked(AnnotatedElementUtils.hasAnnotation(this.type, OnEachMember.class), name());
 		if (ClassUtils.getAllInterfacesForClassAsSet(this.type)
 			.stream()
 			.anyMatch((implemented) -> implemented.getName().equals(INTEGRATION_FLOW))) {
@@ -271,6 +273,7 @@ final class AnnotatedClass {
 
 	/** Fails if the work of a scheduled method could run on two members. */
 	void verifyJob(Method method) {
+		verifyUnmarked(isOnEachMember(method), place(method));
 		verifyNotCalledElsewhere(method);
 		Class<?> result = method.getReturnType();
 		if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -281,6 +284,19 @@ final class AnnotatedClass {
 					"Remove @Async, and return when the work has ended. A Mono, a Flux or a suspending function also works");
 		}
 		verifyCallable(method, place(method));
+	}
+
+	/** Returns whether the application states that a method belongs on each member. */
+	boolean isOnEachMember(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, OnEachMember.class)
+				|| AnnotatedElementUtils.hasAnnotation(this.type, OnEachMember.class);
+	}
+
+	private static void verifyUnmarked(boolean onEachMember, String place) {
+		if (onEachMember) {
+			throw new UnguardedAnnotationException(place, "contradicts @OnEachMember",
+					"Remove one of them. If the methods of a class differ, annotate each method instead of the class");
+		}
 	}
 
 	/** Fails if a run could not call the method. */

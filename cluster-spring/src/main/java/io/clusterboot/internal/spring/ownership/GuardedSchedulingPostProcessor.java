@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.internal.spring.jobs.ReactiveMethodRunnable;
+import io.clusterboot.internal.spring.report.ReplicaWatch;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.StringValueResolver;
 import org.springframework.util.function.SingletonSupplier;
@@ -42,7 +45,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBeanPostProcessor {
 
-	private final ScheduledTaskRegistrar registrar;
+	private final Registrar registrar;
 
 	/** The beans that are being processed. */
 	private final Map<Object, Processing> processing = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -62,6 +65,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private final SingletonSupplier<Boolean> fakeCluster = SingletonSupplier
 		.of(() -> SingletonBeanPostProcessor.hasFakeCluster(beans()));
 
+	private final Set<Task> configured = ConcurrentHashMap.newKeySet();
+
 	private @Nullable ConfigurableListableBeanFactory beans;
 
 	private @Nullable ApplicationContext context;
@@ -69,12 +74,13 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private StringValueResolver resolver = (value) -> value;
 
 	public GuardedSchedulingPostProcessor() {
-		this(new ScheduledTaskRegistrar());
+		this(new Registrar());
 	}
 
-	private GuardedSchedulingPostProcessor(ScheduledTaskRegistrar registrar) {
+	private GuardedSchedulingPostProcessor(Registrar registrar) {
 		super(registrar);
 		this.registrar = registrar;
+		registrar.beforeStart = () -> onConfigured(registrar, this);
 	}
 
 	@Override
@@ -156,6 +162,23 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	/** Returns the methods that Spring schedules on each member. */
 	Set<JobCheck.Unguarded> unguarded() {
 		return this.unguarded;
+	}
+
+	/**
+	 * All configurers have been called, and no task or job has started. A strict report
+	 * could not see their tasks earlier, so it may fail the start here.
+	 */
+	void onConfigured(ScheduledTaskRegistrar registrar, ScheduledTaskHolder processor) {
+		if (this.configured.addAll(TaskCheck.configuredIn(registrar, processor))) {
+			beans().getBeansOfType(ReplicaWatch.class, false, false)
+				.values()
+				.forEach((watch) -> watch.verify(new TaskCheck()));
+		}
+	}
+
+	/** Returns the tasks of configurers that Spring schedules on each member. */
+	Set<Task> configured() {
+		return this.configured;
 	}
 
 	static boolean hasSchedulerLock(Method method) {
@@ -268,6 +291,20 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 
 	private Singletons singletons() {
 		return beans().getBean(Singletons.class);
+	}
+
+	/** Spring starts it directly after the last configurer. */
+	private static final class Registrar extends ScheduledTaskRegistrar {
+
+		private Runnable beforeStart = () -> {
+		};
+
+		@Override
+		public void afterPropertiesSet() {
+			this.beforeStart.run();
+			super.afterPropertiesSet();
+		}
+
 	}
 
 	private record Processing(String beanName, Map<Method, GuardedMethod> methods) {

@@ -51,6 +51,7 @@ public final class HiddenJobsPostProcessor implements MergedBeanDefinitionPostPr
 	/** As the last configurer, it sees the scheduler that the others have chosen. */
 	@Override
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
+		this.guarded.onConfigured(registrar, beans().getBean(SchedulingGuardInstaller.NAME, ScheduledTaskHolder.class));
 		this.guarded.scheduleLike(registrar);
 	}
 

@@ -13,6 +13,12 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 /** Finds the scheduled methods that neither the cluster nor ShedLock guards. */
 public final class JobCheck implements ReplicaCheck {
 
+	/** On one member, such work would neglect the others, and may lose their data. */
+	static final String UNLESS_LOCAL = ". Do not do so if it works on what each replica has for itself, as when it "
+			+ "flushes a local buffer, deletes local files or refreshes a local cache. In that case, ";
+
+	static final String MARK = "add `@OnEachMember` (io.clusterboot.spring.OnEachMember) to ";
+
 	@Override
 	public List<LocalItem> find(Inspection application) {
 		boolean locking = application.once(this, () -> application.types()
@@ -27,11 +33,12 @@ public final class JobCheck implements ReplicaCheck {
 			}
 			for (Unguarded job : guards.unguarded()) {
 				boolean locked = GuardedSchedulingPostProcessor.hasSchedulerLock(job.method());
-				if (!Inspection.isOfSpring(job.method().getDeclaringClass()) && !(locked && locking)) {
-					items.add(new LocalItem("job:" + job.type().name() + "." + job.method()
-						.getName(), "The @Scheduled method runs on each replica.", locked
-								? "Add `@EnableSchedulerLock(defaultLockAtMostFor = \"10m\")` to a configuration class"
-								: remedyFor(job)));
+				if (!Inspection.isOfSpring(job.method().getDeclaringClass()) && !(locked && locking)
+						&& !job.type().isOnEachMember(job.method())) {
+					items.add(new LocalItem("job:" + job.type().name() + "." + job.method().getName(),
+							"The @Scheduled method runs on each replica.",
+							(locked ? "Add `@EnableSchedulerLock(defaultLockAtMostFor = \"10m\")` to a configuration class"
+									: remedyFor(job)) + UNLESS_LOCAL + MARK + "the method"));
 				}
 			}
 		});

@@ -6,6 +6,21 @@ package io.clusterboot.internal.spring.report;
  * @param id the name by which an application accepts it, which must not change
  * @param consequence what goes wrong with several replicas
  * @param remedy what mends it, with the text to copy between backticks
+ * @param hint whether a correct application may look the same, so that it fails nothing
  */
-public record LocalItem(String id, String consequence, String remedy) {
+public record LocalItem(String id, String consequence, String remedy, boolean hint) {
+
+	public LocalItem(String id, String consequence, String remedy) {
+		this(id, consequence, remedy, false);
+	}
+
+	/**
+	 * Returns a pattern for a name that survives being pasted into a list in a file of
+	 * properties. There, a comma ends an entry, a backslash escapes, a placeholder is
+	 * resolved, outer spaces are lost, and the encoding is not UTF-8.
+	 */
+	public static String toEntry(String name) {
+		return name.replaceAll("(?:[^ -~]|[,\\\\`]|\\$\\{|^ | $)+", "*");
+	}
+
 }

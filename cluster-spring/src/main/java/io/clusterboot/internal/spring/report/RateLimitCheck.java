@@ -16,8 +16,17 @@ public final class RateLimitCheck implements ReplicaCheck {
 
 	private static final String CAFFEINE = "io.github.bucket4j.caffeine.CaffeineProxyManager";
 
-	private static final List<String> LOCAL_TYPES = List.of("io.github.bucket4j.local.LocalBucket", CAFFEINE,
+	private static final String LOCAL_BUCKET = "io.github.bucket4j.local.LocalBucket";
+
+	private static final List<String> LOCAL_TYPES = List.of(LOCAL_BUCKET, CAFFEINE,
 			"io.github.resilience4j.ratelimiter.RateLimiter");
+
+	private static final String CONSEQUENCE = "Each replica grants the whole limit.";
+
+	private static final String REMEDY = "With the dependency `com.bucket4j:bucket4j_jdk17-core` (8.12 or newer), "
+			+ "set `clusterboot.bucket4j.enabled=true`, and remove your own ProxyManager. "
+			+ "Inject `ProxyManager<String>`, and replace the limiter with "
+			+ "`proxyManager.getProxy(key, () -> bucketConfiguration)`";
 
 	@Override
 	public List<LocalItem> find(Inspection application) {
@@ -29,11 +38,23 @@ public final class RateLimitCheck implements ReplicaCheck {
 				&& ClassUtils.isPresent(CAFFEINE, application.beans().getBeanClassLoader());
 		Stream<String> views = localView ? application.namesOf(PROXIES + "AsyncProxyManager").stream() : Stream.empty();
 		return Stream.concat(Stream.concat(beans, views), registered)
-			.map((name) -> new LocalItem("rate-limit:" + name, "Each replica grants the whole limit.",
-					"With the dependency `com.bucket4j:bucket4j_jdk17-core` (8.12 or newer), set `clusterboot.bucket4j.enabled=true`, and remove your own ProxyManager. "
-							+ "Inject `ProxyManager<String>`, and replace the limiter with "
-							+ "`proxyManager.getProxy(key, () -> bucketConfiguration)`"))
+			.map((name) -> new LocalItem("rate-limit:" + name, CONSEQUENCE, REMEDY))
 			.toList();
+	}
+
+	/**
+	 * Returns the item of a cache that holds buckets.
+	 * @param listed whether the application covers it, and may so have accepted it
+	 */
+	public static LocalItem ofCache(String id, boolean listed) {
+		return new LocalItem(id, "The cache holds the buckets of Bucket4j. " + CONSEQUENCE,
+				"Do not list it in clusterboot.cache.names, which shares no tokens. " + REMEDY, listed);
+	}
+
+	/** Returns whether a class is, or may be, a bucket that counts in memory. */
+	public static boolean isLocalBucket(Class<?> type, Inspection application) {
+		return Inspection.isA(type, LOCAL_BUCKET)
+				|| (type.getName().equals("io.github.bucket4j.Bucket") && !application.has(PROXIES + "ProxyManager"));
 	}
 
 	/** Separate, as Resilience4j is optional. */

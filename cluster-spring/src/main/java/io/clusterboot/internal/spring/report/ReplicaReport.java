@@ -9,13 +9,18 @@ import io.clusterboot.internal.logging.Printable;
  * What is local to this replica.
  *
  * @param open the items that are not accepted
+ * @param hints the {@link LocalItem#hint() hints} that are not accepted
  * @param accepted the ids of the others
  * @param unmatched the entries of the property that accept no item
  */
-public record ReplicaReport(List<Group> open, List<String> accepted, List<String> unmatched) {
+public record ReplicaReport(List<Group> open, List<Group> hints, List<String> accepted, List<String> unmatched) {
 
 	/** The property that accepts items. */
 	public static final String ACCEPTED = "clusterboot.replica-report.accepted";
+
+	/** What no check can find, so that an empty report is not taken for a proof. */
+	public static final String UNSEEN = "The report cannot see state in your own fields, local files, tasks that "
+			+ "you pass to a scheduler or an executor yourself, and caches or limiters that are no beans.";
 
 	/** Returns the open items, one line for each group. */
 	public String describe() {

@@ -41,21 +41,27 @@ public final class ReplicaReporter {
 	}
 
 	ReplicaReport report(Inspection application) {
+		return report(application, this.checks.obtain());
+	}
+
+	ReplicaReport report(Inspection application, List<ReplicaCheck> checks) {
 		Set<String> accepted = new TreeSet<>();
-		Map<List<String>, Set<String>> idsByText = new LinkedHashMap<>();
-		for (ReplicaCheck check : this.checks.obtain()) {
+		Map<LocalItem, Set<String>> idsByText = new LinkedHashMap<>();
+		for (ReplicaCheck check : checks) {
 			for (LocalItem item : run(check, application)) {
-				Set<String> ids = application.isAccepted(item.id()) ? accepted : idsByText
-					.computeIfAbsent(List.of(item.consequence(), item.remedy()), (text) -> new TreeSet<>());
+				Set<String> ids = application.isAccepted(item.id()) ? accepted : idsByText.computeIfAbsent(
+						new LocalItem("", item.consequence(), item.remedy(), item.hint()), (text) -> new TreeSet<>());
 				ids.add(item.id());
 			}
 		}
 		List<Group> open = new ArrayList<>();
-		idsByText.forEach((text, ids) -> open.add(new Group(List.copyOf(ids), text.get(0), text.get(1))));
+		List<Group> hints = new ArrayList<>();
+		idsByText.forEach((text, ids) -> (text.hint() ? hints : open)
+			.add(new Group(List.copyOf(ids), text.consequence(), text.remedy())));
 		List<String> unmatched = this.accepted.stream()
 			.filter((entry) -> accepted.stream().noneMatch((id) -> PatternMatchUtils.simpleMatch(entry, id)))
 			.toList();
-		return new ReplicaReport(open, List.copyOf(accepted), unmatched);
+		return new ReplicaReport(open, hints, List.copyOf(accepted), unmatched);
 	}
 
 	private static List<LocalItem> run(ReplicaCheck check, Inspection application) {

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
@@ -50,11 +51,13 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	private final boolean sharesCaches;
 
+	private final boolean strict;
+
 	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
 	private boolean hasReplica;
 
-	private boolean strict;
+	private boolean passed;
 
 	private Cluster.@Nullable Subscription subscription;
 
@@ -76,14 +79,11 @@ public final class ReplicaWatch implements SmartLifecycle {
 
 	@Override
 	public synchronized void start() {
-		ReplicaReport report = this.strict ? this.reporter.report() : null;
-		if (report != null && !report.open().isEmpty()) {
-			throw new InvalidSettingException("clusterboot.replica-report.strict",
-					"these items are local to each replica. Mend each, or add its id to " + ReplicaReport.ACCEPTED
-							+ ":\n" + report.describe());
-		}
 		// A context that is stopped and started again has passed already
-		this.strict = false;
+		if (this.strict && !this.passed) {
+			requireNoOpenItems(this.reporter.report());
+		}
+		this.passed = true;
 		Map<String, String> name = Map.of(APPLICATION_KEY, this.application);
 		// The name must not take room that the application or its entities need
 		if (this.cluster instanceof ClusterRuntime runtime && !nameIn(runtime.state()).equals(runtime.state().name())
@@ -92,6 +92,25 @@ public final class ReplicaWatch implements SmartLifecycle {
 			runtime.putInitialMetadata(name);
 		}
 		this.subscription = this.cluster.subscribe(this::onEvent);
+	}
+
+	/**
+	 * Fails a strict start for items that appear only at its end. Those of other checks
+	 * may already be due to requests, so they must not stop it.
+	 */
+	public void verify(ReplicaCheck late) {
+		if (this.strict) {
+			List<Group> open = this.reporter.report(this.reporter.inspect(), List.of(late)).open();
+			requireNoOpenItems(new ReplicaReport(open, List.of(), List.of(), List.of()));
+		}
+	}
+
+	private static void requireNoOpenItems(ReplicaReport report) {
+		if (!report.open().isEmpty()) {
+			throw new InvalidSettingException("clusterboot.replica-report.strict",
+					"these items are local to each replica. Mend each, or add its id to " + ReplicaReport.ACCEPTED
+							+ ":\n" + report.describe());
+		}
 	}
 
 	private synchronized void onEvent(ClusterEvent event) {
@@ -133,7 +152,12 @@ public final class ReplicaWatch implements SmartLifecycle {
 								+ "Correct {}, unless their items appear later.",
 						report.unmatched(), ReplicaReport.ACCEPTED);
 			}
-			logNew(report, logged);
+			if (delayMs == FIRST_DELAY_MS && report.open().isEmpty() && isRunning()) {
+				Loggers.MEMBERSHIP.info("No item of the replica report is open. {}", ReplicaReport.UNSEEN);
+			}
+			logNew(report.open(), logged, (text) -> Loggers.MEMBERSHIP.warn("Local to each replica: {}", text));
+			logNew(report.hints(), logged,
+					(text) -> Loggers.MEMBERSHIP.warn("Possibly local to each replica: {}", text));
 			if (logged.size() < MAX_LOGGED) {
 				logLater(timer, Math.min(2 * delayMs, LONGEST_DELAY_MS), application, logged);
 			}
@@ -148,15 +172,13 @@ public final class ReplicaWatch implements SmartLifecycle {
 	}
 
 	/** A context that stops may have made a check fail. */
-	private void logNew(ReplicaReport report, Set<String> logged) {
-		for (Group group : report.open()) {
+	private void logNew(List<Group> groups, Set<String> logged, Consumer<String> log) {
+		for (Group group : groups) {
 			List<String> ids = group.ids().stream().filter(this::isRelevant).filter(logged::add).toList();
 			if (!ids.isEmpty() && isRunning()) {
-				Loggers.MEMBERSHIP.warn(
-						"Local to each replica: {}. If it is intended, add an id such as `{}` to {}. "
-								+ "The Actuator endpoint cluster/replica-report lists all items.",
-						new Group(ids, group.consequence(), group.remedy()).describe(), ids.get(0),
-						ReplicaReport.ACCEPTED);
+				log.accept(new Group(ids, group.consequence(), group.remedy()).describe()
+						+ ". If it is intended, add an id such as `" + LocalItem.toEntry(ids.get(0)) + "` to "
+						+ ReplicaReport.ACCEPTED + ". The Actuator endpoint cluster/replica-report lists all items.");
 			}
 		}
 	}

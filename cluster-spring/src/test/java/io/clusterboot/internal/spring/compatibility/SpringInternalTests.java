@@ -27,6 +27,9 @@ class SpringInternalTests {
 	void theseInternalsRemain() {
 		assertThat(Stream.of(SpringInternal.values()).map(SpringInternal::toString)).containsExactlyInAnyOrder(
 				"org.springframework.boot.web.servlet.support.SpringBootServletInitializer",
+				"org.springframework.cache.caffeine.CaffeineCacheManager.createCaffeineCache()",
+				"org.springframework.cache.caffeine.CaffeineCacheManager.dynamic",
+				"org.springframework.cache.concurrent.ConcurrentMapCacheManager.dynamic",
 				"org.springframework.cache.interceptor.SimpleKey.params",
 				"org.springframework.context.event.AbstractApplicationEventMulticaster.getApplicationListeners()",
 				"org.springframework.context.event.SimpleApplicationEventMulticaster.getErrorHandler()",
@@ -36,6 +39,7 @@ class SpringInternalTests {
 				"org.springframework.integration.channel.AbstractExecutorChannel.executor",
 				"org.springframework.integration.endpoint.AbstractPollingEndpoint.adviceChain",
 				"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport.awaitTerminationMillis",
+				"org.springframework.scheduling.config.ScheduledTaskRegistrar.oneTimeTasks",
 				"org.springframework.scheduling.quartz.SchedulerFactoryBean.waitForJobsToCompleteOnShutdown",
 				"org.springframework.scheduling.support.CronTrigger.zoneId",
 				"org.springframework.core.task.SimpleAsyncTaskExecutor.activeThreads",

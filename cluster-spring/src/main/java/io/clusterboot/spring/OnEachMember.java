@@ -1,0 +1,29 @@
+package io.clusterboot.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * States that scheduled work belongs on each member, for example because it flushes a
+ * local buffer, deletes local files or refreshes a local cache. Spring schedules it as
+ * usual, and the replica report leaves it out.
+ * <ul>
+ * <li>On a {@link org.springframework.scheduling.annotation.Scheduled @Scheduled} method,
+ * it marks that method.</li>
+ * <li>On a class, it marks all its {@code @Scheduled} methods. It also marks the tasks of
+ * a {@link org.springframework.scheduling.annotation.SchedulingConfigurer
+ * SchedulingConfigurer} that are instances of the class, or are written in it as lambdas,
+ * method references or anonymous classes.</li>
+ * </ul>
+ * If {@link OnOneMember @OnOneMember} applies to the same method or class, the
+ * application does not start.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ ElementType.TYPE, ElementType.METHOD })
+public @interface OnEachMember {
+
+}
