@@ -1,10 +1,15 @@
 package com.example.shop;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -103,6 +108,22 @@ class GuidesTests {
 	}
 
 	@Test
+	void browserOfOneReplicaReceivesTheEventOfAnother() throws Exception {
+		String port = replicas.get(1).getEnvironment().getProperty("local.server.port");
+		URLConnection browser = URI.create("http://127.0.0.1:" + port + "/parcels").toURL().openConnection();
+		browser.setReadTimeout((int) SOON.toMillis());
+		try (BufferedReader stream = new BufferedReader(
+				new InputStreamReader(browser.getInputStream(), StandardCharsets.UTF_8))) {
+			Iterator<String> lines = stream.lines().filter((line) -> !line.isEmpty()).iterator();
+			assertThat(lines.next()).isEqualTo(":connected");
+			post(0, "/parcels/17/Berlin");
+			assertThat(lines.next()).isEqualTo("data:{\"parcel\":\"17\",\"place\":\"Berlin\"}");
+			replicas.get(1).getBean(ParcelController.class).disconnect();
+			assertThat(lines).isExhausted();
+		}
+	}
+
+	@Test
 	void sameReplicaQuotesAnItem() {
 		assertThat(get(0, "/quotes/tea")).startsWith("tea was quoted by localhost:")
 			.isEqualTo(get(1, "/quotes/tea"))
@@ -123,7 +144,7 @@ class GuidesTests {
 
 	@Test
 	void nothingIsLocalToAReplica() {
-		assertThat(get(0, "/actuator/cluster/replica-report")).contains("\"open\":[]");
+		assertThat(get(0, "/actuator/cluster/replica-report")).contains("\"open\":[]", "\"hints\":[]");
 	}
 
 	/** Starts on another thread, as an application that a test starts is isolated. */

@@ -1,3 +1,4 @@
+clusterboot.replica-report.accepted: [ "sse:*.ParcelController.follow" ]
 clusterboot.bucket4j.enabled: true
 clusterboot.cache.names: [ prices ]
 spring.application.name: shop
