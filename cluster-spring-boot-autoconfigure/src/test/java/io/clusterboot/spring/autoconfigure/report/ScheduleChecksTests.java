@@ -6,8 +6,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.OnEachMember;
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +21,7 @@ import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
 import org.quartz.TriggerBuilder;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.Lifecycle;
@@ -27,6 +30,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.quartz.SchedulerFactoryBean;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
@@ -113,6 +117,16 @@ class ScheduleChecksTests {
 			tasks.addCronTask(
 					new ScheduledMethodRunnable(new StopWatch(), ClassUtils.getMethod(StopWatch.class, "stop")), NEVER);
 		}).withPropertyValues(STRICT).run((context) -> assertThat(openIds(context)).isEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void taskThatFollowsTheAdviceIsNoItem(boolean job) {
+		CronTask task = new CronTask(new Mails(), NEVER);
+		configuring(job, (registrar) -> ClusterTasks.onOneMember("name").schedule(registrar, task))
+			.withConfiguration(AutoConfigurations.of(ClusterTasksAutoConfiguration.class))
+			.withPropertyValues(STRICT)
+			.run((context) -> assertThat(openIds(context)).isEmpty());
 	}
 
 	@Test
