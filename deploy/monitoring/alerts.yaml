@@ -132,6 +132,17 @@ groups:
           summary: "{{ $labels.name }} keeps rejecting calls to entities of the type {{ $labels.type }}"
           runbook: docs/reference/troubleshooting.md#clusterentitycallsrejected
 
+      # An id that moves counts again after its second failure, so the range bridges a move.
+      - alert: ClusterEntityFailing
+        expr: >
+          sum by (namespace, job, name, type) (max_over_time(clusterboot_entity_failing[1m])
+            * on (namespace, job, instance) group_left (name) topk by (namespace, job, instance) (1, clusterboot_node)) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Entities of the type {{ $labels.type }} in {{ $labels.name }} keep failing. clusterctl entities names them"
+          runbook: docs/reference/troubleshooting.md#clusterentityfailing
+
   # Each member reports each job, so "max" makes one alert of them, which outlasts the owner.
   # A node that has been outside the primary group for a minute does not count, because its view is outdated.
   - name: clusterboot-jobs

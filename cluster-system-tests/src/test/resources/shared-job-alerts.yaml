@@ -75,6 +75,24 @@ tests:
         eval_time: 9m
         exp_samples: [ { labels: '{name="shop", type="Hot"}', value: 1 } ]
 
+  - name: an id that keeps failing has one alert although it moves, and one that recovers has none
+    interval: 30s
+    input_series:
+      - series: clusterboot_node{job="pods", namespace="prod", instance="a", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x18
+      - series: clusterboot_node{job="pods", namespace="prod", instance="b", name="shop", status="UP", cluster_id="1", leader="a"}
+        values: 1x18
+      - series: clusterboot_entity_failing{job="pods", namespace="prod", instance="a", type="Moved"}
+        values: 1x7 0x10
+      - series: clusterboot_entity_failing{job="pods", namespace="prod", instance="b", type="Moved"}
+        values: 0x8 1x9
+      - series: clusterboot_entity_failing{job="pods", namespace="prod", instance="a", type="Recovered"}
+        values: 9x5 0x12
+    promql_expr_test:
+      - expr: count by (name, type) (max_over_time(ALERTS{alertname="ClusterEntityFailing", alertstate="firing"}[9m]))
+        eval_time: 9m
+        exp_samples: [ { labels: '{name="shop", type="Moved"}', value: 1 } ]
+
   - name: two rejected calls 90 s apart cause no alert
     interval: 15s
     input_series:

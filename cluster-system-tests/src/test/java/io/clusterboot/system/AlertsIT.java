@@ -135,6 +135,7 @@ class AlertsIT {
 		// the sample blocks. The tests with promtool provoke these.
 		onProvoked("ClusterTopicBehind");
 		onProvoked("ClusterEntityCallsRejected");
+		onProvoked("ClusterEntityFailing");
 		onProvoked("ClusterKeysWait");
 		onProvoked("ClusterMembersUncallable");
 		onProvoked("ClusterNodeDegraded");

@@ -177,7 +177,7 @@ public final class Clusterctl {
 	}
 
 	@Command(
-			description = "Lists the shards and entities of each type and member. Exits with 1 if a member does not answer.")
+			description = "Lists the shards, entities and failing ids of each type and member. Exits with 1 if a member does not answer.")
 	int entities() {
 		List<JsonObject> hosts = askAny((node) -> Report.list(readFromNewer(node, "entities"), "hosts"));
 		List<String> unanswered = hosts.stream()
@@ -185,11 +185,29 @@ public final class Clusterctl {
 			.map((host) -> Report.text(host, "member") + " does not answer: " + Report.text(host, "noAnswer"))
 			.distinct()
 			.toList();
-		print(array(hosts),
-				hosts.isEmpty() ? List.of("The node knows no member that hosts entities")
-						: paragraphs(Report.table(hosts, "type", "member", "shards", "instances", "queued",
-								"rejections", "activations", "discards", "shardsLost"), unanswered));
+		print(array(hosts), hosts.isEmpty() ? List.of("The node knows no member that hosts entities")
+				: paragraphs(entityTables(hosts), unanswered));
 		return unanswered.isEmpty() ? 0 : CommandException.FAILED;
+	}
+
+	/** Adds the tables of the types that are always on, if there are any. */
+	private static List<String> entityTables(List<JsonObject> hosts) {
+		List<JsonObject> listing = hosts.stream()
+			.filter((host) -> host.get("failingIds") instanceof JsonArray)
+			.toList();
+		List<JsonObject> failing = new ArrayList<>();
+		for (JsonObject host : listing) {
+			for (JsonObject id : Report.list(host.deepCopy(), "failingIds")) {
+				List.of("type", "member").forEach((field) -> id.add(field, host.get(field)));
+				failing.add(id);
+			}
+		}
+		List<String> lines = Report.table(hosts, "type", "member", "shards", "instances", "queued", "rejections",
+				"activations", "discards", "shardsLost");
+		lines = listing.isEmpty() ? lines
+				: paragraphs(lines, Report.table(listing, "type", "member", "listed", "failing"));
+		return failing.isEmpty() ? lines
+				: paragraphs(lines, Report.table(failing, "type", "member", "id", "failures", "cause"));
 	}
 
 	@Command(name = "replica-report",

@@ -255,6 +255,20 @@ class WorkCommandTests {
 		assertThat(this.out.toString()).contains("no member that hosts entities");
 	}
 
+	@Test
+	void listsIdsThatKeepFailingAsText() {
+		this.answers.put("/entities", """
+				{ "hosts": [
+				  { "type": "Auction", "member": "a:1" },
+				  { "type": "Device", "member": "a:1", "listed": 40, "failing": 12,
+				    "failingIds": [ { "id": "a\\nb", "failures": 3, "cause": "IOException: \\u001b[2J" } ] },
+				  { "type": "Device", "member": "b:1", "listed": 41, "failing": 0, "failingIds": [] } ] }""");
+		assertThat(run("entities")).isZero();
+		assertThat(this.out.toString().lines().skip(4)).containsExactly("", "TYPE    MEMBER  LISTED  FAILING",
+				"Device  a:1     40      12", "Device  b:1     41      0", "", "TYPE    MEMBER  ID    FAILURES  CAUSE",
+				"Device  a:1     a\\nb  3         IOException: \\u001b[2J");
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			"shards": 3, "instances": 0 | 'bill'; 3 shards of 'Room'

@@ -9,6 +9,9 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route.FulfillOptions;
 import io.clusterboot.Cluster;
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityIds;
+import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.Problem;
@@ -19,6 +22,7 @@ import io.clusterboot.sample.SampleApplication;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.system.Chromium;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +34,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.annotation.DirtiesContext;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -65,6 +70,7 @@ class EntityPageTests {
 			assertThat(this.viewer.getBean(ClusterEntities.class).get(Room.class, "lobby").enter()).isOne();
 			assertThat(page.locator("#entities tbody tr > *"))
 				.hasText(new String[] { "Room", address(host), "1", "1", "0", "0", "1", "0", "0" });
+			assertThat(page.locator("#always-on")).isHidden();
 			assertThat(page.locator("#owners")).not().containsText("Room");
 			assertThat(meters(page, this.viewer)).contains("clusterboot_node").doesNotContain("clusterboot_entity_");
 			assertThat(meters(page, host)).contains("clusterboot_locks_held_locks 0.0",
@@ -88,6 +94,39 @@ class EntityPageTests {
 		});
 		page.route("**/cluster", (route) -> route.fulfill(new FulfillOptions().setBody("no JSON")));
 		assertThat(page.locator("#verdict")).hasText("Unknown: this node does not answer");
+	}
+
+	@Test
+	void showsAnIdThatKeepsFailingAsTextUntilItRecovers() {
+		Page page = chromium.open();
+		page.navigate(actuator(this.viewer) + "/cluster/dashboard");
+		try (ConfigurableApplicationContext host = new SpringApplicationBuilder(SampleApplication.class, Pump.class)
+			.initializers((context) -> context.getBeanFactory()
+				.registerSingleton("pumps", (EntityIds) () -> List.of("sound", Pump.BROKEN)))
+			.run("--pumps=true", "--server.port=0", "--clusterboot.port=0", "--clusterboot.host=127.0.0.1",
+					"--clusterboot.seed-nodes=" + address(this.viewer))) {
+			page.waitForCondition(() -> page.locator("#always-on .bad").count() == 1,
+					new Page.WaitForConditionOptions().setTimeout(Patience.LIMIT.toMillis()));
+			assertThat(page.locator("#always-on tbody tr > *"))
+				.containsText(new String[] { "Pump", address(host), "2", "1", Pump.BROKEN + " has failed" });
+			assertThat(page.locator("#always-on .detail")).containsText("in a row: IllegalStateException: <i>dry");
+			assertThat(page.locator("#verdict[data-state=open]")).containsText("1 entity keeps failing");
+			assertThat(meters(page, host)).contains("clusterboot_entity_listed{type=\"Pump\"} 2.0",
+					"clusterboot_entity_failing{type=\"Pump\"} 1.0");
+			page.getByLabel("Type of an entity").fill("Pump");
+			page.locator("#lookup input").last().fill(Pump.BROKEN);
+			page.keyboard().press("Enter");
+			assertThat(page.locator("#findings td")).containsText(new String[] { "failing", "<i>dry" });
+			assertThat(new AxeBuilder(page).include("#entity-card").analyze().getViolations()).isEmpty();
+			page.screenshot(
+					new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-always-on.png")).setFullPage(true));
+
+			Pump.dry = false;
+			page.waitForCondition(() -> page.locator("#always-on .bad").count() == 0,
+					new Page.WaitForConditionOptions().setTimeout(Patience.LIMIT.toMillis()));
+			assertThat(page.locator("#verdict")).hasText("Nothing is wrong");
+		}
+		assertThat(page.locator("#entity-card")).isHidden();
 	}
 
 	private void looksUpAnyName(Page page, ApplicationContext host) throws Exception {
@@ -142,6 +181,30 @@ class EntityPageTests {
 
 	private static String address(ApplicationContext node) {
 		return node.getBean(Cluster.class).self().address().toString();
+	}
+
+	@ClusterEntity(ids = "pumps")
+	@ConditionalOnProperty("pumps")
+	static class Pump implements EntityLifecycle {
+
+		static final String BROKEN = "<b>pump/7";
+
+		static volatile boolean dry = true;
+
+		private String id;
+
+		@Override
+		public void activate(EntityContext context) {
+			this.id = context.id();
+		}
+
+		@Scheduled(fixedDelay = 100)
+		void run() {
+			if (dry && this.id.equals(BROKEN)) {
+				throw new IllegalStateException("<i>dry");
+			}
+		}
+
 	}
 
 	interface Room {

@@ -67,7 +67,10 @@ public class ClusterEndpoint {
 	/** Longer than a command for a job takes to fail with its own reason. */
 	private static final Duration JOB_COMMAND_TIMEOUT = Duration.ofSeconds(6);
 
-	/** The key with which sanitizing functions receive the exception of a run. */
+	/**
+	 * The key with which sanitizing functions receive the exception of a run or an
+	 * entity.
+	 */
 	private static final String FAILURE_KEY = "clusterboot.job.failure";
 
 	private static final Duration DRAIN_REQUEST_TIMEOUT = Duration.ofSeconds(3);
@@ -97,7 +100,8 @@ public class ClusterEndpoint {
 	 * none
 	 * @param messenger the messaging of this node; null if it has none
 	 * @param sanitizingFunctions functions that mask values in the metadata of members,
-	 * and the exceptions of jobs. Values that look like credentials are always masked
+	 * and the exceptions of jobs and entities. Values that look like credentials are
+	 * always masked
 	 */
 	public ClusterEndpoint(Cluster cluster, @Nullable Ownership ownership, @Nullable Messenger messenger,
 			Iterable<SanitizingFunction> sanitizingFunctions) {
@@ -279,7 +283,7 @@ public class ClusterEndpoint {
 	}
 
 	Survey survey() {
-		return new Survey(this.cluster.state(), this.messenger);
+		return new Survey(this.cluster.state(), this.messenger, this::maskFailure);
 	}
 
 	JobDescriptor.Overview describeJobs() {
@@ -299,7 +303,7 @@ public class ClusterEndpoint {
 		}
 		return jobs.stream()
 			.map((job) -> JobDescriptor.of(job, mayHaveSilentOwner(job) ? owners.get(job.singleton()) : null, withRuns,
-					(failure) -> CredentialMask.apply(sanitize(FAILURE_KEY, failure))))
+					this::maskFailure))
 			.toList();
 	}
 
@@ -399,6 +403,10 @@ public class ClusterEndpoint {
 		catch (InvalidAddressException ex) {
 			return null;
 		}
+	}
+
+	private String maskFailure(String failure) {
+		return CredentialMask.apply(sanitize(FAILURE_KEY, failure));
 	}
 
 	private String sanitize(String key, String value) {

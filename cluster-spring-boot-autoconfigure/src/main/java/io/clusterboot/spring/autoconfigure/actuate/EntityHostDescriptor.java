@@ -1,8 +1,10 @@
 package io.clusterboot.spring.autoconfigure.actuate;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -14,14 +16,33 @@ sealed interface EntityHostDescriptor {
 
 	String type();
 
-	/** The {@link EntityStatistics} with which the member has answered. */
+	/**
+	 * The {@link EntityStatistics} with which the member has answered. The last three are
+	 * null for a type that is not always on.
+	 */
 	record Answered(String type, String member, int shards, int instances, int queued, long activations,
-			long passivations, long discards, long rejections, long shardsMoved,
-			long shardsLost) implements EntityHostDescriptor {
+			long passivations, long discards, long rejections, long shardsMoved, long shardsLost,
+			@Nullable Integer listed, @Nullable Integer failing,
+			@Nullable List<FailingId> failingIds) implements EntityHostDescriptor {
 
-		static EntityHostDescriptor of(String member, EntityStatistics type) {
+		static EntityHostDescriptor of(String member, EntityStatistics type, UnaryOperator<String> mask) {
+			EntityStatistics.Listed listed = type.listed();
 			return new Answered(type.type(), member, type.shards(), type.entities(), type.queued(), type.activations(),
-					type.passivations(), type.discards(), type.rejections(), type.shardsMoved(), type.shardsLost());
+					type.passivations(), type.discards(), type.rejections(), type.shardsMoved(), type.shardsLost(),
+					(listed != null) ? listed.ids() : null, (listed != null) ? listed.failing() : null,
+					(listed != null) ? FailingId.of(listed, mask) : null);
+		}
+
+	}
+
+	/** A listed id that keeps failing, with the exception of its last failure. */
+	record FailingId(String id, int failures, String cause) {
+
+		static List<FailingId> of(EntityStatistics.Listed listed, UnaryOperator<String> mask) {
+			return listed.examples()
+				.stream()
+				.map((one) -> new FailingId(one.id(), one.failures(), mask.apply(one.cause())))
+				.toList();
 		}
 
 	}

@@ -25,6 +25,9 @@ record Lookup(boolean ok, String answer, List<Row> members) implements Operation
 
 	static final String UNKNOWN = "unknown";
 
+	/** The state of an entity whose detail contains an exception. */
+	static final String FAILING = "failing";
+
 	static Lookup ofCache(String name, Survey survey) {
 		List<Row> rows = survey.ask(Question.CACHE, name, (member) -> true);
 		if (rows.isEmpty()) {

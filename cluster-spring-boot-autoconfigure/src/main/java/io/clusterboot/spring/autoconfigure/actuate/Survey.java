@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.clusterboot.ClusterState;
@@ -28,8 +29,10 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Asks members at the same time, and blocks until each has answered or the timeout has
  * ended. A member without an answer appears in the result with the reason.
+ *
+ * @param mask hides credentials in the text of an exception of the application
  */
-record Survey(ClusterState state, @Nullable Messenger messenger) {
+record Survey(ClusterState state, @Nullable Messenger messenger, UnaryOperator<String> mask) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -37,7 +40,8 @@ record Survey(ClusterState state, @Nullable Messenger messenger) {
 		return take(members,
 				(member, messenger) -> question.ask(member.id(), subject, messenger, TIMEOUT)
 					.thenApply((all) -> all.stream()
-						.map((one) -> new Row(member.address().toString(), one.state(), one.detail()))
+						.map((one) -> new Row(member.address().toString(), one.state(),
+								one.state().equals(Lookup.FAILING) ? this.mask.apply(one.detail()) : one.detail()))
 						.toList()),
 				(member, reason) -> List
 					.of(new Row(member.address().toString(), Lookup.UNKNOWN, "No answer: " + reason)));
@@ -47,7 +51,7 @@ record Survey(ClusterState state, @Nullable Messenger messenger) {
 		List<EntityHostDescriptor> hosts = take((member) -> member.metadata().containsKey(Hosts.METADATA_KEY),
 				(host, messenger) -> EntityRuntime.statisticsOf(host.id(), messenger, TIMEOUT)
 					.thenApply((types) -> types.stream()
-						.map((type) -> Answered.of(host.address().toString(), type))
+						.map((type) -> Answered.of(host.address().toString(), type, this.mask))
 						.toList()),
 				Survey::unanswered);
 		return new Overview(hosts.stream().sorted(Comparator.comparing(EntityHostDescriptor::type)).toList());

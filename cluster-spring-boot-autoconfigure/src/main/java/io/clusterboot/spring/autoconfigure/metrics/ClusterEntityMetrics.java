@@ -1,8 +1,10 @@
 package io.clusterboot.spring.autoconfigure.metrics;
 
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
+import io.clusterboot.internal.entities.protocol.EntityStatistics.Listed;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -43,6 +45,14 @@ final class ClusterEntityMetrics implements MeterBinder {
 			counter("shards.lost", EntityStatistics::shardsLost,
 					"Shards whose entities were interrupted and discarded");
 			counter("timers.dropped", EntityStatistics::timersDropped, "Timers whose instance ended before they ran");
+			if (this.entities.isAlwaysOn(this.type)) {
+				gauge("listed", ofList(Listed::ids), "Ids that are always on, in the shards of this node");
+				gauge("failing", ofList(Listed::failing), "Listed ids that have failed at least twice in a row");
+			}
+		}
+
+		private static ToDoubleFunction<EntityStatistics> ofList(ToDoubleFunction<Listed> value) {
+			return (statistics) -> value.applyAsDouble(Objects.requireNonNull(statistics.listed()));
 		}
 
 		private void gauge(String name, ToDoubleFunction<EntityStatistics> value, String description) {

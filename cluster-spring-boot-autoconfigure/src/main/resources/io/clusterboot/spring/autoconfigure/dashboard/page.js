@@ -1,4 +1,4 @@
-import { EventList, absentVoters, drawDetails, drawEntities, drawMembers, drawOwners, drawTopics, drawVotes, isStandby } from "./panels.js";
+import { EventList, absentVoters, drawAlwaysOn, drawDetails, drawEntities, drawMembers, drawOwners, drawTopics, drawVotes, isStandby } from "./panels.js";
 import { COMMANDS_ALLOWED, changeMember } from "./commands.js";
 import { read } from "./endpoint.js";
 import { JobList } from "./jobs.js";
@@ -28,6 +28,7 @@ const jobList = new JobList(() => void refreshJobs());
 
 let cluster = null;
 let traffic = [];
+let failingIds = 0;
 let selected = null;
 let pinned = false;
 let jobsTimer;
@@ -35,7 +36,7 @@ let jobsTimer;
 async function refreshCluster() {
 	const answer = await read().catch(() => null);
 	drawConnection(answer ? "live" : "lost");
-	drawVerdict(answer, jobList);
+	drawVerdict(answer, jobList, failingIds);
 	if (answer) {
 		cluster = withMemberDetails(answer);
 		draw();
@@ -55,7 +56,7 @@ async function refreshJobs() {
 	const answer = await read("jobs").catch(() => null);
 	jobList.draw(answer?.jobs);
 	if (byId("connection").dataset.state === "live") {
-		drawVerdict(cluster, jobList);
+		drawVerdict(cluster, jobList, failingIds);
 	}
 	clearTimeout(jobsTimer);
 	jobsTimer = setTimeout(refreshJobs, JOBS_INTERVAL_MILLIS + jobList.size * INTERVAL_PER_JOB_MILLIS);
@@ -83,6 +84,8 @@ async function refreshEntities() {
 	byId("entity-card").toggleAttribute("data-stale", !answer);
 	if (answer) {
 		drawEntities(byId("entity-card"), byId("entities").tBodies[0], answer.hosts);
+		drawAlwaysOn(byId("always-on"), answer.hosts);
+		failingIds = answer.hosts.reduce((sum, host) => sum + (host.failing ?? 0), 0);
 	}
 	setTimeout(refreshEntities, ENTITIES_INTERVAL_MILLIS + hosts * INTERVAL_PER_HOST_MILLIS);
 }

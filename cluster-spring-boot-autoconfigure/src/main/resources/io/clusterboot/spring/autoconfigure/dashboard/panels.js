@@ -116,6 +116,16 @@ export function drawEntities(card, body, hosts) {
 	drawItems(body, hosts, (host) => row(host.type, element("td", "", code(host.member)), ...cells(host)));
 }
 
+/** Shows the listed ids of each host, and some of those that keep failing. */
+export function drawAlwaysOn(region, hosts) {
+	const listing = hosts.filter((host) => host.failingIds);
+	const describe = ({ id, failures, cause }) => element("div", "", code(id), ` has failed ${failures} times in a row: ${cause}`);
+	region.hidden = listing.length === 0;
+	drawItems(region.querySelector("tbody"), listing, (host) => row(host.type, element("td", "", code(host.member)),
+		number(host.listed), number(host.failing, host.failing > 0), element("td", "detail", ...host.failingIds.map(describe))),
+	({ type, member, listed, failing, failingIds }) => JSON.stringify([type, member, listed, failing, failingIds]));
+}
+
 function number(value, isBad, unit = "") {
 	return element("td", isBad ? "number bad" : "number", value.toLocaleString("en") + unit);
 }

@@ -8,8 +8,8 @@ const byId = (id) => document.getElementById(id);
 const count = (number, one, many) => (number > 0) && `${number} ${(number === 1) ? one : many}`;
 
 /** @param cluster null if the node does not answer */
-export function drawVerdict(cluster, jobs) {
-	const [state, text] = cluster ? judge(cluster, jobs) : ["open", "Unknown: this node does not answer"];
+export function drawVerdict(cluster, jobs, failingIds) {
+	const [state, text] = cluster ? judge(cluster, jobs, failingIds) : ["open", "Unknown: this node does not answer"];
 	const problems = cluster?.problems ?? [];
 	byId("verdict").dataset.state = state;
 	drawItems(byId("verdict"), [text], () => element("span", "", text));
@@ -17,7 +17,7 @@ export function drawVerdict(cluster, jobs) {
 	drawItems(byId("problems"), problems, ({ member, message }) => element("li", "", code(member), ` ${message}`));
 }
 
-function judge(cluster, jobs) {
+function judge(cluster, jobs, failingIds) {
 	const faults = [...new Set(cluster.problems?.map(({ type }) => type.replaceAll("-", " "))),
 		cluster.clusterId ? !cluster.leader && "no leader" : "this node is in no cluster",
 		cluster.keysWait && "jobs and locks wait",
@@ -27,6 +27,7 @@ function judge(cluster, jobs) {
 		count(cluster.foreignClusters.length, "other cluster of this name", "other clusters of this name"),
 		count(jobs.troubled, "job needs attention", "jobs need attention")].filter(Boolean);
 	const doubts = [count(absentVoters(cluster).length, "seed node is missing", "seed nodes are missing"),
+		count(failingIds, "entity keeps failing", "entities keep failing"),
 		cluster.members.length > 1 && count(openItems(), "item is local to each replica", "items are local to each replica"),
 		!jobs.known && "the state of the jobs is unknown"].filter(Boolean);
 	if (faults.length > 0) {

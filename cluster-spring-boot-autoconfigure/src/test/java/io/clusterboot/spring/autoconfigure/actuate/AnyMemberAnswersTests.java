@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.entities.EntityContext;
+import io.clusterboot.entities.EntityIds;
+import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.internal.entities.protocol.Shards;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.Problem;
@@ -65,7 +68,8 @@ class AnyMemberAnswersTests {
 
 	@BeforeAll
 	static void startMembers() {
-		worker = start("clusterboot.cache.names=eu/prices", Caching.class, SlowDoor.class, Node.class);
+		worker = start("clusterboot.cache.names=eu/prices", Caching.class, SlowDoor.class, Sensor.class, Sensors.class,
+				Node.class);
 		viewer = start("clusterboot.seed-nodes=" + address(worker), Node.class);
 		service = new ManagementService(viewer.getBeanProvider(ClusterEndpoint.class), false);
 		await().untilAsserted(() -> assertThat(viewer.getBean(Cluster.class).state().members()).hasSize(2)
@@ -159,6 +163,22 @@ class AnyMemberAnswersTests {
 		assertThat(read("entities/Door/" + "x".repeat(256)).toString()).contains("\"ok\":false", "255 characters");
 	}
 
+	@Test
+	void namesAnIdThatKeepsFailingWithoutItsCredentials() {
+		await().until(() -> read("entities").at("/hosts/1/failing").asInt(0) == 1);
+		JsonNode hosts = read("entities").path("hosts");
+		assertThat(hosts.get(0).propertyNames()).contains("shards").doesNotContain("listed", "failing", "failingIds");
+		assertThat(hosts.at("/1/listed").asInt()).isEqualTo(2);
+		assertThat(hosts.at("/1/failingIds")).singleElement().satisfies((failing) -> {
+			assertThat(failing.path("id").asString()).isEqualTo(TEXT);
+			assertThat(failing.path("failures").asInt()).isGreaterThan(1);
+			assertThat(failing.path("cause").asString()).isEqualTo("IllegalStateException: tcp://ann:******@a refuses");
+		});
+		JsonNode found = read("entities/Sensor/" + PathSegment.of(TEXT));
+		assertThat(found.path("answer").asString()).isEqualTo("Sensor '" + TEXT + "' is failing on " + address(worker));
+		assertThat(found.at("/members/0/detail").asString()).contains("times in a row", "tcp://ann:******@a refuses");
+	}
+
 	private static List<String> states(String path) {
 		return read(path).findValuesAsString("state");
 	}
@@ -183,6 +203,27 @@ class AnyMemberAnswersTests {
 
 	private static String address(ApplicationContext member) {
 		return member.getBean(Cluster.class).self().address().toString();
+	}
+
+	static class Sensors {
+
+		@Bean
+		EntityIds sensorIds() {
+			return () -> List.of("sound", TEXT);
+		}
+
+	}
+
+	@ClusterEntity(ids = "sensorIds")
+	static class Sensor implements EntityLifecycle {
+
+		@Override
+		public void activate(EntityContext context) {
+			if (context.id().equals(TEXT)) {
+				throw new IllegalStateException("tcp://ann:s3cret@a refuses");
+			}
+		}
+
 	}
 
 	interface Door {

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.entities.protocol.Hosts;
@@ -49,7 +51,9 @@ class SurveyTests {
 				.setShardsMoved(8)
 				.setShardsLost(9))
 			.build();
-		JsonNode hosts = JsonMapper.shared()
+		JsonNode hosts = JsonMapper.builder()
+			.changeDefaultPropertyInclusion((inclusion) -> inclusion.withValueInclusion(Include.NON_NULL))
+			.build()
 			.valueToTree(take(answering(host(7946, "Room"), CompletableFuture.completedFuture(report)), answering(
 					host(7947, "Room,Auction"),
 					CompletableFuture.failedFuture(new UndeliveredException(Reason.NOT_CONNECTED, "refused")))));
@@ -81,7 +85,8 @@ class SurveyTests {
 
 	@Test
 	void aNodeWithoutMessagingStillNamesTheHosts() {
-		assertThat(new Survey(FakeCluster.state(1, host(7946, "Room")), null).entities().hosts())
+		assertThat(
+				new Survey(FakeCluster.state(1, host(7946, "Room")), null, UnaryOperator.identity()).entities().hosts())
 			.containsExactly(new Unanswered("Room", "127.0.0.1:7946", "this node has no messaging. Ask another one"));
 	}
 
@@ -93,7 +98,7 @@ class SurveyTests {
 								CompletableFuture.completedFuture("coherent\tfine\ta later field")),
 						answering(host(7947, "Room"),
 								CompletableFuture.failedFuture(new UndeliveredException(Reason.NO_HANDLER, "none")))),
-				this.messenger);
+				this.messenger, UnaryOperator.identity());
 		Lookup.Row old = new Lookup.Row("127.0.0.1:7947", "unknown",
 				"No answer: it runs an earlier version, or is starting or stopping");
 		assertThat(Lookup.ofCache("prices", survey))
@@ -104,7 +109,7 @@ class SurveyTests {
 	}
 
 	private List<EntityHostDescriptor> take(Member... members) {
-		return new Survey(FakeCluster.state(1, members), this.messenger).entities().hosts();
+		return new Survey(FakeCluster.state(1, members), this.messenger, UnaryOperator.identity()).entities().hosts();
 	}
 
 	private Member answering(Member host, CompletableFuture<Object> answer) {

@@ -37,6 +37,18 @@ class ClusterEntityMetricsTests {
 					"clusterboot.entity.shards.lost COUNTER", 9.0, "clusterboot.entity.timers.dropped COUNTER", 10.0));
 	}
 
+	@Test
+	void typeThatIsAlwaysOnAlsoCountsItsListedAndFailingIds() {
+		given(this.entities.typeNames()).willReturn(List.of("Device"));
+		given(this.entities.isAlwaysOn("Device")).willReturn(true);
+		new ClusterEntityMetrics(this.entities).bindTo(this.registry);
+		assertThat(values("Device").values()).hasSize(12).containsOnly(0.0);
+		given(this.entities.statistics()).willReturn(List.of(new EntityStatistics("Device", 1, 2, 3, 4, 5, 6, 7, 8, 9,
+				10, new EntityStatistics.Listed(12, 11, List.of()))));
+		assertThat(values("Device")).containsEntry("clusterboot.entity.listed GAUGE", 12.0)
+			.containsEntry("clusterboot.entity.failing GAUGE", 11.0);
+	}
+
 	private Map<String, Double> values(String type) {
 		return Search.in(this.registry)
 			.tag("type", type)
