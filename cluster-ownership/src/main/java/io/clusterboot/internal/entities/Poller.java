@@ -25,6 +25,9 @@ abstract class Poller {
 	/** The least pause, and how soon the end of an overdue poll is noticed. */
 	private static final long SOON_MS = 100;
 
+	/** The longest pause after a failure, however long the interval is. */
+	private static final long RETRY_MS = 5000;
+
 	final long intervalMs;
 
 	/** Why the ids are unknown; null after a query that has succeeded. */
@@ -64,19 +67,27 @@ abstract class Poller {
 		if (this.querying && age > timeout.toMillis()) {
 			onFailure("the query takes more than " + timeout.toMillis() + " ms", null);
 		}
-		long pause = Math.min(this.intervalMs,
-				this.requested ? SOON_MS : (shards > this.shards) ? AFTER_NEW_SHARD_MS : Long.MAX_VALUE);
-		if (age < pause) {
-			return this.polledAt + pause;
+		// read first, as a poll sets its problem before it ends
+		boolean done = this.poll.isDone();
+		long dueAt = this.polledAt + Math.min(this.intervalMs, pause(shards));
+		if (now < dueAt) {
+			return done ? dueAt : Math.min(dueAt, now + RETRY_MS);
 		}
-		if (this.poll.isDone()) {
+		if (done) {
 			this.requested = false;
 			this.shards = shards;
 			this.polledAt = now;
 			this.poll = CompletableFuture.runAsync(this::pollOrReport, executor);
-			return now + this.intervalMs;
+			return now + Math.min(this.intervalMs, RETRY_MS);
 		}
 		return now + SOON_MS;
+	}
+
+	private long pause(int shards) {
+		if (this.requested) {
+			return SOON_MS;
+		}
+		return (shards > this.shards) ? AFTER_NEW_SHARD_MS : (this.problem != null) ? RETRY_MS : Long.MAX_VALUE;
 	}
 
 	private void pollOrReport() {
