@@ -37,8 +37,8 @@ public interface EntityContext {
 
 	/**
 	 * Hands this instance a task from any thread, such as that of a connection. It does
-	 * not wait. Tasks run like timers, in the order in which they are submitted. If one
-	 * throws an exception, the instance is discarded.
+	 * not wait for the task. Tasks run like timers, in the order in which they are
+	 * submitted. If one throws an exception, the instance is discarded.
 	 * @param task the task
 	 * @return completes when the task has run, and fails with its exception. It fails
 	 * with an {@link UndeliveredException} if the task never runs, because the mailbox is

@@ -1,6 +1,7 @@
 package io.clusterboot.internal.entities;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.messaging.UndeliveredException;
@@ -37,7 +38,9 @@ final class SubmittedTask implements OwnWork {
 		UndeliveredException failure = (reply instanceof Reply.Undelivered refusal)
 				? new UndeliveredException(refusal.reason(), refusal.detail(), false)
 				: new UndeliveredException(UndeliveredException.Reason.STOPPED, "The instance has ended", false);
-		this.workers.later.execute(() -> this.workers.callbacks.execute(() -> {
+		// the threads of a closed node run nothing
+		Executor executor = this.workers.timer.isClosed() ? Runnable::run : this.workers.callbacks;
+		this.workers.later.execute(() -> executor.execute(() -> {
 			this.result.completeExceptionally(failure);
 			// a task whose result is ignored must not vanish silently
 			this.workers.runner.notices.log(Level.WARN, "entities.task-dropped",
