@@ -18,6 +18,11 @@ public interface EntitySchedule {
 	 */
 	@Nullable Instant next(Instant due, Instant now);
 
+	/**
+	 * Whether it runs at fixed times, so that another host would not make up for a run.
+	 */
+	boolean isCron();
+
 	void run(Object entity) throws Exception;
 
 }

@@ -67,6 +67,11 @@ final class ScheduledRun implements OwnWork {
 	}
 
 	@Override
+	public boolean mayWait() {
+		return !this.schedule.isCron();
+	}
+
+	@Override
 	public String toString() {
 		return this.schedule.toString();
 	}

@@ -130,7 +130,7 @@ final class AlwaysOn {
 	 * The activation or the own work of an id has failed. A failed call of another does
 	 * not count, as bad input must not keep an entity off.
 	 */
-	void onFailed(ListedId listed, Call work, Reply failure, long now) {
+	void onFailed(ListedId listed, Chore work, Reply failure, long now) {
 		dequeue(listed);
 		listed.wakeAt = now + listed.pauses.next(LONGEST_PAUSE_MS);
 		listed.failedRun = work.isScheduled() ? work : null;
@@ -141,6 +141,7 @@ final class AlwaysOn {
 			this.failing.add(listed);
 		}
 		if (listed.state == ListedId.State.ASLEEP) {
+			// it has failed before its wake-up, and was taken from its queue
 			sleep(listed);
 		}
 	}

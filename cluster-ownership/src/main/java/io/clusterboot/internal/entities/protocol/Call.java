@@ -26,11 +26,6 @@ public interface Call {
 	/** Whether it belongs to the present instance, and ends with it. */
 	boolean isTimer();
 
-	/** Whether it is the run of a schedule, which follows its entity to another host. */
-	default boolean isScheduled() {
-		return false;
-	}
-
 	default Ticket ticket() {
 		return Ticket.NONE;
 	}

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * An id that is always on, while this host holds its shard. It is also the call that
  * wakes it: that activates an instance if there is none, and starts its schedules.
  */
-public final class ListedId implements Call {
+public final class ListedId implements Chore {
 
 	private static final long FIRST_PAUSE_MS = 100;
 
@@ -40,28 +40,8 @@ public final class ListedId implements Call {
 	}
 
 	@Override
-	public int depth() {
-		return 0;
-	}
-
-	@Override
-	public int bytes() {
-		return 0;
-	}
-
-	@Override
-	public long deadline() {
-		return Long.MAX_VALUE;
-	}
-
-	@Override
 	public boolean isTimer() {
 		return false;
-	}
-
-	@Override
-	public void refuse(Reply reply) {
-		// it has no caller, and AlwaysOn learns of the cause
 	}
 
 	@Override

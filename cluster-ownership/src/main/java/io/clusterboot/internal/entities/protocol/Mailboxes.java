@@ -228,9 +228,12 @@ public final class Mailboxes {
 		switch (turn.kind()) {
 			case ACTIVATE -> {
 				if (failure != null) {
-					take(turn.mailbox(), listed::equals);
-					alwaysOn.onFailed(listed, turn.call(), failure, now);
-					alwaysOn.sleep(listed);
+					// a failure in the context of a caller leaves the wake-up in the
+					// mailbox
+					if (listed.state == ListedId.State.WAKING && !turn.mailbox().calls().contains(listed)) {
+						alwaysOn.onFailed(listed, listed, failure, now);
+						alwaysOn.sleep(listed);
+					}
 				}
 				else {
 					if (listed.state == ListedId.State.ASLEEP && listed.shard.state == Shard.State.SERVING) {
@@ -244,8 +247,8 @@ public final class Mailboxes {
 				if (listed.equals(turn.call())) {
 					alwaysOn.onAwake(listed, now);
 				}
-				if (failure != null && turn.call().bytes() == 0) {
-					alwaysOn.onFailed(listed, turn.call(), failure, now);
+				if (failure != null && turn.call() instanceof Chore chore) {
+					alwaysOn.onFailed(listed, chore, failure, now);
 				}
 				else if (failure == null && turn.call().equals(listed.failedRun)) {
 					alwaysOn.onSound(listed);

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -35,6 +37,9 @@ final class PeerHosts {
 	/** Far fewer hosts are removed before one of them returns with a merge. */
 	private static final int FORMER_PEERS = 256;
 
+	/** How often a neighbour is asked, and how long its answer may take. */
+	private static final long WATCH_MS = 3000;
+
 	private final BiConsumer<NodeId, ShardAnnouncement> output;
 
 	private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
@@ -49,6 +54,8 @@ final class PeerHosts {
 	private Hosts hosts;
 
 	private long versions;
+
+	private long watchAt = Long.MIN_VALUE;
 
 	PeerHosts(Hosts hosts, BiConsumer<NodeId, ShardAnnouncement> output) {
 		this.hosts = hosts;
@@ -113,6 +120,39 @@ final class PeerHosts {
 	 */
 	@Nullable NodeId holder(int shard) {
 		return this.holders[shard];
+	}
+
+	/**
+	 * Asks the following hosts to confirm their state, up to the first candidate that
+	 * does. One that others still reach may have lost its shards behind a cut link, and
+	 * no caller would reveal that for ids that are always on.
+	 * @return when to call it again
+	 */
+	long watchNeighbours(List<NodeId> candidates, long now) {
+		if (now >= this.watchAt) {
+			this.watchAt = now + WATCH_MS;
+			this.peers.values().forEach((peer) -> peer.silent = peer.confirmed < peer.askedVersion);
+			List<NodeId> up = this.hosts.up();
+			int self = up.indexOf(this.hosts.self());
+			for (int i = 1; self >= 0 && i < up.size(); i++) {
+				NodeId next = up.get((self + i) % up.size());
+				Peer peer = Objects.requireNonNull(this.peers.get(next));
+				if (!peer.silent) {
+					peer.sentVersion = ++this.versions;
+					peer.askedVersion = peer.sentVersion;
+					if (candidates.contains(next)) {
+						break;
+					}
+				}
+			}
+		}
+		return this.watchAt;
+	}
+
+	/** Whether the holder of a shard has not confirmed its state in time. */
+	boolean isHolderSilent(int shard) {
+		Peer holder = this.peers.get(this.holders[shard]);
+		return holder != null && holder.silent && holder.confirmed < holder.askedVersion;
 	}
 
 	boolean isOffered(int shard) {
@@ -206,6 +246,11 @@ final class PeerHosts {
 		private long nextAt = Long.MIN_VALUE;
 
 		private long confirmed;
+
+		/** The version that was last sent only to be confirmed. */
+		private long askedVersion;
+
+		private boolean silent;
 
 		private boolean hasAnnounced;
 

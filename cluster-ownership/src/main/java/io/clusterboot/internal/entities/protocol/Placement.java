@@ -29,9 +29,6 @@ public final class Placement {
 	/** How long a rebalance waits for running calls. */
 	private static final long FINISH_MS = 1000;
 
-	/** How much longer it waits while that delays only the runs of schedules. */
-	private static final long FINISH_RUNS_MS = 30_000;
-
 	/** How long a shard with listed ids is left to the host that should claim it. */
 	private static final long ORPHAN_MS = 2000;
 
@@ -229,6 +226,10 @@ public final class Placement {
 			return (shard.successor != null && this.candidates.contains(shard.successor)) ? shard.successor
 					: this.plan[shard.number];
 		}
+		if (this.type.alwaysOn != null && shard.isOwned() && this.candidates.contains(this.peers.hosts().self())) {
+			// a host with an older list would start the ids that have just left it
+			return this.peers.hosts().self();
+		}
 		if (this.preferred[shard.number] == null) {
 			this.preferred[shard.number] = Shards.preferredHost(this.type.name, shard.number, this.candidates);
 		}
@@ -292,6 +293,7 @@ public final class Placement {
 		watchLease(now);
 		watchLostShards(now);
 		watchGate(now);
+		long watchAt = (this.type.alwaysOn != null) ? this.peers.watchNeighbours(this.candidates, now) : Long.MAX_VALUE;
 		updatePlan();
 		BitSet accepted = new BitSet();
 		for (Shard shard : this.type.shards) {
@@ -322,7 +324,7 @@ public final class Placement {
 		}
 		long due = Math.min(this.peers.flush(now), (this.leaseBy != Long.MAX_VALUE) ? now + TICK_MS : Long.MAX_VALUE);
 		due = Math.min(due, Math.min(ahead(this.drainBy, now), ahead(this.candidatesSince + RECOVERY_MS, now)));
-		due = Math.min(due, Math.min(gateDue, ahead(this.adoptAt, now)));
+		due = Math.min(due, Math.min(Math.min(gateDue, watchAt), ahead(this.adoptAt, now)));
 		for (Shard shard : this.type.shards) {
 			due = Math.min(due, dueAt(shard, now));
 		}
@@ -438,6 +440,9 @@ public final class Placement {
 	private boolean wants(Shard shard, long now) {
 		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING || (shard.isListed()
 				&& (now >= this.adoptAt || this.peers.hosts().self().equals(preferredHost(shard))));
+		if (shard.isListed() && this.peers.isHolderSilent(shard.number)) {
+			return !refusesShards();
+		}
 		return !refusesShards() && (this.peers.isOffered(shard.number) || shard.keepsRedirecting(now)
 				|| (called && this.peers.holder(shard.number) == null));
 	}
@@ -492,7 +497,7 @@ public final class Placement {
 			this.type.shardsMoved++;
 			release(shard, now, now);
 		}
-		else if (!isDraining() && now >= shard.until && !waitsForRuns(shard, now)) {
+		else if (!isDraining() && now >= shard.until && !shard.mayAwaitRuns(now)) {
 			shard.mailboxes.values()
 				.stream()
 				.filter((mailbox) -> mailbox.turn != null)
@@ -511,12 +516,6 @@ public final class Placement {
 			shard.unblockAt = now + (shard.unblocking ? UNBLOCK_MS : now - shard.since);
 			this.mailboxes.onShardChanged(shard, now);
 		}
-	}
-
-	/** A worker with a backlog is always busy, and would otherwise never move. */
-	private static boolean waitsForRuns(Shard shard, long now) {
-		return shard.state == Shard.State.FINISHING && shard.isListed() && now < shard.until + FINISH_RUNS_MS
-				&& shard.delaysOnlySchedules();
 	}
 
 	private void offerShards(long now) {

@@ -47,7 +47,7 @@ public final class RangeGate {
 	/**
 	 * Does what is due.
 	 * @param needed whether this host would take shards
-	 * @param used whether it has a claim of a shard or an instance
+	 * @param used whether it has a claim of a shard
 	 * @return when to call it again at the latest
 	 */
 	long tick(NodeId self, boolean needed, boolean used, long now) {

@@ -16,6 +16,12 @@ final class Shard {
 	/** A caller that finds no holder returns within this time. */
 	private static final long RETURN_MS = 1000;
 
+	/** A rebalance waits for a turn up to this age, as it pauses the other listed ids. */
+	private static final long LONGEST_RUN_MS = 10_000;
+
+	/** The same without another entity in the shard. */
+	private static final long LONGEST_SOLE_RUN_MS = 300_000;
+
 	final HostedType type;
 
 	final int number;
@@ -93,9 +99,16 @@ final class Shard {
 		return this.type.alwaysOn != null && !this.type.alwaysOn.idsOf(this).isEmpty();
 	}
 
-	/** Whether all that waits here is the run of a schedule. */
-	boolean delaysOnlySchedules() {
-		return this.mailboxes.values().stream().allMatch((box) -> box.calls().stream().allMatch(Call::isScheduled));
+	/**
+	 * Whether a rebalance may keep waiting for the turns that run. A worker with a
+	 * backlog is always busy, and would otherwise never move.
+	 */
+	boolean mayAwaitRuns(long now) {
+		long longest = (this.listed.size() == 1 && this.instances == 1) ? LONGEST_SOLE_RUN_MS : LONGEST_RUN_MS;
+		return this.state == State.FINISHING && isListed() && this.mailboxes.values()
+			.stream()
+			.allMatch((mailbox) -> (mailbox.turn == null || now < mailbox.turn.startedAt + longest)
+					&& mailbox.calls().stream().allMatch((call) -> call instanceof Chore chore && chore.mayWait()));
 	}
 
 	/** Returns whether it is the first call with which it {@link #keepsRedirecting}. */

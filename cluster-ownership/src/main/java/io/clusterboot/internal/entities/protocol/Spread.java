@@ -74,10 +74,11 @@ final class Spread {
 		while (true) {
 			int least = leastLoad();
 			int next = -1;
-			int fullest = least + tolerance;
+			int fullest = least + tolerance + 1;
 			for (int shard : this.shards) {
 				int load = this.loads[this.places[shard]];
-				if (load > fullest && load - least > weight(shard)) {
+				// the smallest shard of the fullest host is least likely to overshoot
+				if (load >= fullest && load - least > weight(shard)) {
 					next = shard;
 					fullest = load;
 				}

@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
@@ -33,6 +35,7 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.scheduling.support.SimpleTriggerContext;
+import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -42,6 +45,13 @@ import org.springframework.util.ReflectionUtils;
  * @param task what Spring makes of the annotation
  */
 record ScheduledMethod(Method method, Task task) implements EntitySchedule {
+
+	ScheduledMethod {
+		Assert.state(
+				!(task instanceof FixedRateTask || task instanceof FixedDelayTask)
+						|| ((IntervalTask) task).getIntervalDuration().compareTo(Duration.ZERO) > 0,
+				() -> "The interval of " + method.getName() + "() must be positive");
+	}
 
 	/**
 	 * The clock of the former host may be ahead, so a time this near may have had its
@@ -91,6 +101,11 @@ record ScheduledMethod(Method method, Task task) implements EntitySchedule {
 		if ((method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
 			throw entity.invalid(place + "is private or static", "Remove that modifier");
 		}
+		if (MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock")) {
+			throw entity.invalid(place + "has @SchedulerLock",
+					"Remove the lock, which all ids would share. Each id is on one member anyway");
+		}
 		if (!scheduled.scheduler().isEmpty()) {
 			throw entity.invalid(place + "names a scheduler", "Remove 'scheduler', as it runs like a call");
 		}
@@ -105,7 +120,7 @@ record ScheduledMethod(Method method, Task task) implements EntitySchedule {
 				: ((DelayedTask) this.task).getInitialDelayDuration());
 	}
 
-	/** A late run is not followed by those that it has missed. */
+	/** A fixed rate makes up for one run that it has missed, and cron for none. */
 	@Override
 	public @Nullable Instant next(Instant due, Instant now) {
 		if (this.task instanceof CronTask cron) {
@@ -120,6 +135,11 @@ record ScheduledMethod(Method method, Task task) implements EntitySchedule {
 
 	private static @Nullable Instant after(Instant time, CronTask cron) {
 		return cron.getTrigger().nextExecution(new SimpleTriggerContext(time, time, time));
+	}
+
+	@Override
+	public boolean isCron() {
+		return this.task instanceof CronTask;
 	}
 
 	@Override
