@@ -2,7 +2,6 @@ package io.clusterboot.simulator.entities;
 
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 import io.clusterboot.Member;
@@ -218,37 +217,15 @@ class EntitiesTests {
 	}
 
 	private void injectRandomFaults() {
-		SplittableRandom random = this.entities.random;
 		this.entities.unreliable = this.cluster.setup().seed() % 2 == 0;
 		for (int i = 0; i < 12; i++) {
-			SimulatedNode node = this.cluster.node(random.nextInt(this.cluster.nodes().size()));
-			List<SimulatedNode> others = this.cluster.without(node);
-			switch (random.nextInt(10)) {
-				case 0 -> node.crash();
-				// the guarantee excludes a majority of the seed nodes that leaves
-				case 1 -> this.cluster.node(Math.max(2, node.index())).leave();
-				case 2 -> node.pause();
-				case 3 -> this.cluster.network().cutBothWays(List.of(node), others);
-				case 4 -> this.cluster.network().cut(List.of(node), others.subList(0, 1));
-				case 5 -> {
-					this.cluster.network().refuse(List.of(node), others);
-					this.cluster.network().refuse(others, List.of(node));
-				}
-				default -> repair();
-			}
-			this.cluster.runFor(random.nextInt(random.nextBoolean() ? 300 : 25_000));
+			this.entities.injectFault();
 		}
 		this.entities.unreliable = false;
-		repair();
+		this.entities.repair();
 		this.cluster.runFor(45_000);
-		repair();
+		this.entities.repair();
 		assertConverges();
-	}
-
-	private void repair() {
-		this.cluster.network().heal();
-		this.cluster.nodes().forEach(SimulatedNode::resume);
-		this.cluster.nodes().forEach(SimulatedNode::start);
 	}
 
 	private void restart(SimulatedNode node, long pause) {
@@ -318,7 +295,7 @@ class EntitiesTests {
 			.limit(5)).isEmpty();
 	}
 
-	private static SimulatedCluster newCluster(long seed, int nodes) {
+	static SimulatedCluster newCluster(long seed, int nodes) {
 		return new SimulatedCluster(Setup.of(seed, nodes, 3,
 				(settings) -> settings.metadata(Map.of(Hosts.METADATA_KEY, EntitySimulation.TYPE))));
 	}

@@ -1,38 +1,48 @@
 package io.clusterboot.simulator.entities;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
+import io.clusterboot.entities.EntityIds;
 import io.clusterboot.internal.entities.protocol.Call;
 import io.clusterboot.internal.entities.protocol.CallOrder;
+import io.clusterboot.internal.entities.protocol.Chore;
 import io.clusterboot.internal.entities.protocol.HostedType;
 import io.clusterboot.internal.entities.protocol.Hosts;
+import io.clusterboot.internal.entities.protocol.IdList;
 import io.clusterboot.internal.entities.protocol.Mailbox;
 import io.clusterboot.internal.entities.protocol.MailboxLimits;
 import io.clusterboot.internal.entities.protocol.Mailboxes;
 import io.clusterboot.internal.entities.protocol.Placement;
+import io.clusterboot.internal.entities.protocol.RangeGate;
 import io.clusterboot.internal.entities.protocol.Reply;
 import io.clusterboot.internal.entities.protocol.Routes;
 import io.clusterboot.internal.entities.protocol.ShardAnnouncement;
 import io.clusterboot.internal.entities.protocol.ShardLock;
 import io.clusterboot.internal.entities.protocol.Ticket;
 import io.clusterboot.internal.entities.protocol.Turn;
+import io.clusterboot.internal.ownership.Message;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.ownership.OwnedKey;
 import io.clusterboot.simulator.cluster.SimulatedNode;
 
 /** A process that hosts and calls entities. It checks the invariants at each turn. */
-final class EntityProcess implements Placement.Output {
+final class EntityProcess implements Placement.Output, RangeGate.Output {
 
 	private static final long TICK_MS = 25;
 
@@ -49,9 +59,16 @@ final class EntityProcess implements Placement.Output {
 
 	final CallOrder<SimulatedCall> order;
 
-	final Mailboxes mailboxes = new Mailboxes(LIMITS, this::wake);
+	final Mailboxes mailboxes;
 
-	final HostedType type = this.mailboxes.addType(EntitySimulation.TYPE, 5000, false);
+	final HostedType type;
+
+	/** The size of its range; 0 without one. */
+	final int size;
+
+	private final MailboxLimits limits;
+
+	private final RangeGate gate;
 
 	/** The token of each instance. */
 	final Map<String, Long> instances = new HashMap<>();
@@ -94,9 +111,25 @@ final class EntityProcess implements Placement.Output {
 		this.order = new CallOrder<>(simulation.random.nextLong());
 		this.locks = new SimulatedLocks(this);
 		this.hosts = new Hosts(new NodeId(node.address(), 1), false, false, Set.of(), Map.of(), List.of());
-		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, null, this, now());
+		this.size = simulation.size;
+		this.limits = simulation.isAlwaysOn() ? MailboxLimits.DEFAULT : LIMITS;
+		this.mailboxes = new Mailboxes(this.limits, this::wake);
+		this.type = this.mailboxes.addType(EntitySimulation.TYPE, 5000, simulation.isAlwaysOn());
+		this.gate = (this.size > 0) ? new RangeGate(EntitySimulation.TYPE, this.size, this) : null;
+		this.placement = new Placement(this.type, this.mailboxes, this.hosts, 1, this.gate, this, now());
+		if (simulation.isAlwaysOn()) {
+			after(TICK_MS, this::readList);
+		}
 		node.setBeforeLeaving((leave) -> this.leave = leave);
 		after(TICK_MS, this::tick);
+	}
+
+	void readList() {
+		Collection<String> ids = (this.size > 0) ? EntityIds.range(this.size).list()
+				: this.simulation.lists.apply(this.node);
+		if (ids != null) {
+			this.mailboxes.onList(this.type, new IdList(ids), now());
+		}
 	}
 
 	long now() {
@@ -235,8 +268,14 @@ final class EntityProcess implements Placement.Output {
 		require(turn.token() == this.simulation.tokens.merge(id, turn.token(), Math::max), "a token falls", id);
 		require((this.instances.put(id, turn.token()) == null) == (turn.kind() == Turn.Kind.ACTIVATE),
 				"an activation is missing or repeated", id);
-		require(this.instances.size() <= LIMITS.instances(), "too many instances", id);
+		require(this.instances.size() <= this.limits.instances(), "too many instances", id);
 		for (EntityProcess other : this.simulation.running()) {
+			if (other.size != this.size && !other.instances.isEmpty()) {
+				require(other.instances.values().stream().noneMatch(other.locks::holds), "two sizes have valid leases",
+						id);
+				require(other.node.isPaused() || other.resumedAt > this.simulation.cluster.now() - 2000,
+						"two sizes run without a pause", id);
+			}
 			Long token = other.equals(this) ? null : other.instances.get(id);
 			if (token != null) {
 				require(!other.locks.holds(token), "two instances have valid leases", id);
@@ -250,8 +289,11 @@ final class EntityProcess implements Placement.Output {
 		SplittableRandom random = this.simulation.random;
 		String id = turn.mailbox().id();
 		turn.interruptWith(() -> after(random.nextInt(1400), () -> end(turn)));
-		if (turn.kind() == Turn.Kind.CALL) {
-			Queued call = (Queued) turn.call();
+		if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof Run) {
+			after(this.simulation.runMs, () -> end(turn));
+			return;
+		}
+		if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof Queued call) {
 			call.call().runs++;
 			require(this.queued.remove(call) && call.call().runs == 1, "a call runs twice", call);
 			require(now() < call.deadline(), "a call starts late", call);
@@ -290,10 +332,15 @@ final class EntityProcess implements Placement.Output {
 
 	private void end(Turn turn) {
 		if (this.turns.remove(turn.mailbox().id(), turn)) {
-			if (turn.kind() == Turn.Kind.CALL) {
-				((Queued) turn.call()).onReply()
+			if (turn.kind() == Turn.Kind.CALL && turn.call() instanceof Queued call) {
+				call.onReply()
 					.accept(turn.isAborted() ? new Reply.Undelivered(Reason.STOPPED, "interrupted", true)
 							: new Reply.Value(null));
+			}
+			else if (turn.kind() == Turn.Kind.CALL) {
+				if (this.simulation.runMs > 0) {
+					this.mailboxes.onTimer(turn.mailbox(), turn.instance(), new Run(), now());
+				}
 			}
 			else if (turn.kind() != Turn.Kind.ACTIVATE) {
 				this.instances.remove(turn.mailbox().id());
@@ -315,6 +362,41 @@ final class EntityProcess implements Placement.Output {
 	}
 
 	@Override
+	public ShardLock claimTicket(String name) {
+		return this.locks.claim(name);
+	}
+
+	/** The question and the answer may be lost, or arrive after the timeout. */
+	@Override
+	public void askForOwners() {
+		AtomicBoolean answered = new AtomicBoolean();
+		Consumer<List<OwnedKey>> answer = (keys) -> {
+			if (!answered.getAndSet(true)) {
+				this.gate.onOwners(keys, now());
+				wake();
+			}
+		};
+		after(5000, () -> answer.accept(List.of()));
+		ClusterState state = this.node.state();
+		if (state == null || state.leader() == null) {
+			return;
+		}
+		this.simulation.sendUnreliably(this.node, state.leader(), (leader) -> {
+			List<OwnedKey> keys = Objects
+				.requireNonNullElse(leader.locks.coordinator.owners(leader.now()), List.<Message.KeyState>of())
+				.stream()
+				.map((key) -> new OwnedKey(key.key(), true, key.owner(), key.token(), Instant.EPOCH))
+				.toList();
+			this.simulation.sendUnreliably(leader.node, state.self(), (self) -> answer.accept(keys));
+		});
+	}
+
+	@Override
+	public void onWaitingFor(OwnedKey ticket) {
+		require(!ticket.key().contains("/" + this.size + "/"), "a host waits for its own size", ticket);
+	}
+
+	@Override
 	public void send(NodeId to, ShardAnnouncement announcement) {
 		NodeId self = this.node.id();
 		this.simulation.announcements++;
@@ -327,6 +409,16 @@ final class EntityProcess implements Placement.Output {
 	@Override
 	public void onMovePostponed(Mailbox busy) {
 		this.postponed++;
+	}
+
+	/** The run of a worker with a backlog, which the next one follows at once. */
+	private record Run() implements Chore {
+
+		@Override
+		public boolean mayWait() {
+			return true;
+		}
+
 	}
 
 	private record Queued(EntityProcess host, SimulatedCall call, Ticket ticket, long deadline,

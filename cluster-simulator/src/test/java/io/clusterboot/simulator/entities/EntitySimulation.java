@@ -1,6 +1,7 @@
 package io.clusterboot.simulator.entities;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
@@ -54,6 +56,17 @@ final class EntitySimulation implements SimulationListener {
 
 	long passivationMs;
 
+	/**
+	 * The ids that a node reads, or null if its query fails. Null if none is always on.
+	 */
+	Function<SimulatedNode, Collection<String>> lists;
+
+	/** The size of the range of the processes that start from now on; 0 for none. */
+	int size;
+
+	/** How long the runs of a listed id take, which follow each other; 0 for none. */
+	long runMs;
+
 	/** A node whose messages to the leader about locks and shards are lost. */
 	SimulatedNode withoutLeader;
 
@@ -65,6 +78,36 @@ final class EntitySimulation implements SimulationListener {
 		this.cluster = cluster;
 		this.random = new SplittableRandom(~cluster.setup().seed());
 		cluster.listen(this);
+	}
+
+	boolean isAlwaysOn() {
+		return this.lists != null || this.size > 0;
+	}
+
+	/** Starts one of several faults, or ends them all. */
+	void injectFault() {
+		SimulatedNode node = this.cluster.node(this.random.nextInt(this.cluster.nodes().size()));
+		List<SimulatedNode> others = this.cluster.without(node);
+		switch (this.random.nextInt(10)) {
+			case 0 -> node.crash();
+			// the guarantee excludes a majority of the seed nodes that leaves
+			case 1 -> this.cluster.node(Math.max(2, node.index())).leave();
+			case 2 -> node.pause();
+			case 3 -> this.cluster.network().cutBothWays(List.of(node), others);
+			case 4 -> this.cluster.network().cut(List.of(node), others.subList(0, 1));
+			case 5 -> {
+				this.cluster.network().refuse(List.of(node), others);
+				this.cluster.network().refuse(others, List.of(node));
+			}
+			default -> repair();
+		}
+		this.cluster.runFor(this.random.nextInt(this.random.nextBoolean() ? 300 : 25_000));
+	}
+
+	void repair() {
+		this.cluster.network().heal();
+		this.cluster.nodes().forEach(SimulatedNode::resume);
+		this.cluster.nodes().forEach(SimulatedNode::start);
 	}
 
 	EntityProcess process(SimulatedNode node) {

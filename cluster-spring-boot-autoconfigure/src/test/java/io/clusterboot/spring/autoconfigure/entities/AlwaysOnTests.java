@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,11 +29,13 @@ import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -145,6 +148,45 @@ class AlwaysOnTests {
 			await().until(() -> problems(context).current().isEmpty());
 			assertThat(this.plant.lines).containsExactly("activate a");
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	void failedQueryIsRepeatedLongBeforeItsInterval() {
+		this.plant.query = () -> {
+			this.plant.query = () -> List.of("a");
+			throw new IllegalStateException("the database starts");
+		};
+		local(Worker.class)
+			.run((context) -> await().atMost(Duration.ofSeconds(30)).until(() -> this.plant.runsOf("a") > 0));
+	}
+
+	@Test
+	void taskFailsAfterTheContextHasClosed() {
+		this.plant.ids.add("a");
+		List<EntityContext> ended = new ArrayList<>();
+		local(Worker.class)
+			.run((context) -> ended.add(await().until(() -> this.plant.open.get("a"), Objects::nonNull)));
+		assertThat(ended.get(0).submit(() -> this.plant.lines.add("ran"))).isCompletedExceptionally();
+	}
+
+	@Test
+	void refusesWhatCouldNotTakeEffect() {
+		Map.of(Unreachable.class, "neither an interface nor 'ids'", Misspelt.class, "has the ids 'idz'", Locked.class,
+				"has @SchedulerLock", EntityApplications.Counting.class, "No entity names the EntityIds bean 'ids'")
+			.forEach((type, problem) -> local(type)
+				.run((context) -> assertThat(context).getFailure().hasStackTraceContaining(problem)));
+		local(Worker.class).withPropertyValues("interval=10")
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("has the idsInterval '10'"));
+	}
+
+	@Test
+	void runsWithLazyInitialization() {
+		this.plant.ids.add("a");
+		member(Worker.class, Scheduling.class)
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.run((context) -> await().until(() -> this.plant.runsOf("a") > 0));
 	}
 
 	@Test
@@ -415,6 +457,26 @@ class AlwaysOnTests {
 		@Scheduled(fixedRate = 10)
 		void poll() throws IOException {
 			throw new IOException("refused");
+		}
+
+	}
+
+	@ClusterEntity
+	static class Unreachable {
+
+	}
+
+	@ClusterEntity(ids = "idz")
+	static class Misspelt {
+
+	}
+
+	@ClusterEntity(ids = "ids")
+	static class Locked {
+
+		@Scheduled(fixedRate = 10)
+		@SchedulerLock(name = "outbox")
+		void run() {
 		}
 
 	}

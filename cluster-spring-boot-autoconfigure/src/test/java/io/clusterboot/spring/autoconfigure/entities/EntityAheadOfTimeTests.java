@@ -44,6 +44,7 @@ class EntityAheadOfTimeTests {
 	@Tag("turn-entities")
 	void generatedDefinitionsKeepTheProxyAndTheGuard(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(EntityAotApplication.class, directory)).contains("Starting AOT-processed",
+				"Run in transaction: true on cluster-",
 				"[activate a in transaction, add in transaction, passivate, destroy]");
 	}
 
