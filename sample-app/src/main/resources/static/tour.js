@@ -1,5 +1,5 @@
 /**
- * Shows the nodes and the job, and connects the buttons of the cards.
+ * Shows the nodes, the job and the workers, and connects the buttons of the cards.
  */
 
 import { call, isDemo, nodes, rotation, serving } from "./nodes.js";
@@ -129,6 +129,15 @@ async function watchJob() {
 	setTimeout(watchJob, POLL_MILLIS);
 }
 
+async function watchWorkers() {
+	const lines = await Promise.all(nodes.filter((node) => node.cluster).map(async (node) => {
+		const workers = Object.entries(await read(node, "/tour/workers") ?? {}).map(([id, rounds]) => `#${id} (${rounds})`);
+		return { text: `${nameOf(node.address)}: ${workers.join(", ") || "no worker"}` };
+	}));
+	show("workers", lines);
+	setTimeout(watchWorkers, POLL_MILLIS);
+}
+
 const hasTour = isDemo || (await fetch("tour/cache")).ok;
 document.querySelectorAll("[data-tour]").forEach((card) => card.hidden = !hasTour);
 element("tour-help").hidden = hasTour;
@@ -138,3 +147,6 @@ showNodes();
 connectCards();
 await Promise.all(nodes.map(watchNode));
 watchJob();
+if (hasTour) {
+	watchWorkers();
+}

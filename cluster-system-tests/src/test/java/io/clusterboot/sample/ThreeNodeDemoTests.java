@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -23,6 +24,7 @@ import io.clusterboot.sample.quotes.Pricing;
 import io.clusterboot.sample.quotes.Quote;
 import io.clusterboot.system.Chromium;
 import io.clusterboot.system.Ports;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -173,6 +175,7 @@ class ThreeNodeDemoTests {
 		assertThat(page.locator("#replicas [data-state=agreed]")).hasCount(3, COUNT_WITHIN_TIMEOUT);
 		assertOnlyThePageCanStopANode(page);
 		tryCards(page, 3);
+		awaitWorkers(page, 3);
 		assertThat(new AxeBuilder(page).analyze().getViolations()).isEmpty();
 		assertThat(press(page, "Send a request", "limit")).hasSize(3).allMatch((line) -> line.endsWith("admitted it"));
 		assertThat(press(page, "Send a request", "limit")).filteredOn((line) -> line.endsWith("refused it")).hasSize(1);
@@ -183,6 +186,7 @@ class ThreeNodeDemoTests {
 		assertThat(dashboard.locator("#connection")).hasAttribute("data-state", "lost");
 		assertThat(press(page, "Send a request", "limit")).hasSize(2).allMatch((line) -> line.endsWith("refused it"));
 		tryCards(page, 2);
+		awaitWorkers(page, 2);
 		page.setViewportSize(360, 740);
 		assertThat(page.evaluate("() => document.documentElement.scrollWidth")).isEqualTo(360);
 		page.screenshot(new ScreenshotOptions().setPath(Path.of("target/tour-phone.png")).setFullPage(true));
@@ -190,6 +194,7 @@ class ThreeNodeDemoTests {
 		page.getByLabel("Start Node " + first.httpPort()).click();
 		assertThat(page.locator("#replicas [data-state=agreed]")).hasCount(3, COUNT_WITHIN_TIMEOUT);
 		this.contexts.set(0, this.demo.start(first));
+		awaitWorkers(page, 3);
 		assertThat(dashboard.locator("#connection")).hasAttribute("data-state", "live",
 				new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT.toMillis()));
 		assertThat(dashboard.locator("#count")).hasText("3 of 3 up", TEXT_WITHIN_TIMEOUT);
@@ -233,6 +238,20 @@ class ThreeNodeDemoTests {
 		page.locator("#run").click();
 		assertThat(requested).not().hasCount(0, COUNT_WITHIN_TIMEOUT);
 		assertThat(page.locator("#run-result")).isEmpty();
+	}
+
+	/** Waits until each of the six workers runs once, and each node has its share. */
+	private static void awaitWorkers(Page page, int nodes) {
+		await().pollInSameThread().atMost(Patience.LIMIT).untilAsserted(() -> {
+			List<List<String>> workers = page.locator("#workers li")
+				.allTextContents()
+				.stream()
+				.map((line) -> Pattern.compile("#\\d").matcher(line).results().map(MatchResult::group).toList())
+				.toList();
+			assertThat(workers).hasSize(nodes).allSatisfy((ofNode) -> assertThat(ofNode).isNotEmpty());
+			assertThat(workers.stream().flatMap(List::stream)).containsExactlyInAnyOrder("#0", "#1", "#2", "#3", "#4",
+					"#5");
+		});
 	}
 
 	/** Presses a button, and returns the lines of its card. */

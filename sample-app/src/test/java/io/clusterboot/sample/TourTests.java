@@ -1,5 +1,7 @@
 package io.clusterboot.sample;
 
+import java.time.Duration;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +14,7 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests the tour outside the demo, as in a deployment.
@@ -26,6 +29,15 @@ class TourTests {
 
 	@Autowired
 	private MockMvcTester mvc;
+
+	@Test
+	void singleNodeRunsAllWorkers() {
+		await().atMost(Duration.ofMinutes(2))
+			.untilAsserted(() -> assertThat(this.mvc.get().uri("/tour/workers")).bodyJson()
+				.extractingPath("$")
+				.asMap()
+				.containsOnlyKeys("0", "1", "2", "3", "4", "5"));
+	}
 
 	@Test
 	void hasTheCardsButNoButtonThatStopsANode() {

@@ -1,4 +1,7 @@
-/** A lock, a cache, an entity and a rate limit, which the profile {@code tour} adds. */
+/**
+ * A lock, a cache, an entity, workers and a rate limit, which the profile {@code tour}
+ * adds.
+ */
 @NullMarked
 package io.clusterboot.sample.tour;
 
