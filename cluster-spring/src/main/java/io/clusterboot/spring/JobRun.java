@@ -6,7 +6,8 @@ import java.util.Optional;
 import io.clusterboot.internal.jobs.CurrentRun;
 
 /**
- * The present run of a scheduled method with {@link OnOneMember @OnOneMember}.
+ * The present run of a scheduled method with {@link OnOneMember @OnOneMember}, or of a
+ * task of {@link ClusterTasks}.
  * <p>
  * The method gets it from {@link #current()}. A reactive or suspending method also finds
  * it in its Reactor context, with {@code JobRun.class} as the key.

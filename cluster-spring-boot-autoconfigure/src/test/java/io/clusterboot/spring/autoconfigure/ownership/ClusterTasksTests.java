@@ -53,6 +53,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -75,7 +76,10 @@ import org.springframework.scheduling.support.PeriodicTrigger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /** Tests for {@link ClusterTasks} on one member. */
 class ClusterTasksTests {
@@ -279,6 +283,21 @@ class ClusterTasksTests {
 			});
 		assertThatIllegalStateException().isThrownBy(() -> invoices.schedule(kept[0], idle()))
 			.withMessageContaining("not that of a running application");
+	}
+
+	@Test
+	void aTaskThatCouldNotBeScheduledLeavesItsNameFree() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
+		SchedulingAwareRunnable misplaced = mock();
+		given(misplaced.getQualifier()).willReturn("missingScheduler");
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			assertThatRuntimeException().isThrownBy(() -> invoices.schedule(kept[0], often(misplaced)))
+				.withMessageContaining("missingScheduler");
+			Journal journal = GuardedApplication.journal(context);
+			invoices.schedule(kept[0], often(() -> journal.add("run")));
+			journal.awaitEntries("run");
+		});
 	}
 
 	@Test

@@ -129,7 +129,14 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 					"has the role '" + role + "', but its name had the role '" + singleton.role() + "'",
 					"Use one role for each name");
 		}
-		add(singleton, job);
+		try {
+			add(singleton, job);
+		}
+		catch (RuntimeException ex) {
+			// the application runs on, as after an unknown scheduler
+			cancel(singleton, job, false);
+			throw ex;
+		}
 		return singleton;
 	}
 
