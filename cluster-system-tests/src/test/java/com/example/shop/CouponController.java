@@ -3,6 +3,7 @@ package com.example.shop;
 import java.time.Duration;
 
 import io.github.bucket4j.BucketConfiguration;
+import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 
 import org.springframework.http.ResponseEntity;
@@ -17,6 +18,9 @@ class CouponController {
 		.addLimit((limit) -> limit.capacity(2).refillIntervally(2, Duration.ofMinutes(1)))
 		.build();
 
+	/** Raise it with each change of the limit, or a busy user keeps the old one. */
+	private static final long LIMIT_VERSION = 1;
+
 	private final ProxyManager<String> buckets;
 
 	CouponController(ProxyManager<String> buckets) {
@@ -25,7 +29,10 @@ class CouponController {
 
 	@PostMapping("/coupons/{user}")
 	ResponseEntity<String> issue(@PathVariable String user) {
-		boolean admitted = this.buckets.getProxy("coupons:" + user, () -> LIMIT).tryConsume(1);
+		boolean admitted = this.buckets.builder()
+			.withImplicitConfigurationReplacement(LIMIT_VERSION, TokensInheritanceStrategy.PROPORTIONALLY)
+			.build("coupons:" + user, () -> LIMIT)
+			.tryConsume(1);
 		return admitted ? ResponseEntity.ok("A coupon") : ResponseEntity.status(429).body("Too many");
 	}
 
