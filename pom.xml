@@ -349,6 +349,7 @@
 			<!-- The tests that a plain build leaves out, except for the long ones. -->
 			<id>slow</id>
 			<modules>
+				<module>cluster-system-tests/gateway-tests</module>
 				<module>cluster-system-tests/kotlin-application</module>
 				<module>cluster-benchmarks/application-start</module>
 				<module>cluster-benchmarks/fleet-application</module>

@@ -32,7 +32,8 @@ class SpringClassNameTests {
 	private static final Set<String> UNCHECKED = Set.of(
 			"org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration",
 			"org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration",
-			"org.springframework.cloud.gateway.config.GatewayAutoConfiguration");
+			"org.springframework.cloud.gateway.config.GatewayAutoConfiguration",
+			"org.springframework.cloud.gateway.filter.ratelimit.RateLimiter");
 
 	@Test
 	void eachNameIsThatOfAPublicClass() throws IOException {

@@ -122,6 +122,17 @@ public final class Buckets implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Completes after the join, on a thread that must not run code of the application.
+	 */
+	public CompletableFuture<?> admission() {
+		return this.admitted;
+	}
+
+	public Notices notices() {
+		return this.notices;
+	}
+
 	/** A thread that wakes another one under the lock would make all wait for it. */
 	private void input(Consumer<BucketProtocol> input) {
 		synchronized (this) {

@@ -15,6 +15,7 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
+import io.clusterboot.internal.spring.bucket4j.GatewayLimiters;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
 import io.clusterboot.messaging.Messenger;
@@ -30,11 +31,13 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -74,6 +77,25 @@ public final class ClusterBucket4jAutoConfiguration {
 				Bucket4jConfiguration.requireNoOtherStore(beans);
 			}
 		};
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = GatewayLimiters.LIMITER)
+	@ConditionalOnBooleanProperty(ENABLED)
+	static class GatewayConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "clusterGatewayDefaultLimiter", search = SearchStrategy.CURRENT)
+		static BeanFactoryPostProcessor clusterGatewayDefaultLimiter() {
+			return GatewayLimiters::chooseDefault;
+		}
+
+		@Bean
+		@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+		static GatewayLimiters clusterGatewayLimiters(ConfigurableListableBeanFactory beans) {
+			return new GatewayLimiters(beans);
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

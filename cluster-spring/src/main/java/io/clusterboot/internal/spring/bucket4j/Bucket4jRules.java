@@ -28,9 +28,8 @@ public record Bucket4jRules(LongSupplier clock) implements BucketRules {
 		MutableBucketEntry entry = new MutableBucketEntry((bucket != null) ? stateOf(bucket) : null);
 		long now = now();
 		long nanos = TimeUnit.MILLISECONDS.toNanos(now);
-		CommandResult<?> result = Bucket4jFormat.read(Request.SERIALIZATION_HANDLE, command)
-			.getCommand()
-			.execute(entry, nanos);
+		CommandResult<?> result = RouteVersions
+			.execute(Bucket4jFormat.read(Request.SERIALIZATION_HANDLE, command).getCommand(), entry, nanos);
 		if (entry.isStateModified()) {
 			RemoteBucketState state = entry.get();
 			// tokens beyond the capacity would be lost with the bucket
@@ -54,6 +53,17 @@ public record Bucket4jRules(LongSupplier clock) implements BucketRules {
 	public boolean isEmptier(Copy copy, Copy other) {
 		long now = TimeUnit.MILLISECONDS.toNanos(now());
 		return shortfall(copy, now) > shortfall(other, now);
+	}
+
+	/** A copy from before the limit of a route was raised would gain the raise again. */
+	@Override
+	public boolean replaces(Copy copy, Copy other) {
+		RemoteBucketState state = stateOf(copy);
+		RemoteBucketState otherState = stateOf(other);
+		boolean ofRoute = RouteVersions.isOfRoute(state.getConfigurationVersion())
+				|| RouteVersions.isOfRoute(otherState.getConfigurationVersion());
+		long raise = RouteVersions.highestCapacity(state) - RouteVersions.highestCapacity(otherState);
+		return (ofRoute && raise != 0) ? raise > 0 : isEmptier(copy, other);
 	}
 
 	private static double shortfall(Copy copy, long now) {

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import io.clusterboot.internal.bucket4j.Buckets;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
+import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
+import io.github.bucket4j.distributed.proxy.RemoteBucketBuilder;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.MultiResult;
 import io.github.bucket4j.distributed.remote.RemoteCommand;
@@ -30,12 +32,28 @@ public final class BucketProxies extends AbstractProxyManager<String> {
 
 	private final Executor callbacks;
 
+	private final ChangedLimits changedLimits;
+
+	private final AsyncProxyManager<String> async;
+
 	/** Creates a manager whose futures complete on an executor, if they have to wait. */
 	public BucketProxies(Buckets buckets, Executor callbacks) {
 		super(ClientSideConfig.getDefault());
 		this.buckets = buckets;
 		this.callbacks = callbacks;
+		this.changedLimits = new ChangedLimits(buckets, super.asAsync(), callbacks);
+		this.async = this.changedLimits.watch(AsyncProxyManager.class, super.asAsync());
 		loadClasses();
+	}
+
+	@Override
+	public RemoteBucketBuilder<String> builder() {
+		return this.changedLimits.watch(RemoteBucketBuilder.class, super.builder());
+	}
+
+	@Override
+	public AsyncProxyManager<String> asAsync() {
+		return this.async;
 	}
 
 	/** An owner that loads them for its first command can seem silent. */
