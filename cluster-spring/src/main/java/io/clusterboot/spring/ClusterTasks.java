@@ -2,7 +2,7 @@ package io.clusterboot.spring;
 
 import java.time.Duration;
 
-import io.clusterboot.internal.spring.beans.NamedTask;
+import io.clusterboot.internal.spring.ownership.tasks.NamedTask;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.annotation.SchedulingConfigurer;

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.clusterboot.internal.spring.beans.NamedTask;
 import io.clusterboot.internal.spring.jobs.JobDefinition;
+import io.clusterboot.internal.spring.ownership.tasks.NamedTask;
 import io.clusterboot.spring.ClusterTasks;
 import org.jspecify.annotations.Nullable;
 

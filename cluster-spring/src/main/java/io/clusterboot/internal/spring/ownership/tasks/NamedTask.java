@@ -1,4 +1,4 @@
-package io.clusterboot.internal.spring.beans;
+package io.clusterboot.internal.spring.ownership.tasks;
 
 import java.time.Duration;
 import java.util.Map;
