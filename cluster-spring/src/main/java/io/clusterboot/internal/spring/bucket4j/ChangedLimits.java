@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,7 +76,8 @@ final class ChangedLimits {
 			}
 			Object result = AopUtils.invokeJoinpointUsingReflection(target, method, args);
 			return switch (method.getName()) {
-				case "builder" -> watch(RemoteAsyncBucketBuilder.class, (RemoteAsyncBucketBuilder<?>) result);
+				case "builder" ->
+					watch(RemoteAsyncBucketBuilder.class, (RemoteAsyncBucketBuilder<?>) Objects.requireNonNull(result));
 				case "withListener", "withOptimization", "withRecoveryStrategy" -> proxy;
 				case "equals" -> proxy == args[0];
 				default -> result;
