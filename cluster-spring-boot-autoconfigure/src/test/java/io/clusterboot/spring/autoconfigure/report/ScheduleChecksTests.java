@@ -2,14 +2,21 @@ package io.clusterboot.spring.autoconfigure.report;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.entities.EntityIds;
+import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.OnEachMember;
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +136,21 @@ class ScheduleChecksTests {
 			.run((context) -> assertThat(openIds(context)).isEmpty());
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void scheduledMethodOfAnEntityIsNoItem(boolean job) {
+		CountDownLatch runs = new CountDownLatch(1);
+		configuring(job, new LocalFiles()).withBean(Partition.class)
+			.withBean("ids", EntityIds.class, () -> EntityIds.range(1))
+			.withBean(CountDownLatch.class, () -> runs)
+			.withInitializer(PatientDefaults::applyTo)
+			.withConfiguration(AutoConfigurations.of(ClusterEntitiesAutoConfiguration.class))
+			.run((context) -> {
+				assertThat(runs.await(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+				assertThat(openIds(context)).isEmpty();
+			});
+	}
+
 	@Test
 	void anotherItemThatAppearsLateDoesNotFailTheStart() {
 		ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
@@ -246,6 +268,22 @@ class ScheduleChecksTests {
 		@OnOneMember
 		@Scheduled(cron = NEVER)
 		void send() {
+		}
+
+	}
+
+	@ClusterEntity(ids = "ids")
+	static class Partition {
+
+		private final CountDownLatch runs;
+
+		Partition(CountDownLatch runs) {
+			this.runs = runs;
+		}
+
+		@Scheduled(fixedDelay = 10)
+		void drain() {
+			this.runs.countDown();
 		}
 
 	}
