@@ -157,8 +157,13 @@ public class ClusterEndpoint {
 		}
 		List<ProblemDescriptor> all = new ArrayList<>();
 		reports.forEach((member, problems) -> problems.forEach((problem) -> all
-			.add(new ProblemDescriptor(problem.state(), member.address().toString(), problem.detail()))));
+			.add(new ProblemDescriptor(problem.state(), member.address().toString(), messageOf(problem)))));
 		return all;
+	}
+
+	/** The problem of a query quotes an exception of the application. */
+	private String messageOf(Finding problem) {
+		return problem.state().startsWith("unread-") ? maskFailure(problem.detail()) : problem.detail();
 	}
 
 	@Nullable List<OwnedKey> owners() {

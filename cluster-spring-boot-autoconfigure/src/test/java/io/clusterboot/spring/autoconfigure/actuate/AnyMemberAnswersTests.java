@@ -102,6 +102,17 @@ class AnyMemberAnswersTests {
 	}
 
 	@Test
+	void masksCredentialsOnlyInProblemsWithAnExceptionOfTheApplication() {
+		List<Problem> problems = new CopyOnWriteArrayList<>(
+				List.of(new Problem(Problem.Type.UNREAD_IDS, "password=s3cret fails"),
+						new Problem(Problem.Type.SLOW_WORK, "The lock 'token:7' is slow")));
+		NodeServices.of(viewer.getBean(Cluster.class)).problems().add(() -> problems);
+		String shown = read("").path("problems").toString();
+		problems.clear();
+		assertThat(shown).contains("unread-ids", "password=****** fails", "The lock 'token:7' is slow");
+	}
+
+	@Test
 	void saysWhetherACacheIsCoherentAndWhyNot() {
 		await().untilAsserted(() -> assertThat(states("caches/eu~2Fprices")).containsExactly("coherent"));
 		assertThat(read("caches/eu~2Fprices").path("ok").asBoolean()).isTrue();
