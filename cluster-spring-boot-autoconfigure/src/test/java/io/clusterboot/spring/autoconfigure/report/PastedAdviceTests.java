@@ -61,9 +61,6 @@ class PastedAdviceTests {
 	/** The text between backticks, unless it is for another database. */
 	private static final Pattern LINE = Pattern.compile("(?<!On PostgreSQL, also set )`([a-z][\\w.-]+=[^`]*)`");
 
-	private static final Consumer<ApplicationContext> IDLE = (context) -> {
-	};
-
 	private final WebApplicationContextRunner runner = new WebApplicationContextRunner().withConfiguration(CLUSTER)
 		.withConfiguration(AutoConfigurations.of(CacheAutoConfiguration.class, ClusterBucket4jAutoConfiguration.class,
 				ClusterWebSocketAutoConfiguration.class))
@@ -77,7 +74,7 @@ class PastedAdviceTests {
 
 	@Test
 	void allLinesWorkTogether() throws IOException {
-		Outcome outcome = paste(this.caching.withUserConfiguration(WebChecksTests.Broker.class, Stores.class), IDLE,
+		Outcome outcome = paste(this.caching.withUserConfiguration(WebChecksTests.Broker.class, Stores.class),
 				"spring.cache.type=caffeine", "spring.modulith.republish-outstanding-events-on-restart=true");
 		assertThat(outcome.before()).containsExactlyInAnyOrder("cache:prices", "cache:stock", "quartz:nightly",
 				"modulith-republication", "websocket-broker", "websocket-logout");
@@ -87,7 +84,7 @@ class PastedAdviceTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "simple", "caffeine" })
 	void lineOmitsACacheThatAFixedListLacks(String type) throws IOException {
-		Outcome outcome = paste(this.caching, IDLE, "spring.cache.type=" + type, "spring.cache.cache-names=prices");
+		Outcome outcome = paste(this.caching, "spring.cache.type=" + type, "spring.cache.cache-names=prices");
 		assertThat(outcome.before()).containsExactly("cache:prices");
 		assertThat(outcome.after()).isEmpty();
 	}
@@ -106,10 +103,10 @@ class PastedAdviceTests {
 	void noLineListsACacheThatWouldFailTheStart() throws IOException {
 		CacheLoader<Object, Object> loader = (key) -> key;
 		for (Outcome outcome : List.of(
-				paste(this.caching, IDLE, "spring.cache.type=caffeine", "spring.cache.caffeine.spec=weakKeys"),
-				paste(this.caching.withBean(CacheLoader.class, () -> loader), IDLE, "spring.cache.type=caffeine"),
-				paste(this.caching.withBean(ReplicaChecksTests.FinalCaches.class), IDLE),
-				paste(this.caching.withBean(ManagerThatIsNoBean.class), IDLE, "spring.cache.type=none"))) {
+				paste(this.caching, "spring.cache.type=caffeine", "spring.cache.caffeine.spec=weakKeys"),
+				paste(this.caching.withBean(CacheLoader.class, () -> loader), "spring.cache.type=caffeine"),
+				paste(this.caching.withBean(ReplicaChecksTests.FinalCaches.class)),
+				paste(this.caching.withBean(ManagerThatIsNoBean.class), "spring.cache.type=none"))) {
 			assertThat(outcome.lines()).isEmpty();
 			assertThat(outcome.before()).containsExactly("cache:prices", "cache:stock");
 		}
@@ -117,20 +114,25 @@ class PastedAdviceTests {
 
 	@Test
 	void lineListsTheCachesThatAFinalManagerTakesFromABean() throws IOException {
-		Outcome outcome = paste(this.caching.withUserConfiguration(Delegation.class), IDLE);
+		Outcome outcome = paste(this.caching.withUserConfiguration(Delegation.class));
 		assertThat(outcome.before()).containsExactly("cache:prices", "cache:stock");
 		assertThat(outcome.after()).isEmpty();
 	}
 
 	@Test
 	void lineForACacheOfBucketsProvidesTheSharedOnes() throws IOException {
-		Outcome outcome = paste(this.caching, IDLE, "spring.cache.type=caffeine",
-				"spring.cache.cache-names=buckets,prices", "bucket4j.filters[0].cache-name=buckets");
+		Outcome outcome = paste(this.caching, "spring.cache.type=caffeine", "spring.cache.cache-names=buckets,prices",
+				"bucket4j.filters[0].cache-name=buckets");
 		assertThat(outcome.lines()).containsExactly("clusterboot.cache.names=prices",
 				"clusterboot.bucket4j.enabled=true");
 		assertThat(outcome.after()).as("until the code uses them").containsExactly("cache:buckets");
 		withFile(this.caching, outcome.lines()).withPropertyValues("spring.cache.type=simple")
 			.run((context) -> assertThat(context).hasSingleBean(ProxyManager.class));
+	}
+
+	private Outcome paste(WebApplicationContextRunner application, String... properties) throws IOException {
+		return paste(application, (context) -> {
+		}, properties);
 	}
 
 	private Outcome paste(WebApplicationContextRunner application, Consumer<ApplicationContext> use,
