@@ -40,12 +40,17 @@ final class FixedFaults {
 
 	private final Bank bank;
 
+	private final PartitionRuns partitions;
+
 	private final Announcements announcements;
+
+	private final Instant begin = Instant.now();
 
 	FixedFaults(Deployment deployment, Promises promises) {
 		this.deployment = deployment;
 		this.promises = promises;
 		this.bank = promises.bank();
+		this.partitions = promises.partitions();
 		this.announcements = promises.announcements();
 	}
 
@@ -121,11 +126,13 @@ final class FixedFaults {
 	void disturb(ClusterProcess victim) {
 		announce(victim + " is briefly cut off and frozen");
 		this.announcements.forgetGaps();
+		Instant start = Instant.now();
 		endAfter(BRIEF, isolate(Firewall.DROP, victim));
 		this.promises.recover();
 		endAfter(BRIEF, this.deployment.freeze(victim));
 		this.promises.recover();
 		this.announcements.assertNoGap();
+		this.partitions.assertPauses("brief faults", start, BRIEF);
 	}
 
 	/** Overloads all replicas. They are slow, but none loses its work or its place. */
@@ -141,6 +148,7 @@ final class FixedFaults {
 		assertThat(history.interruptedSince(start)).as("interrupted by the overload").isEmpty();
 		assertInTime("longest pause of a job in the overload",
 				history.longestGap(Workload.REPORT, start, start.plus(OVERLOAD)), OWNER);
+		this.partitions.assertPauses("overload", start, OWNER);
 		this.announcements.assertNoGap();
 	}
 
@@ -155,15 +163,17 @@ final class FixedFaults {
 				history.longestGap(Workload.TILL, start, start.plus(DATABASE_OUTAGE)), Duration.ZERO);
 		assertInTime("longest pause of a job without the database",
 				history.longestGap(Workload.REPORT, start, start.plus(DATABASE_OUTAGE)), Duration.ofSeconds(1));
+		this.partitions.assertPauses("no database", start, Duration.ZERO);
 	}
 
 	/**
-	 * Restarts each replica. No call fails, no message or run is lost, and no alarm is
-	 * raised.
+	 * Restarts each replica, with one more partition. No call fails, no message or run is
+	 * lost, and no alarm is raised.
 	 */
 	void restartAll() {
 		this.announcements.forgetGaps();
 		Instant start = Instant.now();
+		this.partitions.growAtNextStarts();
 		try (Alarms ignored = new Alarms(this.deployment.nodes())) {
 			for (ClusterProcess node : this.deployment.nodes()) {
 				announce(node + " restarts");
@@ -172,6 +182,8 @@ final class FixedFaults {
 			}
 		}
 		Instant end = Instant.now();
+		this.partitions.assertPauses("rolling restart", start, Duration.ZERO);
+		this.partitions.assertGrown();
 		this.announcements.assertNoGap();
 		this.bank.awaitEnd(this.deployment.nodes(), end);
 		this.bank.assertNoneFailedBetween(start, end);
@@ -182,12 +194,18 @@ final class FixedFaults {
 		this.promises.awaitRunsReported(Workload.REMINDERS, start);
 	}
 
+	/** Checks the time between the faults too, in which replicas return. */
+	void assertPartitionsRanThroughout() {
+		this.partitions.assertPauses("all faults", this.begin, LEADER);
+	}
+
 	/**
 	 * Begins a fault, and returns when the other replicas have taken over the work of its
 	 * victim. Their own work must continue.
 	 */
 	private Fault replace(String state, ClusterProcess victim, Function<ClusterProcess, Fault> fault) {
 		this.bank.awaitShare(victim);
+		this.partitions.awaitShare(victim);
 		boolean leads = victim.equals(this.deployment.leader());
 		String what = (leads ? "the leader " : "a follower ") + state;
 		Duration promised = leads ? LEADER : OWNER;
@@ -204,6 +222,7 @@ final class FixedFaults {
 		Instant run = this.deployment.awaitWork(Workload.REPORT, Instant.now());
 		assertInTime(what + ", longest pause of a job",
 				this.deployment.history().longestGap(Workload.REPORT, start, run), promised);
+		this.partitions.awaitTakeover(what, others, start, promised);
 		assertThat(this.deployment.history().interruptedSince(start)).map(Work::process)
 			.as("processes with interrupted work when %s", what)
 			.doesNotContainAnyElementsOf(others.stream().map(ClusterProcess::pid).toList());

@@ -7,13 +7,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The work of all replicas by one clock, and the rules that it must keep: work for a key
- * never overlaps, no run of a job is doubled, and tokens never fall.
+ * never overlaps, no run of a job is doubled, and tokens never fall. A key is a lock, a
+ * job, or one of the {@link Partitions}.
  * <p>
  * There is one exception. A frozen owner does not notice that it is replaced. After the
  * thaw it may briefly continue the one piece of work that it was granted before, with a
@@ -94,8 +96,9 @@ final class History {
 		List<Finding> findings = new ArrayList<>();
 		Work highest = ofKey.get(0);
 		for (Work next : ofKey.subList(1, ofKey.size())) {
-			// All runs of one owner have the same token, but each hold has a new one.
-			boolean sameOwner = next.due() != null && next.token() == highest.token()
+			// All runs and instances of one owner have the same token, but each hold has
+			// a new one.
+			boolean sameOwner = !next.isHold() && next.token() == highest.token()
 					&& next.process() == highest.process();
 			if (next.token() > highest.token()) {
 				highest = next;
@@ -144,6 +147,23 @@ final class History {
 		return longer(longest, Duration.between(busyUntil, to));
 	}
 
+	/** Returns the longest such time of any of some keys. */
+	Duration longestGap(List<String> keys, Instant from, Instant to) {
+		return keys.stream().map((key) -> longestGap(key, from, to)).reduce(Duration.ZERO, History::longer);
+	}
+
+	/**
+	 * Returns the work for partitions that some processes have begun before all others
+	 * had ended theirs. If the size of the range differs, any two ids may share data.
+	 */
+	List<Work> earlyPartitionsOf(List<Long> processes) {
+		Map<Boolean, List<Work>> theirs = this.work.stream()
+			.filter(Work::isOfPartition)
+			.collect(Collectors.partitioningBy((piece) -> processes.contains(piece.process())));
+		Instant end = theirs.get(false).stream().map(Work::end).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+		return theirs.get(true).stream().filter((piece) -> piece.start().isBefore(end)).toList();
+	}
+
 	private static Duration longer(Duration one, Duration other) {
 		return (one.compareTo(other) > 0) ? one : other;
 	}
@@ -155,18 +175,26 @@ final class History {
 	}
 
 	/**
-	 * A hold of a lock or a run of a job.
+	 * A hold of a lock, a run of a job, or a run or an instance of a partition.
 	 *
-	 * @param key the name of the lock or the job
+	 * @param key the name of the lock, the job or the partition
 	 * @param process the id of the process
 	 * @param token the fencing token
-	 * @param due when the run was due; null for a hold
+	 * @param due when the run of a job was due; otherwise null
 	 * @param start when it began
 	 * @param end the last time at which it certainly went on
 	 * @param interrupted when its thread was interrupted, if it was
 	 */
 	record Work(String key, long process, long token, @Nullable Instant due, Instant start, Instant end,
 			@Nullable Instant interrupted) {
+
+		boolean isOfPartition() {
+			return this.key.startsWith(Partitions.PREFIX);
+		}
+
+		boolean isHold() {
+			return this.due == null && !isOfPartition();
+		}
 
 		boolean isOf(List<ClusterProcess> nodes) {
 			return nodes.stream().anyMatch((node) -> node.pid() == this.process);

@@ -33,6 +33,7 @@ class HistoryIT {
 			faults.overload();
 			faults.disturb(deployment.follower());
 			promises.quotas().assertEmptyAfter(faults::restartAll, deployment.nodes());
+			faults.assertPartitionsRanThroughout();
 		});
 	}
 

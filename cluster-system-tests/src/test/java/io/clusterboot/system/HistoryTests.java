@@ -93,6 +93,52 @@ class HistoryTests {
 		assertThat(history.longestGap("lock", at(11), at(37))).isEqualTo(Duration.ofSeconds(7));
 	}
 
+	@Test
+	void acceptsThatRunsAndInstancesOfAPartitionShareATokenInOneProcess() {
+		assertThat(violations(partition(0, ONE, 1, 0, 1), partition(0, ONE, 1, 2, 3), partition(0, OTHER, 2, 3, 4),
+				partition(1, OTHER, 1, 0, 4)))
+			.isEmpty();
+	}
+
+	@Test
+	void findsAPartitionThatRunsTwice() {
+		assertThat(violations(partition(0, ONE, 1, 0, 5), partition(0, OTHER, 2, 4, 6))).as("in two processes")
+			.containsExactly(Kind.OVERLAP);
+		assertThat(violations(partition(0, ONE, 1, 0, 5), partition(0, ONE, 1, 4, 6))).as("in one process")
+			.containsExactly(Kind.OVERLAP);
+		assertThat(violations(partition(0, ONE, 1, 0, 1), partition(0, OTHER, 2, 2, 3), partition(0, ONE, 1, 4, 5)))
+			.as("in turns")
+			.containsExactly(Kind.FALLING_TOKEN);
+		assertThat(violations(partition(0, ONE, 1, 0, 1), partition(0, OTHER, 1, 2, 3))).as("with one token")
+			.containsExactly(Kind.FALLING_TOKEN);
+	}
+
+	@Test
+	void aThawedOwnerMayEndARunOfAPartitionButNotBeginAnother() {
+		Work stale = partition(0, ONE, 1, 9, 31);
+		Work successor = partition(0, OTHER, 2, 18, 19);
+		assertThat(withFreeze(stale, successor)).isEmpty();
+		assertThat(withFreeze(stale, successor, partition(0, ONE, 1, 31, 32))).containsExactly(Kind.FALLING_TOKEN);
+	}
+
+	@Test
+	void measuresThePauseOfThePartitionThatWaitsLongest() {
+		History history = new History(
+				List.of(partition(0, ONE, 1, 0, 20), partition(1, ONE, 1, 0, 5), partition(1, OTHER, 2, 12, 20)),
+				List.of());
+		assertThat(history.longestGap(Partitions.keys(2), at(0), at(20))).isEqualTo(Duration.ofSeconds(7));
+		assertThat(history.longestGap(Partitions.keys(3), at(0), at(20))).as("with one that never runs")
+			.isEqualTo(Duration.ofSeconds(20));
+	}
+
+	@Test
+	void findsPartitionsOfANewRangeThatBeginBeforeTheLastOldOneHasEnded() {
+		Work early = partition(2, OTHER, 3, 8, 9);
+		History history = new History(List.of(partition(0, ONE, 1, 0, 5), partition(1, ONE, 2, 0, 10), early,
+				partition(0, OTHER, 4, 10, 11), hold(OTHER, 5, 0, 1), hold(ONE, 6, 2, 20)), List.of());
+		assertThat(history.earlyPartitionsOf(List.of(OTHER))).containsExactly(early);
+	}
+
 	private static List<Kind> violations(Work... work) {
 		return new History(List.of(work), List.of()).violations().stream().map(Finding::kind).toList();
 	}
@@ -107,6 +153,10 @@ class HistoryTests {
 
 	private static Work run(long process, long token, int due, int start) {
 		return new Work("job", process, token, at(due), at(start), at(start + 1), null);
+	}
+
+	private static Work partition(int id, long process, long token, int start, int end) {
+		return new Work(Partitions.PREFIX + id, process, token, null, at(start), at(end), null);
 	}
 
 	private static Instant at(int second) {

@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
  * <ul>
  * <li>Jobs and locks: {@link History}
  * <li>Entities: {@link Bank}
+ * <li>Entities that are always on: {@link History} and {@link PartitionRuns}
  * <li>Locks in transactions: {@link Sales}
  * <li>Deadlines: {@link Offers}
  * <li>Topics and events: {@link Announcements}
@@ -44,6 +45,8 @@ final class Promises {
 
 	private final Bank bank;
 
+	private final PartitionRuns partitions;
+
 	private final Announcements announcements;
 
 	private final CatalogJournal catalog;
@@ -56,6 +59,7 @@ final class Promises {
 		String name = deployment.toString();
 		this.database = new Database(deployment.provideDatabase());
 		this.bank = new Bank(name, nodes(), this.database.url(), DEPOSITS_PER_SECOND, ACCOUNTS);
+		this.partitions = new PartitionRuns(deployment);
 		this.announcements = new Announcements(name, TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
 		this.catalog = new CatalogJournal(name);
 		this.quotas = new QuotaJournal(name, nodes());
@@ -74,6 +78,10 @@ final class Promises {
 
 	Bank bank() {
 		return this.bank;
+	}
+
+	PartitionRuns partitions() {
+		return this.partitions;
 	}
 
 	CatalogJournal catalog() {
@@ -95,6 +103,7 @@ final class Promises {
 	void recover() {
 		Instant healed = Instant.now();
 		this.deployment.recover();
+		this.partitions.awaitAll();
 		this.bank.depositFrom(nodes());
 		this.bank.awaitService(nodes());
 		this.announcements.awaitDelivery(nodes());
@@ -118,9 +127,11 @@ final class Promises {
 		recover();
 		History history = this.deployment.history();
 		long runs = history.all().stream().filter((work) -> work.due() != null).count();
-		System.out.printf("measured: %s: %d holds, %d runs, %d interrupted, %d of thawed owners%n", this.deployment,
-				history.all().size() - runs, runs, history.interruptedSince(Instant.EPOCH).size(),
-				history.ofThawedOwners().size());
+		System.out.printf(
+				"measured: %s: %d holds, %d runs, %d runs and instances of partitions, %d interrupted, %d of thawed owners%n",
+				this.deployment, history.all().stream().filter(Work::isHold).count(), runs,
+				history.all().stream().filter(Work::isOfPartition).count(),
+				history.interruptedSince(Instant.EPOCH).size(), history.ofThawedOwners().size());
 		this.announcements.print(this.deployment.toString());
 		this.catalog.print(this.deployment.toString());
 		int expired = Offers.check(this.database, Instant.now());

@@ -37,7 +37,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 @EnableAutoConfiguration
 @EnableScheduling
 @Import({ Workload.class, Checkout.class, TopicAnnouncer.class, EventAnnouncer.class, Flood.class, Accounts.class,
-		Catalog.class, Deadlock.class, Overload.class, Stocktaking.class, Sales.class, Offers.class, Quota.class })
+		Catalog.class, Deadlock.class, Overload.class, Stocktaking.class, Sales.class, Offers.class, Partitions.class,
+		Quota.class })
 public class Replica {
 
 	public static void main(String[] args) {

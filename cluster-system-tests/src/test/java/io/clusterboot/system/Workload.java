@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
@@ -158,10 +159,19 @@ class Workload {
 	}
 
 	private void work(Journal.Entry entry, Duration time, boolean isRun) {
-		long end = System.nanoTime() + time.toNanos();
-		while (end - System.nanoTime() > 0 && !this.closing) {
-			LockSupport.parkNanos(Math.min(WRITE_INTERVAL.toNanos(), end - System.nanoTime()));
+		work(entry, time, () -> {
 			this.deadlock.pass(isRun);
+			return !this.closing;
+		});
+	}
+
+	/** Works for a time in short steps, or until a step returns false. */
+	static void work(Journal.Entry entry, Duration time, BooleanSupplier step) {
+		long end = System.nanoTime() + time.toNanos();
+		boolean continues = true;
+		while (end - System.nanoTime() > 0 && continues) {
+			LockSupport.parkNanos(Math.min(WRITE_INTERVAL.toNanos(), end - System.nanoTime()));
+			continues = step.getAsBoolean();
 			if (Thread.interrupted()) {
 				entry.onInterrupt();
 				end = System.nanoTime() + WIND_DOWN.toNanos();
