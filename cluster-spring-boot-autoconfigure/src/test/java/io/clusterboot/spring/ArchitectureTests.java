@@ -53,7 +53,8 @@ class ArchitectureTests {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
 			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityTransactions",
-					"HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall", "ValueHash");
+					"HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall", "ScheduledMethod",
+					"ValueHash");
 	}
 
 	@Test

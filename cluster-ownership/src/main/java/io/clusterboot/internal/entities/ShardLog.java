@@ -26,7 +26,8 @@ final class ShardLog {
 	 * @return when to call it again for a burst that has not ended
 	 */
 	long update(EntityStatistics present, boolean draining, long now) {
-		if (present.shardsMoved() != this.last.shardsMoved() || present.shardsLost() != this.last.shardsLost()) {
+		if (present.shardsMoved() != this.last.shardsMoved() || present.shardsLost() != this.last.shardsLost()
+				|| (present.listed() != null && present.shards() != this.last.shards())) {
 			this.changedAt = now;
 		}
 		this.last = present;
@@ -44,6 +45,10 @@ final class ShardLog {
 				.warn("Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
 						+ "Their entities were interrupted and discarded, and start again with their next call, or at once if they are always on",
 						present.shardsLost() - this.logged.shardsLost(), present.type());
+		}
+		if (present.listed() != null && present.shards() != this.logged.shards()) {
+			Loggers.ENTITIES.info("Entities that are always on: this member now has {} ids of type {}",
+					present.listed().ids(), present.type());
 		}
 		this.logged = present;
 		return Long.MAX_VALUE;

@@ -43,8 +43,9 @@ final class SubmittedTask implements OwnWork {
 		this.workers.later.execute(() -> executor.execute(() -> {
 			this.result.completeExceptionally(failure);
 			// a task whose result is ignored must not vanish silently
-			this.workers.runner.notices.log(Level.WARN, "entities.task-dropped",
-					"Task dropped: " + failure.getMessage());
+			this.workers.runner.notices.log(
+					(failure.reason() == UndeliveredException.Reason.STOPPED) ? Level.INFO : Level.WARN,
+					"entities.task-dropped", "Task dropped: " + failure.getMessage());
 		}));
 	}
 

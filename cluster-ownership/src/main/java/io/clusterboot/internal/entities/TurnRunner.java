@@ -193,13 +193,13 @@ final class TurnRunner {
 	}
 
 	private Ended discard(Turn turn, Throwable failure) {
+		boolean alwaysOn = ((EntityInstance) turn.instance()).type.listing() != null;
 		try {
 			// the loss of a shard has a line of its own
 			this.notices.log(turn.isAborted() ? Level.DEBUG : Level.WARN, "entities.discarded",
-					turn.mailbox().type() + turn.kind(),
+					turn.mailbox().type() + turn.kind() + (alwaysOn ? failure.getClass().getName() : ""),
 					"Entity discarded: " + turn.mailbox() + ", because " + turn + " has failed with " + failure
-							+ ((((EntityInstance) turn.instance()).type.listing() != null)
-									? ". A listed id starts again, after a pause that grows with its failures"
+							+ (alwaysOn ? ". A listed id starts again, after a pause that grows with its failures"
 									: ". The next call activates a new instance"),
 					(failure instanceof UndeliveredException) ? null : failure);
 		}
@@ -208,7 +208,12 @@ final class TurnRunner {
 			this.notices.warn("entities.discarded", "Entity discarded: " + turn.mailbox() + ", because of a "
 					+ failure.getClass().getName() + " that cannot be printed", ex);
 		}
-		return new Ended(toReply(failure));
+		Throwable cause = failure.getCause();
+		// no caller sees the failure of a worker, so its text is all that an operator has
+		return new Ended((alwaysOn && cause != null && !messageOf(failure).contains(messageOf(cause)))
+				? new Reply.Failure(failure.getClass().getSimpleName(), messageOf(failure) + ", caused by "
+						+ cause.getClass().getSimpleName() + ": " + messageOf(cause))
+				: toReply(failure));
 	}
 
 	/** A cycle has its full name, which no exception of the application can have. */

@@ -103,8 +103,10 @@ public final class HostedType {
 		};
 		ListedId listed = shard.listed.get(id);
 		if (listed != null && Objects.requireNonNull(this.alwaysOn).isFailing(listed)) {
+			// the cause may end within a secret, which only the end of a text reveals to
+			// a mask
 			return List.of(new Finding("failing",
-					"It has failed " + listed.failures + " times in a row, last with " + listed.cause + ". " + place));
+					place + ". It has failed " + listed.failures + " times in a row, last with " + listed.cause));
 		}
 		if (mailbox == null) {
 			return shard.isOwned() ? List.of(new Finding("inactive", place)) : List.of();

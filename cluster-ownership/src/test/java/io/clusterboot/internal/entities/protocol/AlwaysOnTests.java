@@ -48,7 +48,10 @@ class AlwaysOnTests {
 		assertThat(runAll((turn) -> false)).containsExactly("ACTIVATE a", "CALL a");
 		assertThat(listed().examples())
 			.containsExactly(new EntityStatistics.FailingId("a", 12, "IOException: refused"));
-		assertThat(this.type.find("a", this.now)).singleElement().asString().contains("failing", "12 times");
+		assertThat(this.type.find("a", this.now)).singleElement()
+			.asString()
+			.contains("failing", "12 times")
+			.endsWith("IOException: refused]");
 		assertThat(this.mailboxes.dueAt()).isLessThanOrEqualTo(this.now + 10_000);
 		advance(10_000);
 		assertThat(next()).isNull();

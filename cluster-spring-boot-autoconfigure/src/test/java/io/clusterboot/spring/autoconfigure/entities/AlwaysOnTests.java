@@ -1,6 +1,7 @@
 package io.clusterboot.spring.autoconfigure.entities;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,10 +62,11 @@ class AlwaysOnTests {
 	private final Plant plant = new Plant();
 
 	@Test
-	void listedIdsRunWithoutACallUntilTheyLeaveTheList() {
+	void listedIdsRunWithoutACallUntilTheyLeaveTheList(CapturedOutput output) {
 		this.plant.ids.addAll(List.of("a", "b"));
 		local(Worker.class).run((context) -> {
 			await().until(() -> this.plant.runsOf("a") > 2 && this.plant.runsOf("b") > 2);
+			await().untilAsserted(() -> assertThat(output).contains("this member now has 2 ids of type Worker"));
 			this.plant.ids.add("c");
 			this.plant.ids.remove("a");
 			context.getBean(ClusterEntities.class).refresh(Worker.class);
@@ -267,7 +269,7 @@ class AlwaysOnTests {
 		local(Disconnected.class).run((context) -> await()
 			.untilAsserted(() -> assertThat(statistics(context).listed().examples()).singleElement()
 				.extracting(EntityStatistics.FailingId::cause)
-				.isEqualTo("IOException: refused")));
+				.isEqualTo("IOException: offline, caused by ConnectException: refused")));
 	}
 
 	@Test
@@ -456,7 +458,7 @@ class AlwaysOnTests {
 
 		@Scheduled(fixedRate = 10)
 		void poll() throws IOException {
-			throw new IOException("refused");
+			throw new IOException("offline", new ConnectException("refused"));
 		}
 
 	}
