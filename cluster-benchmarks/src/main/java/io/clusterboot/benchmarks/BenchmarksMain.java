@@ -5,6 +5,7 @@ import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
 import io.clusterboot.benchmarks.report.ReportCommand;
 import io.clusterboot.benchmarks.start.ApplicationStartCommand;
+import io.clusterboot.benchmarks.workers.WorkersCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "benchmarks", description = "Measures Cluster Boot and comparable systems with the same programs.",
 		mixinStandardHelpOptions = true, subcommands = { ApplicationStartCommand.class, FleetCommand.class,
-				MembershipCommand.class, ReplicasCommand.class, ReportCommand.class })
+				MembershipCommand.class, ReplicasCommand.class, ReportCommand.class, WorkersCommand.class })
 public final class BenchmarksMain {
 
 	BenchmarksMain() {

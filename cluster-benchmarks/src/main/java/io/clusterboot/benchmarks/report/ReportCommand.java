@@ -17,6 +17,7 @@ import io.clusterboot.benchmarks.fleet.FleetCommand;
 import io.clusterboot.benchmarks.local.Run;
 import io.clusterboot.benchmarks.membership.MembershipCommand;
 import io.clusterboot.benchmarks.replicas.ReplicasCommand;
+import io.clusterboot.benchmarks.workers.WorkersCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -97,6 +98,9 @@ public final class ReportCommand implements Callable<Integer> {
 		}
 		if (command.equals("replicas")) {
 			return ReplicasCommand.table(results, part);
+		}
+		if (command.equals("workers")) {
+			return WorkersCommand.table(results, part);
 		}
 		throw new IOException("The results of " + command + " in " + file + " have no part " + part);
 	}
