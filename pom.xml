@@ -416,6 +416,9 @@
 		<profile>
 			<!-- The formatter and Error Prone check all sources, and NullAway the main ones. Error Prone's warnings count in new sources only. Error Prone and NullAway read the compiler's internals, which .mvn/jvm.config opens to them. -->
 			<id>lint</id>
+			<modules>
+				<module>cluster-system-tests/gateway-tests</module>
+			</modules>
 			<properties>
 				<!-- Error Prone stops at the first class with a warning. With false, it lists all of them. -->
 				<lint.failOnWarning>true</lint.failOnWarning>
