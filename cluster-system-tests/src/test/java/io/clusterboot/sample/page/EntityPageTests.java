@@ -106,7 +106,7 @@ class EntityPageTests {
 			.run("--pumps=true", "--server.port=0", "--clusterboot.port=0", "--clusterboot.host=127.0.0.1",
 					"--clusterboot.seed-nodes=" + address(this.viewer))) {
 			page.waitForCondition(() -> page.locator("#always-on .bad").count() == 1,
-					new Page.WaitForConditionOptions().setTimeout(Patience.LIMIT.toMillis()));
+					new Page.WaitForConditionOptions().setTimeout(Patience.MILLIS));
 			assertThat(page.locator("#always-on tbody tr > *"))
 				.containsText(new String[] { "Pump", address(host), "2", "1", Pump.BROKEN + " has failed" });
 			assertThat(page.locator("#always-on .detail")).containsText("in a row: IllegalStateException: <i>dry");
@@ -123,7 +123,7 @@ class EntityPageTests {
 
 			Pump.dry = false;
 			page.waitForCondition(() -> page.locator("#always-on .bad").count() == 0,
-					new Page.WaitForConditionOptions().setTimeout(Patience.LIMIT.toMillis()));
+					new Page.WaitForConditionOptions().setTimeout(Patience.MILLIS));
 			assertThat(page.locator("#verdict")).hasText("Nothing is wrong");
 		}
 		assertThat(page.locator("#entity-card")).isHidden();
