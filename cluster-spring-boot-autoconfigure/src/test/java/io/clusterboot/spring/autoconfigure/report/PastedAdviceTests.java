@@ -100,6 +100,13 @@ class PastedAdviceTests {
 	}
 
 	@Test
+	void lineForANameWithoutAsciiCoversNoOtherCache() throws IOException {
+		Outcome outcome = paste(this.caching.withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("цены")));
+		assertThat(outcome.lines()).containsExactly("clusterboot.cache.names=\\u0446\\u0435\\u043d\\u044b");
+		assertThat(outcome.after()).isEmpty();
+	}
+
+	@Test
 	void noLineListsACacheThatWouldFailTheStart() throws IOException {
 		CacheLoader<Object, Object> loader = (key) -> key;
 		for (Outcome outcome : List.of(

@@ -60,7 +60,8 @@ public final class TaskCheck implements ReplicaCheck {
 			Optional<Class<?>> type = classOf(name, application);
 			if (type.filter(TaskCheck::isIntended).isEmpty()) {
 				items.add(new LocalItem("task:" + name, "The task of a SchedulingConfigurer runs on each replica.",
-						REMEDY + (type.isPresent() ? JobCheck.MARK + "the class" : "accept it")));
+						REMEDY + (type.filter((found) -> !AnnotatedClass.ofType(found).isAnnotated()).isPresent()
+								? JobCheck.MARK + "the class if it is yours, or accept it" : "accept it")));
 			}
 		}
 		return items;

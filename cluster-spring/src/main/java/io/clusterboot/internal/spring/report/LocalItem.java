@@ -1,5 +1,7 @@
 package io.clusterboot.internal.spring.report;
 
+import java.util.stream.Collectors;
+
 /**
  * Something that each replica has or does separately.
  *
@@ -20,7 +22,10 @@ public record LocalItem(String id, String consequence, String remedy, boolean hi
 	 * resolved, outer spaces are lost, and the encoding is not UTF-8.
 	 */
 	public static String toEntry(String name) {
-		return name.replaceAll("(?:[^ -~]|[,\\\\`]|\\$\\{|^ | $)+", "*");
+		return name.replaceAll("(?:[\\p{Cntrl},\\\\`]|\\$\\{|^ | $)+", "*")
+			.chars()
+			.mapToObj((unit) -> (unit > '~') ? "\\u%04x".formatted(unit) : Character.toString(unit))
+			.collect(Collectors.joining());
 	}
 
 }

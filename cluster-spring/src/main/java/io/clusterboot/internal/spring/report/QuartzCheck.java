@@ -73,7 +73,9 @@ public final class QuartzCheck implements ReplicaCheck {
 					+ prefix + "jobStore.isClustered=true` and `" + prefix
 					+ "scheduler.instanceId=AUTO`. On PostgreSQL, also set `" + prefix
 					+ "jobStore.driverDelegateClass=org.quartz.impl.jdbcjobstore.PostgreSQLDelegate`. "
-					+ "Do not cluster jobs that work on what each replica has in memory or in local files";
+					+ "Triggers then outlast a start, so let each start replace them"
+					+ (ofBoot ? ", with `spring.quartz.overwrite-existing-jobs=true`" : "")
+					+ ". Do not cluster jobs that work on what each replica has in memory or in local files";
 		}
 
 	}

@@ -26,7 +26,7 @@ public final class RateLimitCheck implements ReplicaCheck {
 	private static final String REMEDY = "With the dependency `com.bucket4j:bucket4j_jdk17-core` (8.12 or newer), "
 			+ "set `clusterboot.bucket4j.enabled=true`, and remove your own ProxyManager. "
 			+ "Inject `ProxyManager<String>`, and replace the limiter with "
-			+ "`proxyManager.getProxy(key, () -> bucketConfiguration)`";
+			+ "`proxyManager.getProxy(key, () -> bucketConfiguration)`. Gateway and reactive code take `AsyncProxyManager<String>`";
 
 	@Override
 	public List<LocalItem> find(Inspection application) {
