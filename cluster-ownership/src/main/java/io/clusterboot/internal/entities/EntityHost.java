@@ -312,10 +312,9 @@ final class EntityHost {
 		@Override
 		public void onWaitingFor(OwnedKey ticket) {
 			EntityHost.this.workers.later.execute(() -> EntityHost.this.notices
-				.log(Level.INFO, "entities.range-waits", this.type.name(), "Range waits: " + this.type.name()
-						+ " has another size on " + ticket.owner()
-						+ ". This member runs its partitions once all earlier members with another size have stopped",
-						null));
+				.logOnce(Level.INFO, "entities.range-waits", ticket.key(), "Range waits: " + this.type.name()
+						+ " has another size on " + ticket.owner() + ", which holds the lock " + ticket.key()
+						+ ". This member runs its partitions once all earlier members with another size have stopped"));
 		}
 
 		@Override

@@ -43,7 +43,7 @@ final class ShardLog {
 		if (present.shardsLost() > this.logged.shardsLost()) {
 			Loggers.ENTITIES
 				.warn("Shards lost: {} of type {}. The leader did not renew their lease in time, or this process was paused or stops. "
-						+ "Their entities were interrupted and discarded, and start again with their next call, or at once if they are always on",
+						+ "Their entities were interrupted and discarded, and start again with their next call. Ids that are always on start at the next holder",
 						present.shardsLost() - this.logged.shardsLost(), present.type());
 		}
 		if (present.listed() != null && present.shards() != this.logged.shards()) {
