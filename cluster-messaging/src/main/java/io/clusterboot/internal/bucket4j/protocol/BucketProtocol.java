@@ -269,7 +269,7 @@ public final class BucketProtocol {
 		boolean stored = true;
 		for (Map.Entry<String, Copy> copy : handOver.copies().entrySet()) {
 			Copy own = this.copies.get(copy.getKey());
-			if (own == null || this.rules.replaces(copy.getValue(), own)) {
+			if (own == null || this.rules.isEmptier(copy.getValue(), own)) {
 				stored &= store(copy.getKey(), copy.getValue(), true);
 			}
 		}

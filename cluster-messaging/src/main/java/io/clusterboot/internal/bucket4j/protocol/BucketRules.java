@@ -23,11 +23,6 @@ public interface BucketRules {
 	/** Returns whether a copy lacks more tokens than another copy of the same bucket. */
 	boolean isEmptier(Copy copy, Copy other);
 
-	/** Returns whether a copy that is handed over wins against that of the owner. */
-	default boolean replaces(Copy copy, Copy other) {
-		return isEmptier(copy, other);
-	}
-
 	/**
 	 * The state of a bucket on one member.
 	 *

@@ -55,17 +55,6 @@ public record Bucket4jRules(LongSupplier clock) implements BucketRules {
 		return shortfall(copy, now) > shortfall(other, now);
 	}
 
-	/** A copy from before the limit of a route was raised would gain the raise again. */
-	@Override
-	public boolean replaces(Copy copy, Copy other) {
-		RemoteBucketState state = stateOf(copy);
-		RemoteBucketState otherState = stateOf(other);
-		boolean ofRoute = RouteVersions.isOfRoute(state.getConfigurationVersion())
-				|| RouteVersions.isOfRoute(otherState.getConfigurationVersion());
-		long raise = RouteVersions.highestCapacity(state) - RouteVersions.highestCapacity(otherState);
-		return (ofRoute && raise != 0) ? raise > 0 : isEmptier(copy, other);
-	}
-
 	private static double shortfall(Copy copy, long now) {
 		RemoteBucketState state = stateOf(copy);
 		state.refillAllBandwidth(now);

@@ -42,7 +42,7 @@ final class RouteVersions {
 		return TAG | (Math.min(capacity, MAX_CAPACITY) << HASH_BITS) | (hash & HASH_MASK);
 	}
 
-	static boolean isOfRoute(@Nullable Long version) {
+	private static boolean isOfRoute(@Nullable Long version) {
 		return version != null && version <= of(MAX_CAPACITY, HASH_MASK);
 	}
 
@@ -74,7 +74,7 @@ final class RouteVersions {
 		return version == null || (isOfRoute(version) && (version & HASH_MASK) != (desired & HASH_MASK));
 	}
 
-	static long highestCapacity(RemoteBucketState state) {
+	private static long highestCapacity(RemoteBucketState state) {
 		Long version = state.getConfigurationVersion();
 		long earlier = (version != null && isOfRoute(version)) ? (version >> HASH_BITS) & MAX_CAPACITY : 0;
 		return Math.max(earlier, Math.min(state.getConfiguration().getBandwidths()[0].getCapacity(), MAX_CAPACITY));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-import io.clusterboot.internal.bucket4j.protocol.BucketRules.Copy;
 import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TokensInheritanceStrategy;
@@ -18,7 +17,6 @@ import io.github.bucket4j.distributed.remote.commands.ConsumeAsMuchAsPossibleCom
 import io.github.bucket4j.distributed.remote.commands.CreateInitialStateAndExecuteCommand;
 import io.github.bucket4j.distributed.remote.commands.CreateInitialStateWithVersionOrReplaceConfigurationAndExecuteCommand;
 import io.github.bucket4j.distributed.remote.commands.ReplaceConfigurationCommand;
-import io.github.bucket4j.distributed.serialization.Scope;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,27 +95,6 @@ class RouteVersionsTests {
 		assertThat(take(perHour(50), 0, 10)).isEqualTo(10);
 		assertThat(take(perHour(6), 10)).isEqualTo(10);
 		assertThat(take(perHour(7), -1, 10)).as("with an older version").isEqualTo(10);
-	}
-
-	@Test
-	void anEmptierCopyFromBeforeARaiseLosesAHandOver() {
-		take(perHour(5), ALL);
-		Copy before = copy();
-		take(perHour(100), 50);
-		Copy raised = copy();
-		take(perHour(100), 1);
-		Bucket4jRules rules = new Bucket4jRules(() -> 0);
-		assertThat(rules.isEmptier(before, raised)).isTrue();
-		assertThat(rules.replaces(before, raised)).isFalse();
-		assertThat(rules.replaces(raised, before)).isTrue();
-		assertThat(rules.replaces(copy(), raised)).isTrue();
-		assertThat(rules.replaces(raised, copy())).isFalse();
-	}
-
-	private Copy copy() {
-		return new Copy(
-				Bucket4jFormat.write(RemoteBucketState.SERIALIZATION_HANDLE, this.bucket.get(), Scope.PERSISTED_STATE),
-				0);
 	}
 
 	private void pass(Duration time) {
