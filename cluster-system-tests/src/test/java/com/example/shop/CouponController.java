@@ -3,7 +3,6 @@ package com.example.shop;
 import java.time.Duration;
 
 import io.github.bucket4j.BucketConfiguration;
-import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 
 import org.springframework.http.ResponseEntity;
@@ -14,12 +13,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CouponController {
 
-	private static final BucketConfiguration LIMIT = BucketConfiguration.builder()
-		.addLimit((limit) -> limit.capacity(2).refillIntervally(2, Duration.ofMinutes(1)))
-		.build();
+	private static final int PER_MINUTE = 2;
 
-	/** Raise it with each change of the limit, or a busy user keeps the old one. */
-	private static final long LIMIT_VERSION = 1;
+	private static final BucketConfiguration LIMIT = BucketConfiguration.builder()
+		.addLimit((limit) -> limit.capacity(PER_MINUTE).refillIntervally(PER_MINUTE, Duration.ofMinutes(1)))
+		.build();
 
 	private final ProxyManager<String> buckets;
 
@@ -29,10 +27,9 @@ class CouponController {
 
 	@PostMapping("/coupons/{user}")
 	ResponseEntity<String> issue(@PathVariable String user) {
-		boolean admitted = this.buckets.builder()
-			.withImplicitConfigurationReplacement(LIMIT_VERSION, TokensInheritanceStrategy.PROPORTIONALLY)
-			.build("coupons:" + user, () -> LIMIT)
-			.tryConsume(1);
+		// A busy bucket keeps its limit, so a changed limit needs other keys
+		String key = "coupons:" + PER_MINUTE + "-per-minute:" + user;
+		boolean admitted = this.buckets.getProxy(key, () -> LIMIT).tryConsume(1);
 		return admitted ? ResponseEntity.ok("A coupon") : ResponseEntity.status(429).body("Too many");
 	}
 
