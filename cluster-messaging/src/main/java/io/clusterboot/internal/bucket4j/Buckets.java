@@ -117,9 +117,7 @@ public final class Buckets implements AutoCloseable {
 
 	/** Waits up to 5 s for the join, before which this node grants each limit itself. */
 	public void awaitAdmission() {
-		if (this.membership != null) {
-			this.admitted.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
-		}
+		this.admitted.completeOnTimeout(null, (this.membership != null) ? 5 : 0, TimeUnit.SECONDS).join();
 	}
 
 	/**

@@ -6,13 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.clusterboot.testsupport.Patience;
+import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -36,6 +41,7 @@ import org.springframework.http.client.ReactorResourceFactory;
 
 import static io.clusterboot.gateway.Gateways.admitted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.spy;
@@ -51,6 +57,10 @@ class WebFluxGatewayTests {
 	private static final String GATEWAY = "spring.cloud.gateway.server.webflux.";
 
 	private static final String LIMIT = "args.bucket4j-rate-limiter.";
+
+	private static final String IGNORED = "[messaging.rate-limit-ignored]";
+
+	private static final String REPLACED = "[messaging.rate-limit-replaced]";
 
 	@AutoClose
 	private final Gateways gateways = new Gateways();
@@ -70,7 +80,7 @@ class WebFluxGatewayTests {
 			assertThat(admitted(two, "/reset", client, 20)).isEqualTo(2);
 			assertThat(admitted(two, "/api", client, 20)).isEqualTo(20);
 		}
-		assertThat(output).doesNotContain("[messaging.rate-limit-differs]", "[messaging.rate-limit-route]");
+		assertThat(output).doesNotContain("[messaging.rate-limit-differs]", "[messaging.rate-limit-route]", IGNORED);
 	}
 
 	@Test
@@ -81,7 +91,7 @@ class WebFluxGatewayTests {
 		assertThat(admitted(updated, "/api", "ann", 100)).isEqualTo(5);
 		this.gateways.stop(updated);
 		assertThat(admitted(old, "/api", "ann", 100)).isZero();
-		assertThat(capacityOf(old, "ann")).isEqualTo(100);
+		assertThat(capacityOf(old, "api\nann")).isEqualTo(100);
 	}
 
 	@Test
@@ -96,26 +106,93 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
-	void theOnlyLimitHasTheKeysOfTheLastRelease() {
+	void aSecondRouteWithALimitRefillsNoBucket() {
 		this.properties.addAll(List.of("spring.config.import=classpath:login.yml", "accounts.url=no://op"));
-		ApplicationContext gateway = start();
-		assertThat(admitted(gateway, "/login", "ann", 5)).isEqualTo(2);
-		assertThat(capacityOf(gateway, "ann")).isEqualTo(2);
+		assertThat(admitted(start(), "/login", "ann", 5)).isEqualTo(2);
+		assertThat(admitted(withoutRoutes().route("login", 2).route("api", 5).start(), "/login", "ann", 5)).isZero();
 	}
 
 	@Test
-	void aDefaultFilterIsOneLimitForAllRoutes() {
-		limit(5).forEach((line) -> this.properties.add(GATEWAY + "default-filters[0]." + line));
-		ApplicationContext gateway = route("a", Stream.of("id=a")).route("b", Stream.of("id=b"))
-			.route("login", 2)
-			.start();
-		assertThat(admitted(gateway, "/a", "ann", 3) + admitted(gateway, "/b", "ann", 5)).isEqualTo(5);
-		assertThat(capacityOf(gateway, "ann")).isEqualTo(5);
+	void aGatewayWithManyRoutesStarts() {
+		IntStream.range(0, 600).forEach((index) -> route("route" + index, 2));
+		assertThat(admitted(start(), "/route599", "ann", 5)).isEqualTo(2);
+	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "5", "#{2 + 3}" })
+	void aDefaultFilterIsOneLimitForAllRoutes(String capacity, CapturedOutput output) {
+		ApplicationContext gateway = defaultFilter(capacity).route("a", Stream.of("id=a"))
+			.route("b", Stream.empty())
+			.route("c", Stream.of("id=c"))
+			.start();
+		assertThat(admitted(gateway, "/a", "ann", 3) + admitted(gateway, "/b", "ann", 1)
+				+ admitted(gateway, "/c", "ann", 5))
+			.isEqualTo(5);
+		assertThat(output).doesNotContain(IGNORED, REPLACED, "[messaging.rate-limit-route]");
+	}
+
+	@Test
+	void aBusyClientGetsALoweredDefaultLimit() {
+		assertThat(admitted(defaultFilter("100").route("a", Stream.of("id=a")).start(), "/a", "ann", 1)).isEqualTo(1);
+		ApplicationContext updated = withoutRoutes().defaultFilter("5").route("a", Stream.of("id=a")).start();
+		assertThat(admitted(updated, "/a", "ann", 20)).isEqualTo(5);
+	}
+
+	@Test
+	void warnsThatGatewayAppliesTheLimitOfARouteTwiceInsteadOfTheDefault(CapturedOutput output) {
+		ApplicationContext gateway = defaultFilter("5").route("a", Stream.of("id=a")).route("login", 2).start();
+		assertThat(admitted(gateway, "/login", "ann", 5)).isEqualTo(1);
+		assertThat(admitted(gateway, "/a", "ann", 10)).isEqualTo(5);
+		assertThat(output).containsOnlyOnce(REPLACED).contains("that of default-filters: login");
+	}
+
+	@Test
+	void aKeyCannotNameTheBucketOfAnotherRoute() {
+		ApplicationContext gateway = route("a", filter(limit(5))).route("login", 2).start();
+		String unnamed = gateway.getBean(RouteLocator.class).getRoutes().blockFirst().getId();
 		RateLimiter<?> limiter = gateway.getBean(RateLimiter.class);
-		assertThat(limiter.isAllowed("login", "ann").block().isAllowed()).isTrue();
-		assertThat(limiter.isAllowed("a", "login\nann").block().isAllowed()).isTrue();
-		assertThat(capacityOf(gateway, "login\nann")).isEqualTo(2);
+		assertThat(limiter.isAllowed(unnamed, "login\nann").block().isAllowed()).isTrue();
+		assertThat(admitted(gateway, "/login", "ann", 5)).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void routesThatShareAKeyKeepTheFirstLimit(boolean ownLimiter, CapturedOutput output) {
+		ApplicationContext gateway = ownLimiter ? route("login", 2).route("api", 100).start(OwnLimiter.class)
+				: route("login", filter(limit(2))).route("api", filter(limit(100))).start();
+		assertThat(admitted(gateway, "/login", "ann", 5)).isEqualTo(2);
+		await().atMost(Patience.LIMIT).until(() -> {
+			assertThat(admitted(gateway, "/api", "ann", 1)).isZero();
+			return output.getAll().contains("[messaging.rate-limit-differs]");
+		});
+	}
+
+	@Test
+	void aConfigurationBuilderIsRarelyCalled() {
+		ApplicationContext gateway = route("api", 1).start();
+		AtomicInteger loads = new AtomicInteger();
+		gateway.getBean(Bucket4jRateLimiter.class).getConfig().get("api").setConfigurationBuilder((config) -> {
+			loads.incrementAndGet();
+			return BucketConfiguration.builder()
+				.addLimit((limit) -> limit.capacity(3).refillGreedy(3, Duration.ofDays(100)))
+				.build();
+		});
+		assertThat(admitted(gateway, "/api", "ann", 100)).isEqualTo(3);
+		assertThat(loads).hasValueLessThan(10);
+	}
+
+	@Test
+	void warnsIfTheLimiterOfTheApplicationIgnoresALimit(CapturedOutput output) {
+		route("login", 2).start(OwnRedisLimiter.class);
+		assertThat(output).containsOnlyOnce(IGNORED).contains("does not read: login");
+	}
+
+	@Test
+	void aFilterMayNameTheLimiterOfBucket4j(CapturedOutput output) {
+		Stream<String> limit = Stream.concat(limit(2), Stream.of("args.rate-limiter=#{@bucket4jRateLimiter}"));
+		route("login", Stream.concat(Stream.of("id=login"), filter(limit)));
+		assertThat(admitted(start(OwnRedisLimiter.class), "/login", "ann", 5)).isEqualTo(2);
+		assertThat(output).doesNotContain(IGNORED);
 	}
 
 	@Test
@@ -143,10 +220,11 @@ class WebFluxGatewayTests {
 	}
 
 	@Test
-	void theLimiterOfTheApplicationWinsAndKeepsItsKeys() {
+	void theLimiterOfTheApplicationWinsAndKeepsItsKeys(CapturedOutput output) {
 		ApplicationContext gateway = route("a", 5).route("b", 5).start(OwnLimiter.class);
 		assertThat(gateway.getBean(RateLimiter.class)).isSameAs(gateway.getBean("ownLimiter"));
 		assertThat(admitted(gateway, "/a", "ann", 3) + admitted(gateway, "/b", "ann", 5)).isEqualTo(5);
+		assertThat(output).doesNotContain(IGNORED);
 	}
 
 	@SuppressWarnings("unchecked")
@@ -158,6 +236,11 @@ class WebFluxGatewayTests {
 	private WebFluxGatewayTests withoutRoutes() {
 		this.properties.clear();
 		this.routes.set(0);
+		return this;
+	}
+
+	private WebFluxGatewayTests defaultFilter(String capacity) {
+		limit(capacity).forEach((line) -> this.properties.add(GATEWAY + "default-filters[0]." + line));
 		return this;
 	}
 
@@ -176,7 +259,7 @@ class WebFluxGatewayTests {
 		return lines.map((line) -> "filters[0]." + line);
 	}
 
-	private static Stream<String> limit(int capacity) {
+	private static Stream<String> limit(Object capacity) {
 		return Stream.of("name=RequestRateLimiter", LIMIT + "capacity=" + capacity, LIMIT + "refill-period=100d");
 	}
 
@@ -243,6 +326,16 @@ class WebFluxGatewayTests {
 		@Bean
 		Bucket4jRateLimiter ownLimiter(AsyncProxyManager<String> buckets, ConfigurationService configuration) {
 			return new Bucket4jRateLimiter(buckets, configuration);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnRedisLimiter {
+
+		@Bean
+		RedisRateLimiter ownLimiter() {
+			return new RedisRateLimiter(20, 20);
 		}
 
 	}

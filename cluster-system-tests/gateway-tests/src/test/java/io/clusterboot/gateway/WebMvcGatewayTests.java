@@ -50,8 +50,10 @@ class WebMvcGatewayTests {
 		assertThat(admitted(one, "/login", "ann", 1) + admitted(two, "/login", "ann", 20)).isEqualTo(2);
 		assertThat(output).doesNotContain(WARNING);
 
-		admitted(one, "/reset", "ann", 1);
-		await().atMost(Patience.LIMIT).until(() -> output.getAll().contains(WARNING));
+		await().atMost(Patience.LIMIT).until(() -> {
+			admitted(one, "/reset", "ann", 1);
+			return output.getAll().contains(WARNING);
+		});
 		assertThat(output).containsSubsequence("capacity 100", "instead of", "capacity 3", "Bucket4jFilterFunctions");
 	}
 

@@ -15,6 +15,7 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
 import io.clusterboot.internal.spring.bucket4j.Bucket4jRules;
 import io.clusterboot.internal.spring.bucket4j.BucketProxies;
+import io.clusterboot.internal.spring.bucket4j.ChangedLimits;
 import io.clusterboot.internal.spring.bucket4j.GatewayLimiters;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.messaging.MessageThreads;
@@ -44,6 +45,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -103,6 +105,7 @@ public final class ClusterBucket4jAutoConfiguration {
 	@ConditionalOnBooleanProperty(ENABLED)
 	@ConditionalOnMissingBean(Buckets.class)
 	@EnableConfigurationProperties(ClusterBucket4jProperties.class)
+	@ImportRuntimeHints(ChangedLimits.Hints.class)
 	static class Bucket4jConfiguration {
 
 		static void requireNoOtherStore(ListableBeanFactory beans) {

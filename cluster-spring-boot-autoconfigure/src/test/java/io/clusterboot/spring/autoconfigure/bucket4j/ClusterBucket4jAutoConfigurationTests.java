@@ -19,6 +19,8 @@ import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.ConfigurationBuilder;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.github.bucket4j.distributed.proxy.RemoteAsyncBucketBuilder;
+import io.github.bucket4j.distributed.proxy.RemoteBucketBuilder;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.MultiResult;
 import io.github.bucket4j.distributed.remote.RemoteCommand;
@@ -32,12 +34,22 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.GenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.javapoet.ClassName;
 import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.clusterboot.spring.autoconfigure.bucket4j.LimitedMembers.bucket;
@@ -93,6 +105,20 @@ class ClusterBucket4jAutoConfigurationTests {
 		runner.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
 			.isInstanceOf(InvalidSettingException.class)
 			.hasMessageContaining(reason));
+	}
+
+	@Test
+	void theProxiesHaveRuntimeHints() {
+		GenericApplicationContext context = new AnnotationConfigApplicationContext();
+		TestPropertyValues.of("clusterboot.enabled=false", "clusterboot.bucket4j.enabled=true").applyTo(context);
+		context.registerBean(ClusterBucket4jAutoConfiguration.class);
+		GenerationContext generation = new DefaultGenerationContext(
+				new ClassNameGenerator(ClassName.get("com.example", "Shop")), new InMemoryGeneratedFiles());
+		new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
+		for (Class<?> type : List.of(AsyncProxyManager.class, RemoteBucketBuilder.class,
+				RemoteAsyncBucketBuilder.class)) {
+			assertThat(RuntimeHintsPredicates.proxies().forInterfaces(type)).accepts(generation.getRuntimeHints());
+		}
 	}
 
 	@Test

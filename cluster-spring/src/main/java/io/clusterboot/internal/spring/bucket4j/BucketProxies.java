@@ -34,15 +34,12 @@ public final class BucketProxies extends AbstractProxyManager<String> {
 
 	private final ChangedLimits changedLimits;
 
-	private final AsyncProxyManager<String> async;
-
 	/** Creates a manager whose futures complete on an executor, if they have to wait. */
 	public BucketProxies(Buckets buckets, Executor callbacks) {
 		super(ClientSideConfig.getDefault());
 		this.buckets = buckets;
 		this.callbacks = callbacks;
-		this.changedLimits = new ChangedLimits(buckets, super.asAsync(), callbacks);
-		this.async = this.changedLimits.watch(AsyncProxyManager.class, super.asAsync());
+		this.changedLimits = new ChangedLimits(buckets, super.asAsync());
 		loadClasses();
 	}
 
@@ -53,7 +50,7 @@ public final class BucketProxies extends AbstractProxyManager<String> {
 
 	@Override
 	public AsyncProxyManager<String> asAsync() {
-		return this.async;
+		return this.changedLimits.watch(AsyncProxyManager.class, super.asAsync());
 	}
 
 	/** An owner that loads them for its first command can seem silent. */

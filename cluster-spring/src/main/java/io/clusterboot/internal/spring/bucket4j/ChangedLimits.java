@@ -7,58 +7,50 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.bucket4j.Buckets;
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.RemoteAsyncBucketBuilder;
+import io.github.bucket4j.distributed.proxy.RemoteBucketBuilder;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
  * Bucket4j asks for a limit only when it creates a bucket, so a busy bucket never gets a
- * changed one. The buckets of Gateway for WebFlux therefore get {@link RouteVersions}.
- * Other code may pass differing limits on purpose, and its supplier may query a database.
- * It keeps its behaviour, and is warned if the first existing bucket that it meets has
- * another limit. After an update, that bucket is usually one of the last version.
+ * changed one. The limits that {@link GatewayLimiters} gives their own keys therefore get
+ * {@link RouteVersions}. Other code may pass differing limits on purpose, and its
+ * supplier may query a database. It keeps its behaviour, and is warned if a sample of its
+ * buckets has another limit.
  */
-final class ChangedLimits {
+public final class ChangedLimits {
 
-	private static final String WEBFLUX = "org.springframework.cloud.gateway.filter.ratelimit.";
+	/** Is true while Gateway builds a bucket whose key belongs to one declared limit. */
+	static final ThreadLocal<Boolean> DECLARED = new ThreadLocal<>();
 
-	private static final String WEBMVC = "org.springframework.cloud.gateway.server.mvc.";
+	private static final long SAMPLE_INTERVAL_MS = 5000;
 
-	/** The most buckets that are looked up for one supplier after a start. */
-	private static final int LOOK_UPS = 100;
-
-	/** All routes of Gateway for Web MVC have one supplier, so it is sampled. */
-	private static final int WEBMVC_SAMPLE = 1000;
-
-	private final Map<Class<?>, Caller> callers = new ConcurrentHashMap<>();
-
-	private final AtomicLong webMvcRequests = new AtomicLong();
+	/** The time of the last sample of each supplier in the code. */
+	private final Map<Class<?>, Long> samples = new ConcurrentHashMap<>();
 
 	private final Buckets buckets;
 
 	private final AsyncProxyManager<String> proxies;
 
-	private final Executor callbacks;
-
-	ChangedLimits(Buckets buckets, AsyncProxyManager<String> proxies, Executor callbacks) {
+	ChangedLimits(Buckets buckets, AsyncProxyManager<String> proxies) {
 		this.buckets = buckets;
 		this.proxies = proxies;
-		this.callbacks = callbacks;
 	}
 
 	/**
@@ -87,37 +79,31 @@ final class ChangedLimits {
 	}
 
 	private void onBuild(Object builder, String key, Object source) {
-		String name = source.getClass().getName();
-		if (name.startsWith(WEBFLUX) && builder instanceof RemoteAsyncBucketBuilder<?> async) {
-			// Gateway computes it at once. Bucket4j would refill what it cannot match
-			Bandwidth[] limits = configurationOf(source).join().getBandwidths();
-			if (limits.length == 1 && limits[0].getId() == null) {
-				async.withImplicitConfigurationReplacement(RouteVersions.of(limits[0]),
-						TokensInheritanceStrategy.ADDITIVE);
-				return;
-			}
+		if (Boolean.TRUE.equals(DECLARED.get()) && builder instanceof RemoteAsyncBucketBuilder<?> async) {
+			// Gateway computes it at once
+			Bandwidth limit = configurationOf(source).join().getBandwidths()[0];
+			async.withImplicitConfigurationReplacement(RouteVersions.of(limit), TokensInheritanceStrategy.ADDITIVE);
 		}
-		if (name.startsWith(WEBMVC)) {
-			long request = this.webMvcRequests.getAndIncrement();
-			if (request < LOOK_UPS || request % WEBMVC_SAMPLE == 0) {
-				compare(key, source, new AtomicBoolean());
-			}
-			return;
-		}
-		Caller caller = this.callers.computeIfAbsent(source.getClass(),
-				(type) -> new Caller(ConcurrentHashMap.newKeySet(), new AtomicBoolean()));
-		if (!caller.compared().get() && caller.keys().size() < LOOK_UPS && caller.keys().add(key.hashCode())) {
-			compare(key, source, caller.compared());
+		else if (takesSample(source.getClass())) {
+			compare(key, source);
 		}
 	}
 
-	/** A bucket that is built before the join, as in a constructor, is compared then. */
-	private void compare(String key, Object source, AtomicBoolean compared) {
-		Future<?> unused = this.buckets.admission()
-			.thenCompose((admitted) -> this.proxies.getProxyConfiguration(key))
-			.thenComposeAsync((stored) -> (stored.isPresent() && !compared.getAndSet(true))
-					? configurationOf(source).thenAccept((passed) -> warnIfDifferent(stored.get(), passed, source))
-					: CompletableFuture.completedFuture(null), this.callbacks)
+	private boolean takesSample(Class<?> supplier) {
+		long now = Timer.now();
+		Long last = this.samples.putIfAbsent(supplier, now);
+		return last == null || (now - last >= SAMPLE_INTERVAL_MS && this.samples.replace(supplier, last, now));
+	}
+
+	/**
+	 * Calls the supplier on this thread, whose transaction or user it may need. A bucket
+	 * that is built before the join, as in a constructor, is looked up after the join.
+	 */
+	private void compare(String key, Object source) {
+		CompletableFuture<?> unused = CompletableFuture.completedFuture(source)
+			.thenCompose(ChangedLimits::configurationOf)
+			.thenAcceptBoth(this.buckets.admission().thenCompose((admitted) -> this.proxies.getProxyConfiguration(key)),
+					(passed, stored) -> stored.ifPresent((limit) -> warnIfDifferent(limit, passed, source)))
 			.exceptionally((failure) -> {
 				Loggers.MESSAGING.debug("The limit of a bucket was not compared with that of its caller", failure);
 				return null;
@@ -127,12 +113,10 @@ final class ChangedLimits {
 	private void warnIfDifferent(BucketConfiguration stored, BucketConfiguration passed, Object source) {
 		if (!describe(stored).equals(describe(passed))) {
 			String caller = source.getClass().getNestHost().getSimpleName();
-			this.buckets.notices()
-				.warnOnce("messaging.rate-limit-differs", caller,
-						"A bucket keeps another limit than its caller passes: " + describe(stored) + " instead of "
-								+ describe(passed) + " from " + caller + ". A busy bucket never gets a changed limit. "
-								+ "Unless you intend that, give each limit its own keys, or use "
-								+ "withImplicitConfigurationReplacement");
+			String message = "A bucket keeps another limit than its caller passes: " + describe(stored) + " instead of "
+					+ describe(passed) + " from " + caller + ". A busy bucket never gets a changed limit. "
+					+ "Unless you intend that, give each limit its own keys";
+			this.buckets.notices().warnOnce("messaging.rate-limit-differs", caller, message);
 		}
 	}
 
@@ -152,8 +136,18 @@ final class ChangedLimits {
 			.toList();
 	}
 
-	/** One supplier in the code, with the hashes of the keys that were looked up. */
-	private record Caller(Set<Integer> keys, AtomicBoolean compared) {
+	/** Hints for the proxies of {@link ChangedLimits#watch}. */
+	public static final class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			for (Class<?> type : List.of(AsyncProxyManager.class, RemoteBucketBuilder.class,
+					RemoteAsyncBucketBuilder.class)) {
+				hints.proxies().registerJdkProxy(type);
+				hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
+			}
+		}
+
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.bucket4j;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -9,14 +11,17 @@ import io.clusterboot.internal.bucket4j.Buckets;
 import io.clusterboot.internal.bucket4j.protocol.BucketProtocol.Served;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.testsupport.Patience;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.RecoveryStrategy;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class ChangedLimitsTests {
 
@@ -31,10 +36,37 @@ class ChangedLimitsTests {
 	@Test
 	void warnsOfAChangedLimitAndKeepsTheOldOne() {
 		joinAndUse("ann", 100);
-		for (String key : new String[] { "new", "new", "ann", "ann" }) {
-			assertThat(this.updated.getProxy(key, () -> limit(5)).tryConsume(10)).isEqualTo(key.equals("ann"));
-		}
+		assertThat(this.updated.getProxy("ann", () -> limit(5)).tryConsume(10)).isTrue();
 		assertThat(warnings()).isEqualTo(1);
+	}
+
+	@Test
+	@Tag("slow")
+	void warnsLaterIfTheFirstKeyIsNew() {
+		joinAndUse("ann", 100);
+		Supplier<BucketConfiguration> lowered = () -> limit(5);
+		this.updated.getProxy("new", lowered);
+		assertThat(warnings()).isZero();
+		await().atMost(Patience.LIMIT).until(() -> this.updated.getProxy("ann", lowered) != null && warnings() == 1);
+	}
+
+	@Test
+	void callsASupplierOnlyOnTheThreadOfItsCaller() {
+		joinAndUse("ann", 100);
+		List<Thread> threads = new CopyOnWriteArrayList<>();
+		new BucketProxies(this.buckets, (task) -> new Thread(task).start()).getProxy("ann", () -> {
+			threads.add(Thread.currentThread());
+			return limit(5);
+		});
+		await().atMost(Patience.LIMIT).until(() -> warnings() == 1);
+		assertThat(threads).containsExactly(Thread.currentThread());
+	}
+
+	@Test
+	void noComparisonWaitsForAJoinWithoutACluster() {
+		this.buckets.awaitAdmission();
+		this.updated.getProxy("ann", () -> limit(5));
+		assertThat(this.buckets.admission().getNumberOfDependents()).isZero();
 	}
 
 	@Test
@@ -94,12 +126,12 @@ class ChangedLimitsTests {
 	}
 
 	@Test
-	void stopsLookingIfEachKeyIsNew() {
+	void looksUpOneOfManyNewKeys() {
 		this.buckets.admission().complete(null);
 		for (int key = 0; key < 1000; key++) {
 			this.updated.getProxy("key" + key, () -> limit(5));
 		}
-		assertThat(this.buckets.commands(Served.LOCAL)).isEqualTo(100);
+		assertThat(this.buckets.commands(Served.LOCAL)).isEqualTo(1);
 	}
 
 	private void joinAndUse(String key, int capacity) {
