@@ -155,7 +155,7 @@ final class Job {
 		this.tenure = tenure;
 		this.timetables.forEach((timetable) -> timetable.takeOver(tenure));
 		Trigger own = this.calls.get(0).trigger();
-		this.trigger = (own != null) ? new TriggerState(own, clock().instant()) : null;
+		this.trigger = (own != null) ? new TriggerState(own, (next(tenure) == null) ? clock().instant() : null) : null;
 		plan();
 	}
 
@@ -208,7 +208,8 @@ final class Job {
 	/** Returns the run that lacks only a thread of its scheduler; null for none. */
 	synchronized WaitingJobs.@Nullable Wait waiting() {
 		boolean waits = this.timer != null && this.timer.getDelay(TimeUnit.MILLISECONDS) <= 0 && this.tenure != null
-				&& this.tenure.isValid() && (this.requested != null || !isPaused(this.tenure));
+				&& this.tenure.isValid() && (this.requested != null
+						|| (!isPaused(this.tenure) && (this.trigger == null || this.trigger.openSince == null)));
 		return waits ? new WaitingJobs.Wait(this.names, this.calls.get(0).qualifier(), this.timerNumber) : null;
 	}
 
@@ -231,7 +232,7 @@ final class Job {
 		if (tenure == null) {
 			return;
 		}
-		if (this.running != null || this.asking) {
+		if (this.running != null) {
 			report(this.nextRun, isPaused(tenure));
 			return;
 		}
@@ -242,8 +243,10 @@ final class Job {
 		if (state != null && state.openSince != null && !isDue(next)) {
 			// the job becomes overdue if its trigger hangs or keeps failing
 			report(state.openSince, isPaused(tenure));
-			setTimer(this.calls.get(0), () -> ask(number, tenure, state),
-					state.askAt(record(tenure).last(), clock().instant()));
+			if (!this.asking) {
+				setTimer(this.calls.get(0), () -> ask(number, tenure, state),
+						state.askAt(record(tenure).last(), clock().instant()));
+			}
 			return;
 		}
 		report((next != null) ? next.time() : null, isPaused(tenure));
@@ -277,9 +280,9 @@ final class Job {
 		try {
 			onAnswer(tenure, state, state.trigger.nextExecution(context));
 		}
-		catch (RuntimeException | Error ex) {
+		catch (Throwable ex) {
 			synchronized (this) {
-				state.onFailure(clock().instant());
+				state.askLater(clock().instant());
 			}
 			this.reports.notices()
 				.warn("ownership.trigger-failed", "The trigger of job '" + names().shown() + "' has failed, and is "
@@ -296,11 +299,15 @@ final class Job {
 		}
 	}
 
-	/** A run that the former owner has planned stays if it has become due meanwhile. */
 	private synchronized void onAnswer(Tenure tenure, TriggerState state, @Nullable Instant answer) {
-		if (this.tenure != null && state.equals(this.trigger) && !isDue(next(tenure))) {
+		Instant now = clock().instant();
+		if (answer != null && !answer.isAfter(now) && isPaused(tenure)) {
+			// to skip this run would only bring the same answer again
+			state.askLater(now);
+		}
+		else if (this.tenure != null && state.equals(this.trigger)) {
 			state.openSince = null;
-			tenure.ledger().set(schedules().get(0), TriggerPolicy.plan(record(tenure), answer, clock().instant()));
+			tenure.ledger().set(schedules().get(0), TriggerPolicy.plan(record(tenure), answer, now));
 		}
 	}
 

@@ -14,7 +14,8 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
  * When and with which context one owner of a {@link Job} asks a trigger of the
- * application: at first, and after each scheduled run. The job guards it.
+ * application: if no run is planned when it takes over, and after each scheduled run. The
+ * job guards it.
  */
 final class TriggerState {
 
@@ -31,9 +32,9 @@ final class TriggerState {
 
 	private @Nullable Instant lastStart;
 
-	TriggerState(Trigger trigger, Instant now) {
+	TriggerState(Trigger trigger, @Nullable Instant openSince) {
 		this.trigger = trigger;
-		this.openSince = now;
+		this.openSince = openSince;
 	}
 
 	/** A scheduled run starts, or is skipped. */
@@ -43,7 +44,7 @@ final class TriggerState {
 		this.lastStart = now;
 	}
 
-	void onFailure(Instant now) {
+	void askLater(Instant now) {
 		this.retryAt = now.plus(RETRY);
 	}
 

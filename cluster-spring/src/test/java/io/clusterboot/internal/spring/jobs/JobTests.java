@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.jobs;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -66,6 +67,8 @@ class JobTests {
 
 	private final JobReports reports = mock();
 
+	private final Notices notices = new Notices();
+
 	/** The due times, as minutes and seconds. */
 	private final List<String> runs = new ArrayList<>();
 
@@ -88,7 +91,7 @@ class JobTests {
 
 	@BeforeEach
 	void keepCopiesOfCheckpoints() {
-		given(this.reports.notices()).willReturn(new Notices());
+		given(this.reports.notices()).willReturn(this.notices);
 		given(this.reports.watch(any())).willReturn(mock(Runnable.class));
 		given(this.reports.collectCheckpoints("job")).willReturn(CompletableFuture.completedFuture(null));
 		given(this.reports.copyOfCheckpoint("job")).willAnswer((call) -> Optional.ofNullable(this.copy));
@@ -440,7 +443,7 @@ class JobTests {
 	}
 
 	@Test
-	void aTriggerIsAskedByTheOwnerAtFirstAndAfterEachScheduledRun() {
+	void aTriggerIsAskedByTheFirstOwnerAndAfterEachScheduledRun() {
 		List<String> contexts = new ArrayList<>();
 		this.trigger = (context) -> {
 			contexts.add(
@@ -459,9 +462,12 @@ class JobTests {
 		pass(10);
 		handOver();
 		takeOver(TRIGGER);
+		this.work = this::crash;
+		pass(50);
+		takeOver(TRIGGER);
 		pass(0);
-		assertThat(this.runs).containsExactly("01:00", "01:10");
-		assertThat(contexts).containsExactly("- - -", "01:00 01:00 01:07", "01:07 01:07 01:07");
+		assertThat(this.runs).containsExactly("01:00", "01:10", "02:00");
+		assertThat(contexts).containsExactly("- - -", "01:00 01:00 01:07", "02:10 02:10 02:10");
 	}
 
 	@Test
@@ -474,11 +480,11 @@ class JobTests {
 		takeOver(TRIGGER);
 		pass(100);
 		assertThat(this.runs).containsExactly("02:10", "07:20");
-		assertThat(this.reports.notices().count("ownership.run-in-future")).isZero();
+		assertThat(this.notices.count("ownership.run-in-future")).isZero();
 	}
 
 	@Test
-	void aPlannedRunStaysIfItBecomesDueWhileTheNextOwnerAsks() {
+	void aPlannedRunOfASlowTriggerSurvivesAMoveJustBeforeIt() {
 		this.trigger = (context) -> {
 			this.scheduler.now = this.scheduler.now.plusSeconds(2);
 			return new CronTrigger("0 * * * * *").nextExecution(context);
@@ -492,15 +498,81 @@ class JobTests {
 	}
 
 	@Test
-	void theNextOwnerFollowsAChangedTrigger() {
-		this.trigger = (context) -> Instant.MAX;
-		takeOver(TRIGGER);
-		pass(10);
-		handOver();
+	void aChangedTriggerAppliesAfterThePlannedRunAndAddsNone() {
 		this.trigger = new CronTrigger("0 * * * * *");
 		takeOver(TRIGGER);
-		pass(30);
-		assertThat(this.runs).containsExactly("01:00");
+		pass(60);
+		handOver();
+		this.trigger = new CronTrigger("15 * * * * *");
+		takeOver(TRIGGER);
+		pass(50);
+		assertThat(this.runs).containsExactly("01:00", "02:00", "02:15");
+	}
+
+	@Test
+	void movesDoNotPostponeThePlannedRunOfATrigger() {
+		this.trigger = (context) -> context.getClock().instant().plusSeconds(100);
+		for (int i = 0; i < 3; i++) {
+			takeOver(TRIGGER);
+			pass(40);
+			handOver();
+		}
+		assertThat(this.runs).containsExactly("02:10");
+	}
+
+	@Test
+	void aTriggerThatThrowsACheckedExceptionIsAskedAgainLater() {
+		this.trigger = mock();
+		given(this.trigger.nextExecution(any())).willAnswer((call) -> {
+			throw new IOException("no database");
+		}).willReturn(Instant.MAX);
+		takeOver(TRIGGER);
+		pass(4);
+		then(this.trigger).should().nextExecution(any());
+		assertThat(this.notices.count("ownership.trigger-failed")).isOne();
+	}
+
+	@Test
+	void anAnswerInThePastWaitsForTheEndOfAPause() {
+		List<Instant> asked = new ArrayList<>();
+		this.trigger = (context) -> {
+			asked.add(this.scheduler.now);
+			return (this.runs.isEmpty() && asked.size() < 100) ? Instant.parse("2026-12-20T12:00:00Z") : null;
+		};
+		takeOver(TRIGGER);
+		execute(JobCommand.PAUSE, "job");
+		pass(12);
+		assertThat(asked).hasSize(3);
+		execute(JobCommand.RESUME, "job");
+		pass(5);
+		assertThat(this.runs).containsExactly("00:00");
+	}
+
+	@Test
+	void aRequestedRunStartsWhileTheTriggerHangs() {
+		List<String> meanwhile = new ArrayList<>();
+		this.trigger = (context) -> {
+			if (this.runs.isEmpty()) {
+				execute(JobCommand.RUN, "job");
+				pass(10);
+				meanwhile.addAll(this.runs);
+			}
+			return new CronTrigger("0 * * * * *").nextExecution(context);
+		};
+		takeOver(TRIGGER);
+		pass(40);
+		assertThat(meanwhile).containsExactly("00:30");
+		assertThat(this.runs).containsExactly("00:30", "01:00");
+	}
+
+	@Test
+	void aTriggerThatWaitsForAThreadIsNoRunThatIsDue() {
+		this.scheduler.future = mock();
+		this.trigger = new CronTrigger("0 * * * * *");
+		takeOver(TRIGGER);
+		assertThat(this.owner.jobs().waits()).isEmpty();
+		pass(0);
+		assertThat(this.owner.jobs().waits()).as("the timer of the run").hasSize(1);
 	}
 
 	@Test
@@ -555,7 +627,7 @@ class JobTests {
 		pass(5);
 		then(this.reports).should().onPlanned("job", "trigger", start, false);
 		pass(20);
-		assertThat(this.reports.notices().count("ownership.trigger-failed")).isEqualTo(3);
+		assertThat(this.notices.count("ownership.trigger-failed")).isEqualTo(3);
 		assertThat(this.runs).containsExactly("01:00");
 	}
 
@@ -590,7 +662,7 @@ class JobTests {
 		takeOver(TRIGGER);
 		pass(60);
 		assertThat(this.runs).isEmpty();
-		assertThat(this.reports.notices().count("ownership.trigger-failed")).isZero();
+		assertThat(this.notices.count("ownership.trigger-failed")).isZero();
 	}
 
 	@Test

@@ -29,6 +29,9 @@ final class SteppedScheduler extends ConcurrentTaskScheduler {
 
 	boolean rejects;
 
+	/** What stands for each timer. */
+	ScheduledFuture<?> future;
+
 	private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparing(Timer::time));
 
 	SteppedScheduler(String start) {
@@ -63,7 +66,7 @@ final class SteppedScheduler extends ConcurrentTaskScheduler {
 		if (time != null) {
 			this.timers.add(new Timer(time, task));
 		}
-		return null;
+		return this.future;
 	}
 
 	void pass(Duration time) {
