@@ -108,6 +108,11 @@ public final class RunLedger {
 		}
 	}
 
+	/** Lets the next schedule that takes one of the records count as changed. */
+	public synchronized void forgetDefinitions() {
+		this.entries.forEach((entry) -> entry.definition = LedgerEntry.digest("cancelled"));
+	}
+
 	private void age(Instant now) {
 		for (LedgerEntry entry : this.entries) {
 			if (entry.cancelledAt != null && now.isAfter(entry.cancelledAt.plus(REFRESH_TIME))) {
@@ -199,10 +204,8 @@ public final class RunLedger {
 		if (candidate.hasDefinition(entry)) {
 			return (entry.goneAt != null) ? policy.restore(record, now) : record;
 		}
-		if (entry.definition.equals(LedgerEntry.UNKNOWN)) {
-			return policy.restore(record, now);
-		}
-		return record.withSince(candidate.begin(now));
+		boolean changed = !entry.definition.equals(LedgerEntry.UNKNOWN);
+		return policy.restore(changed ? record.withSince(candidate.begin(now)) : record, now);
 	}
 
 	private LedgerEntry create(Candidate candidate, RunRecord record) {

@@ -4,7 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,18 +42,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint.ScheduledTasksDescriptor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.micrometer.observation.autoconfigure.ScheduledTasksObservationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -283,6 +291,110 @@ class ClusterTasksTests {
 			});
 		assertThatIllegalStateException().isThrownBy(() -> invoices.schedule(kept[0], idle()))
 			.withMessageContaining("not that of a running application");
+	}
+
+	@Test
+	void aCancelledTaskLeavesItsNameToAnotherRole() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			invoices.role("other").schedule(kept[0], idle()).cancel(false);
+			assertThat(context.getBean(Singletons.class).isEmpty()).isTrue();
+			Journal journal = GuardedApplication.journal(context);
+			invoices.schedule(kept[0], often(() -> journal.add("run")));
+			journal.awaitEntries("run");
+		});
+	}
+
+	@Test
+	void aTaskThatReplacesItselfRemainsAJob() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			Journal journal = GuardedApplication.journal(context);
+			CompletableFuture<ScheduledTask> first = new CompletableFuture<>();
+			first.complete(invoices.schedule(kept[0], often(() -> {
+				first.join().cancel(false);
+				invoices.schedule(kept[0], often(() -> journal.add("second")));
+			})));
+			journal.awaitMore("second");
+			awaitOwner(context, "invoices");
+			execute(context, JobCommand.PAUSE, "invoices");
+		});
+	}
+
+	@Test
+	void aTriggerThatIsScheduledAgainIsAskedAgain() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		ClusterTasks invoices = ClusterTasks.onOneMember("invoices");
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			for (int days : List.of(2, 1)) {
+				Instant due = Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS);
+				ScheduledTask task = invoices.schedule(kept[0], new TriggerTask(Thread::onSpinWait, (last) -> due));
+				awaitOwner(context, "invoices");
+				AWAIT.until(() -> due.equals(job(context, "invoices").nextRun()));
+				task.cancel(false);
+			}
+		});
+	}
+
+	@Test
+	void theDelayOfASingleRunThatIsScheduledAgainBeginsAnew() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		Duration delay = Duration.ofDays(1);
+		with(this.application, (registrar, journal) -> kept[0] = registrar).run((context) -> {
+			for (int i = 0; i < 2; i++) {
+				// the checkpoint and Spring each round to milliseconds
+				Instant earliest = Instant.now().plus(delay).minusMillis(2);
+				ScheduledTask task = ClusterTasks.onOneMember("invoices")
+					.schedule(kept[0], new OneTimeTask(Thread::onSpinWait, delay));
+				AWAIT.until(() -> task.nextExecution() != null);
+				assertThat(task.nextExecution()).isAfterOrEqualTo(earliest);
+				task.cancel(false);
+			}
+		});
+	}
+
+	@Test
+	void inATestSliceEachKindIsAnOrdinaryTask() {
+		try (ConfigurableApplicationContext slice = new SpringApplicationBuilder(Scheduling.class, Journal.class,
+				Configurer.class)
+			.web(WebApplicationType.NONE)
+			.properties(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY + "=false")
+			.initializers((context) -> context.getBeanFactory()
+				.registerSingleton("tasks", new Tasks(ClusterTasksTests::scheduleEachKind)))
+			.run()) {
+			slice.getBean(Journal.class).awaitEntries("delay", "own");
+		}
+	}
+
+	@Test
+	void theTaskOfAParentWithoutTheClusterIsRefused() {
+		ApplicationContextRunner outside = new ApplicationContextRunner().withBean(Journal.class)
+			.withUserConfiguration(Scheduling.class)
+			.withConfiguration(AutoConfigurations.of(ClusterTasksAutoConfiguration.class));
+		withTask(outside, idle()).run((parent) -> assertRefused(this.application.withParent(parent),
+				"The task 'invoices' would run on each member"));
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		with(outside, (registrar, journal) -> kept[0] = registrar).run((parent) -> this.application.withParent(parent)
+			.run((child) -> assertThatIllegalStateException()
+				.isThrownBy(() -> ClusterTasks.onOneMember("late").schedule(kept[0], idle()))
+				.withMessageContaining("has no Ownership")));
+	}
+
+	@Test
+	void worksIfAProcessorOfTheApplicationIsTheLastToLearnOfTheStart() {
+		Deque<Runnable> deliveries = new ConcurrentLinkedDeque<>();
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+		multicaster.setTaskExecutor(deliveries::push);
+		with(this.withoutScheduling, ClusterTasksTests::scheduleEachKind)
+			.withBean(ScheduledAnnotationBeanPostProcessor.class)
+			.withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> multicaster)
+			.run((context) -> {
+				multicaster.setTaskExecutor(Runnable::run);
+				deliveries.forEach(Runnable::run);
+				GuardedApplication.journal(context).awaitEntries(GuardedApplication.OWNED);
+			});
 	}
 
 	@Test

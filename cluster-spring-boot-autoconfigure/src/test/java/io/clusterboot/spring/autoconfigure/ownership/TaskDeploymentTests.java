@@ -18,6 +18,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.internal.jobs.RunReport;
+import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.JobRun;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
@@ -38,6 +39,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -84,6 +88,20 @@ class TaskDeploymentTests {
 		});
 		AWAIT.until(() -> this.runs.size() == 2);
 		assertThat(this.runs).containsExactlyInAnyOrder("acme " + this.due, "export " + this.due);
+	}
+
+	@Test
+	void aCronTaskMakesUpForNoRunFromTheTimeInWhichItWasCancelled() {
+		ScheduledTaskRegistrar[] kept = new ScheduledTaskRegistrar[1];
+		start((registrar) -> kept[0] = registrar);
+		CronTask task = new CronTask(() -> this.runs.add("run"), dailyIn(8));
+		ScheduledTask first = ClusterTasks.onOneMember("invoices").schedule(kept[0], task);
+		AWAIT.until(() -> jobs().stream().anyMatch((job) -> job.owner() != null && this.due.equals(job.nextRun())));
+		first.cancel(false);
+		AWAIT.until(() -> Instant.now().isAfter(this.due));
+		ScheduledTask second = ClusterTasks.onOneMember("invoices").schedule(kept[0], task);
+		AWAIT.until(() -> second.nextExecution() != null && second.nextExecution().isAfter(this.due));
+		assertThat(this.runs).isEmpty();
 	}
 
 	@Test

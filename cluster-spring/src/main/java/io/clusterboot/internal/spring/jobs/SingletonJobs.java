@@ -49,8 +49,8 @@ public final class SingletonJobs implements WaitingJobs {
 	/** The jobs whose schedules are in the ledger of the present tenure. */
 	private final Set<Job> started = new LinkedHashSet<>();
 
-	/** The jobs that were cancelled during a run. */
-	private final Set<Job> ending = new HashSet<>();
+	/** The jobs that were cancelled during a run, and when each is withdrawn. */
+	private final Map<Job, CompletableFuture<Void>> ending = new HashMap<>();
 
 	/** The names under which jobs were reported, and whether as owned. */
 	private final Map<String, Boolean> reported = new HashMap<>();
@@ -114,8 +114,21 @@ public final class SingletonJobs implements WaitingJobs {
 		if (interrupt) {
 			job.interrupt("the application has cancelled it");
 		}
-		this.ending.add(job);
-		end.thenRun(() -> onEnded(job));
+		CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+		this.ending.put(job, withdrawn);
+		end.thenRun(() -> onEnded(job)).thenRun(() -> withdrawn.complete(null));
+	}
+
+	/**
+	 * Cancels the only job, and drops what it has planned unless its application stops.
+	 * @return completes when no cancelled job runs
+	 */
+	public synchronized CompletableFuture<Void> cancelTask(JobDefinition definition, boolean interrupt) {
+		cancel(definition, interrupt);
+		if (this.canRun && this.tenure != null) {
+			this.tenure.ledger().forgetDefinitions();
+		}
+		return CompletableFuture.allOf(this.ending.values().toArray(CompletableFuture[]::new));
 	}
 
 	private synchronized void onEnded(Job job) {
@@ -154,7 +167,8 @@ public final class SingletonJobs implements WaitingJobs {
 		// a bean that replaces another one waits for the run of that one
 		List<Job> starting = (this.claim == null) ? List.of()
 				: jobs.stream()
-					.filter((job) -> !this.started.contains(job) && this.ending.stream()
+					.filter((job) -> !this.started.contains(job) && this.ending.keySet()
+						.stream()
 						.noneMatch((other) -> other.method().equals(job.method()) && other.bean().equals(job.bean())))
 					.toList();
 		if (this.claim != null && !starting.isEmpty()) {
@@ -245,7 +259,7 @@ public final class SingletonJobs implements WaitingJobs {
 
 	private void report(List<Job> jobs, JobReports reports) {
 		Map<String, Job> byName = new LinkedHashMap<>();
-		this.ending.forEach((job) -> byName.put(job.names().shown(), job));
+		this.ending.keySet().forEach((job) -> byName.put(job.names().shown(), job));
 		jobs.forEach((job) -> byName.put(job.names().shown(), job));
 		this.reported.keySet().stream().filter((job) -> !byName.containsKey(job)).forEach(reports::onWithdrawn);
 		this.reported.keySet().retainAll(byName.keySet());

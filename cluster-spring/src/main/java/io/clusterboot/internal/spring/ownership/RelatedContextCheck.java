@@ -6,12 +6,15 @@ import io.clusterboot.spring.OnOneMember;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
  * Fails the start if a relative of the context of the cluster would run work with
@@ -100,6 +103,16 @@ public final class RelatedContextCheck implements ApplicationListener<ContextRef
 			// by then, the context has its parent and its definitions
 			context.addBeanFactoryPostProcessor((beans) -> {
 				Contexts.register(context);
+				// a test slice has no auto-configuration, and its jobs are ordinary tasks
+				if (!context.getEnvironment().getProperty("spring.boot.enableautoconfiguration", Boolean.class, true)
+						&& has(beans, SchedulingConfigurer.class) && !has(beans, TaskConfigurer.class)
+						&& beans instanceof BeanDefinitionRegistry registry) {
+					registry.registerBeanDefinition("clusterTaskConfigurer",
+							BeanDefinitionBuilder.rootBeanDefinition(TaskConfigurer.class)
+								.setFallback(true)
+								.setLazyInit(false)
+								.getBeanDefinition());
+				}
 				if (Contexts.relatives(context).stream().anyMatch(RelatedContextCheck::hasGuard)
 						&& !hasGuard(context)) {
 					beans.addBeanPostProcessor(new Refusal(beans));
@@ -123,6 +136,9 @@ public final class RelatedContextCheck implements ApplicationListener<ContextRef
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String beanName) {
+			if (bean instanceof TaskConfigurer tasks) {
+				tasks.onClusterEnabled();
+			}
 			if (this.schedules || bean instanceof Lifecycle) {
 				AnnotatedClass type = AnnotatedClass.of(bean);
 				if (type.onBean(this.beans, beanName) != null || (this.schedules && !type.jobs(null).isEmpty())) {

@@ -120,24 +120,33 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 					"Let one task do the work of several");
 		}
 		Singleton singleton = this.byName.computeIfAbsent(name, (key) -> new Singleton(name, role, true));
-		if (singleton.hasWork()) {
+		if (singleton.hasWork() || !singleton.role().equals(role)) {
 			throw UnguardedAnnotationException.ofTask(name, "has the name of another task or of an @OnOneMember",
-					"Give it a name of its own, or cancel the other task first");
-		}
-		if (!singleton.role().equals(role)) {
-			throw UnguardedAnnotationException.ofTask(name,
-					"has the role '" + role + "', but its name had the role '" + singleton.role() + "'",
-					"Use one role for each name");
+					"Give it a name of its own, or cancel the other task first. For another role, its run must have ended");
 		}
 		try {
 			add(singleton, job);
 		}
 		catch (RuntimeException ex) {
 			// the application runs on, as after an unknown scheduler
-			cancel(singleton, job, false);
+			cancelTask(singleton, job, false);
 			throw ex;
 		}
 		return singleton;
+	}
+
+	/** Frees the name after the present run, which a new task with it has to wait for. */
+	@SuppressWarnings("FutureReturnValueIgnored") // the end of a run is no failure
+	synchronized void cancelTask(Singleton singleton, JobDefinition job, boolean interrupt) {
+		this.schedules--;
+		singleton.jobs().cancelTask(job, interrupt).thenRun(() -> free(singleton));
+		updateClaim(singleton);
+	}
+
+	private synchronized void free(Singleton singleton) {
+		if (!singleton.hasWork()) {
+			this.byName.remove(singleton.name(), singleton);
+		}
 	}
 
 	/** Spring calls the configurers only after all lifecycle beans have started. */

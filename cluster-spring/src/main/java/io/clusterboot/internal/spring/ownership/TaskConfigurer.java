@@ -73,10 +73,21 @@ public final class TaskConfigurer
 
 	@Override
 	public synchronized void configureTasks(ScheduledTaskRegistrar registrar) {
-		this.unguarded = this.singletons == null && RelatedContextCheck.hasGuardInFamily(this.context)
-				&& !SingletonBeanPostProcessor.hasFakeCluster(this.context);
+		if (RelatedContextCheck.hasGuardInFamily(this.context)) {
+			onClusterEnabled();
+		}
 		this.registrars.add(registrar);
 		NamedTask.RECEIVERS.put(registrar, this::schedule);
+		// an asynchronous multicaster may call the configurers after the listener
+		if (this.refreshed && this.singletons != null) {
+			this.singletons.onTasks(scheduler());
+		}
+	}
+
+	/** This context or a relative, which may start later, has a cluster. */
+	synchronized void onClusterEnabled() {
+		this.unguarded = this.singletons == null && !SingletonBeanPostProcessor.hasFakeCluster(this.context);
+		this.tasks.keySet().forEach(this::requireGuard);
 	}
 
 	private @Nullable TaskScheduler scheduler() {
@@ -98,13 +109,17 @@ public final class TaskConfigurer
 		}
 	}
 
-	private synchronized ScheduledTask schedule(NamedTask task) {
+	private void requireGuard(String task) {
 		if (this.unguarded) {
-			throw UnguardedAnnotationException.ofTask(task.name(),
+			throw UnguardedAnnotationException.ofTask(task,
 					"would run on each member, because its application context has no Ownership",
 					"Schedule it in the context that has the cluster, and keep clusterboot.messaging.enabled and the "
 							+ "auto-configuration for ownership. To run without a cluster, set clusterboot.enabled=false");
 		}
+	}
+
+	private synchronized ScheduledTask schedule(NamedTask task) {
+		requireGuard(task.name());
 		this.local.setScheduler(scheduler());
 		ScheduledTask scheduled = (this.singletons != null) ? new GuardedTask(this.singletons, task).scheduled
 				: ScheduleReader.schedule(this.local, task.task(), task.name());
@@ -125,8 +140,6 @@ public final class TaskConfigurer
 
 	private final class GuardedTask extends ScheduleHandle {
 
-		private final Singletons owner;
-
 		private final ScheduledTask scheduled;
 
 		private final JobDefinition job;
@@ -135,7 +148,6 @@ public final class TaskConfigurer
 
 		private GuardedTask(Singletons owner, NamedTask task) {
 			ScheduleReader.Result result = ScheduleReader.read(task.task(), task.name(), this);
-			this.owner = owner;
 			this.scheduled = result.task();
 			// the names of the method and the bean are part of the checkpoint
 			this.job = new JobDefinition("run", "task", false, task.repeats(),
@@ -148,7 +160,8 @@ public final class TaskConfigurer
 			synchronized (TaskConfigurer.this) {
 				boolean present = TaskConfigurer.this.tasks.remove(this.singleton.name(), this.scheduled);
 				if (present) {
-					this.owner.cancel(this.singleton, this.job, mayInterruptIfRunning);
+					Objects.requireNonNull(TaskConfigurer.this.singletons)
+						.cancelTask(this.singleton, this.job, mayInterruptIfRunning);
 				}
 				return present;
 			}
