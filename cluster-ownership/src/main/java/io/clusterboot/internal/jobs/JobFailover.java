@@ -73,6 +73,10 @@ final class JobFailover {
 		this.waitLimits.putIfAbsent(singleton, FIRST_WAIT_CHECKS);
 	}
 
+	void unwatchWaits(WaitingJobs singleton) {
+		this.waitLimits.remove(singleton);
+	}
+
 	/**
 	 * Moves the singletons whose scheduler stands still. Only the watchdog calls it.
 	 * @return the ms until a run may wait; 0 or less if one does
@@ -82,7 +86,7 @@ final class JobFailover {
 		this.waitLimits.forEach((singleton, limit) -> {
 			List<WaitingJobs.Wait> waits = singleton.waits();
 			if (waits != null && waits.isEmpty()) {
-				this.waitLimits.put(singleton, FIRST_WAIT_CHECKS);
+				this.waitLimits.replace(singleton, FIRST_WAIT_CHECKS);
 			}
 			else if (waits != null) {
 				waits.forEach(ended::remove);
@@ -106,7 +110,7 @@ final class JobFailover {
 		}
 		this.board.read((board) -> board.successor(job.shown()))
 			.ifPresentOrElse((next) -> move(job.singleton(), next, () -> {
-				this.waitLimits.put(singleton, Math.min(4 * limit, LONGEST_WAIT_CHECKS));
+				this.waitLimits.replace(singleton, Math.min(4 * limit, LONGEST_WAIT_CHECKS));
 				warnNoThread(job, "It moves to another member");
 			}), () -> warnNoThread(job, "It waits, because no other member can run it"));
 	}

@@ -201,6 +201,11 @@ public final class JobReports {
 		}
 	}
 
+	/** A singleton has no job any longer. */
+	public void unwatchWaits(WaitingJobs singleton) {
+		this.failover.unwatchWaits(singleton);
+	}
+
 	/** The run that started last takes unusually long. */
 	void onSlow(String job, String detail) {
 		this.board.change((board) -> board.amend(job, (run) -> run.setDetail(shorten(detail))));

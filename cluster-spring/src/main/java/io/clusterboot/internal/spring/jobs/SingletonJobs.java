@@ -137,6 +137,9 @@ public final class SingletonJobs implements WaitingJobs {
 		if (this.started.remove(job) && present != null) {
 			job.schedules().forEach((schedule) -> present.ledger().cancel(schedule, job.clock().instant()));
 		}
+		if (this.definitions.isEmpty() && this.reports != null) {
+			this.reports.unwatchWaits(this);
+		}
 		// an application that closes cancels all its jobs, one after the other
 		if (this.canRun || present != null) {
 			update();

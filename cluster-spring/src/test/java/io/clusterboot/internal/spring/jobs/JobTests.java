@@ -87,6 +87,8 @@ class JobTests {
 
 	private TestSingleton owner;
 
+	private JobDefinition definition;
+
 	private Claim claim = new Claim(0, "", true);
 
 	@BeforeEach
@@ -566,6 +568,13 @@ class JobTests {
 	}
 
 	@Test
+	void theWatchdogKeepsNoSingletonWithoutJobs() {
+		takeOver(EACH_MINUTE);
+		assertThat(this.owner.jobs().cancelTask(this.definition, false)).isDone();
+		then(this.reports).should().unwatchWaits(this.owner.jobs());
+	}
+
+	@Test
 	void aTriggerThatWaitsForAThreadIsNoRunThatIsDue() {
 		this.scheduler.future = mock();
 		this.trigger = new CronTrigger("0 * * * * *");
@@ -698,11 +707,11 @@ class JobTests {
 			this.work.run();
 		};
 		for (String bean : this.beans) {
-			this.owner.jobs()
-				.add(new JobDefinition("run", bean, false, this.repeats,
-						Stream.of(policies)
-							.map((policy) -> new ScheduledCall(task, "", (zone) -> policy, null, this.trigger))
-							.toList()));
+			this.definition = new JobDefinition("run", bean, false, this.repeats,
+					Stream.of(policies)
+						.map((policy) -> new ScheduledCall(task, "", (zone) -> policy, null, this.trigger))
+						.toList());
+			this.owner.jobs().add(this.definition);
 		}
 		this.owner.jobs().activate(this.scheduler, this.reports, true);
 	}
