@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the listed ids of one type are woken: whenever one has no instance, its
- * shard is served, and the pause after its last failure has ended. {@link Mailboxes}
- * report the facts and queue the wake-ups.
+ * shard is served, and the pause after its last failure has ended. {@link WakeUps} report
+ * the facts and queue the wake-ups.
  */
 final class AlwaysOn {
 

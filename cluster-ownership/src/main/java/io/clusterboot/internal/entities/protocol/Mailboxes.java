@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +36,8 @@ public final class Mailboxes {
 	private final Runnable placementDue;
 
 	private final List<HostedType> types = new ArrayList<>();
+
+	private final WakeUps wakeUps = new WakeUps(this);
 
 	private final MailboxList running = new MailboxList();
 
@@ -168,101 +169,8 @@ public final class Mailboxes {
 	/** Sets the ids of a type that are always on. */
 	public void onList(HostedType type, IdList ids, long now) {
 		Objects.requireNonNull(type.alwaysOn).list = ids;
-		type.shards.forEach((shard) -> updateListed(shard, now));
+		type.shards.forEach((shard) -> this.wakeUps.update(shard, now));
 		this.placementDue.run();
-	}
-
-	/** Adapts the listed ids of a shard to its state and to the list. */
-	private void updateListed(Shard shard, long now) {
-		AlwaysOn alwaysOn = shard.type.alwaysOn;
-		if (alwaysOn == null) {
-			return;
-		}
-		Set<String> ids = shard.isOwned() ? alwaysOn.idsOf(shard) : Set.of();
-		ids.forEach((id) -> shard.listed.computeIfAbsent(id, (absent) -> new ListedId(shard, id)));
-		for (ListedId listed : List.copyOf(shard.listed.values())) {
-			boolean stays = ids.contains(listed.id);
-			Mailbox mailbox = shard.mailboxes.get(listed.id);
-			boolean withdrawn = mailbox != null && (!stays || shard.state != Shard.State.SERVING)
-					&& !take(mailbox, listed::equals).isEmpty();
-			if (!stays) {
-				shard.listed.remove(listed.id);
-				alwaysOn.forget(listed);
-			}
-			else if (withdrawn || listed.state == ListedId.State.ASLEEP) {
-				alwaysOn.sleep(listed);
-			}
-			if (mailbox != null && mailbox.instance != null && !stays) {
-				end(mailbox, Turn.Kind.PASSIVATE, now);
-			}
-			else if (mailbox != null) {
-				// a listed id is never idle
-				mailbox.age.remove();
-				schedule(mailbox, now);
-			}
-		}
-	}
-
-	private void wakeListed(long now) {
-		for (HostedType type : this.types) {
-			AlwaysOn alwaysOn = type.alwaysOn;
-			if (alwaysOn != null) {
-				for (ListedId next = alwaysOn.next(now); next != null; next = alwaysOn.next(now)) {
-					wake(next, alwaysOn, now);
-				}
-				tickBy(alwaysOn.dueAt(), now);
-			}
-		}
-	}
-
-	private void wake(ListedId listed, AlwaysOn alwaysOn, long now) {
-		Mailbox mailbox = listed.shard.mailboxes.computeIfAbsent(listed.id, (id) -> new Mailbox(listed.shard, id));
-		alwaysOn.onWaking(listed);
-		mailbox.add(listed);
-		schedule(mailbox, now);
-	}
-
-	/** Reports the end of a turn of a listed id, which its mailbox has handled. */
-	private void onListedEnded(Turn turn, ListedId listed, @Nullable Reply failure, long now) {
-		AlwaysOn alwaysOn = Objects.requireNonNull(listed.shard.type.alwaysOn);
-		switch (turn.kind()) {
-			case ACTIVATE -> {
-				if (failure != null) {
-					// a failure in the context of a caller leaves the wake-up in the
-					// mailbox
-					if (listed.state == ListedId.State.WAKING && !turn.mailbox().calls().contains(listed)) {
-						alwaysOn.onFailed(listed, listed, failure, now);
-						alwaysOn.sleep(listed);
-					}
-				}
-				else {
-					if (listed.state == ListedId.State.ASLEEP && listed.shard.state == Shard.State.SERVING) {
-						// a call has activated it, so there is no reason to wait
-						wake(listed, alwaysOn, now);
-					}
-					alwaysOn.onActive(listed);
-				}
-			}
-			case CALL -> {
-				if (listed.equals(turn.call())) {
-					alwaysOn.onAwake(listed, now);
-				}
-				if (failure != null && turn.call() instanceof Chore chore) {
-					alwaysOn.onFailed(listed, chore, failure, now);
-				}
-				else if (failure == null && turn.call().equals(listed.failedRun)) {
-					alwaysOn.onSound(listed);
-				}
-			}
-			case PASSIVATE, DISCARD -> {
-				if (listed.state == ListedId.State.AWAKE) {
-					if (turn.kind() == Turn.Kind.PASSIVATE) {
-						alwaysOn.onPassivated(listed, now);
-					}
-					alwaysOn.sleep(listed);
-				}
-			}
-		}
 	}
 
 	/** Passivates an instance after the call that it runs or is activated for. */
@@ -279,7 +187,7 @@ public final class Mailboxes {
 	}
 
 	/** Puts a mailbox into the list of what it waits for. */
-	private void schedule(Mailbox mailbox, long now) {
+	void schedule(Mailbox mailbox, long now) {
 		MailboxList list = listFor(mailbox, now);
 		if (this.parked.equals(list) && mailbox.shard.admits(mailbox.depth())) {
 			// only the time ends the pause after a failed activation
@@ -345,7 +253,9 @@ public final class Mailboxes {
 	}
 
 	private @Nullable Mailbox nextMailbox(long now) {
-		wakeListed(now);
+		for (HostedType type : this.types) {
+			tickBy(this.wakeUps.wakeDue(type, now), now);
+		}
 		makeRoom(now);
 		for (int i = 0; i < this.types.size(); i++) {
 			HostedType type = this.types.get((this.firstType + i) % this.types.size());
@@ -482,7 +392,7 @@ public final class Mailboxes {
 		}
 		ListedId listed = shard.listed.isEmpty() ? null : shard.listed.get(mailbox.id);
 		if (listed != null) {
-			onListedEnded(turn, listed, failure, now);
+			this.wakeUps.onEnded(turn, listed, failure, now);
 		}
 		mailbox.turn = null;
 		shard.countTurn(turn.depth(), -1);
@@ -526,7 +436,7 @@ public final class Mailboxes {
 	}
 
 	/** Makes the next turn of an instance its last one. */
-	private void end(Mailbox mailbox, Turn.Kind kind, long now) {
+	void end(Mailbox mailbox, Turn.Kind kind, long now) {
 		if (mailbox.ending == null) {
 			this.endingInstances++;
 			mailbox.shard.type.endingInstances++;
@@ -552,7 +462,7 @@ public final class Mailboxes {
 
 	/** Adapts the mailboxes of a shard to its new state or redirect. */
 	void onShardChanged(Shard shard, long now) {
-		updateListed(shard, now);
+		this.wakeUps.update(shard, now);
 		Reply redirect = shard.redirect;
 		if (redirect != null && shard.queued > 0) {
 			// these calls will be sent again, so no later one may rely on their admission
@@ -646,7 +556,7 @@ public final class Mailboxes {
 		return new Reply.Undelivered(reason, mailbox + " was not called: " + cause, false);
 	}
 
-	private List<Call> take(Mailbox mailbox, Predicate<Call> condition) {
+	List<Call> take(Mailbox mailbox, Predicate<Call> condition) {
 		List<Call> taken = new ArrayList<>();
 		for (Call call : mailbox.calls()) {
 			if (condition.test(call)) {
