@@ -26,17 +26,25 @@ import org.springframework.util.ClassUtils;
 final class PatchedSpring implements InvocationInterceptor {
 
 	/** The methods and fields, by the prefix of the classes that declare and use them. */
-	private static final Map<String, List<String>> MEMBERS = Map.of("org.springframework.context.event.",
-			List.of("getTaskExecutor", "getErrorHandler", "invokeListener", "getApplicationListeners",
-					"getTargetMethod"),
-			"org.springframework.context.support.DefaultLifecycleProcessor", List.of("getLifecycleBeans"),
-			"org.springframework.cache.interceptor.SimpleKey", List.of("params"),
-			"org.springframework.integration.endpoint.", List.of("adviceChain"),
-			"org.springframework.integration.channel.", List.of("executor"),
-			"org.springframework.scheduling.concurrent.ExecutorConfigurationSupport", List.of("awaitTerminationMillis"),
-			"org.springframework.scheduling.quartz.SchedulerFactoryBean", List.of("waitForJobsToCompleteOnShutdown"),
-			"org.springframework.core.task.SimpleAsyncTaskExecutor",
-			List.of("taskTerminationTimeout", "activeThreads"));
+	private static final Map<String, List<String>> MEMBERS = Map.ofEntries(
+			Map.entry("org.springframework.context.event.",
+					List.of("getTaskExecutor", "getErrorHandler", "invokeListener", "getApplicationListeners",
+							"getTargetMethod")),
+			Map.entry("org.springframework.context.support.DefaultLifecycleProcessor", List.of("getLifecycleBeans")),
+			Map.entry("org.springframework.cache.interceptor.SimpleKey", List.of("params")),
+			Map.entry("org.springframework.integration.endpoint.", List.of("adviceChain")),
+			Map.entry("org.springframework.integration.channel.", List.of("executor")),
+			Map.entry("org.springframework.scheduling.concurrent.ExecutorConfigurationSupport",
+					List.of("awaitTerminationMillis")),
+			Map.entry("org.springframework.scheduling.quartz.SchedulerFactoryBean",
+					List.of("waitForJobsToCompleteOnShutdown")),
+			Map.entry("org.springframework.core.task.SimpleAsyncTaskExecutor",
+					List.of("taskTerminationTimeout", "activeThreads")),
+			Map.entry("org.springframework.scheduling.support.CronTrigger", List.of("zoneId")),
+			Map.entry("org.springframework.scheduling.config.ScheduledTaskRegistrar", List.of("oneTimeTasks")),
+			Map.entry("org.springframework.cache.concurrent.ConcurrentMapCacheManager", List.of("dynamic")),
+			Map.entry("org.springframework.cache.caffeine.CaffeineCacheManager",
+					List.of("dynamic", "createCaffeineCache")));
 
 	private static final List<String> CLASSES = List.of(
 

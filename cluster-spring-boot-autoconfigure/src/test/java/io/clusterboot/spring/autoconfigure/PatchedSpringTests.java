@@ -16,6 +16,7 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.compatibility.SpringInternal;
 import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
+import io.clusterboot.spring.ClusterTasks;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
@@ -23,6 +24,7 @@ import io.clusterboot.spring.autoconfigure.events.ClusterEventsAutoConfiguration
 import io.clusterboot.spring.autoconfigure.integration.ClusterIntegrationAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,9 @@ import org.springframework.integration.dsl.MessageChannels;
 import org.springframework.integration.dsl.Pollers;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -69,7 +74,7 @@ class PatchedSpringTests {
 			ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 			ClusterOwnershipAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
 			ClusterEventsAutoConfiguration.class, ClusterCacheAutoConfiguration.class,
-			ClusterIntegrationAutoConfiguration.class);
+			ClusterIntegrationAutoConfiguration.class, ClusterTasksAutoConfiguration.class);
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(CLUSTER)
 		.withPropertyValues("clusterboot.port=0", "clusterboot.shutdown-delay=0s");
@@ -127,6 +132,11 @@ class PatchedSpringTests {
 	void aLifecycleOnOneMemberFailsTheStartAndDoesNotRun() {
 		assertStartFails(Importer.class, "@OnOneMember on a Lifecycle bean needs", "getLifecycleBeans()");
 		assertThat(Importer.STARTS).hasValue(0);
+	}
+
+	@Test
+	void aNamedCronTaskFailsTheStart() {
+		assertStartFails(NightlyTask.class, "A cron task of ClusterTasks needs", "CronTrigger.zoneId");
 	}
 
 	@Test
@@ -202,6 +212,17 @@ class PatchedSpringTests {
 			if (event.getFormattedMessage().startsWith("Using a safe substitute")) {
 				this.lines.add(event.getFormattedMessage());
 			}
+		}
+
+	}
+
+	@EnableScheduling
+	static class NightlyTask implements SchedulingConfigurer {
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			ClusterTasks.onOneMember("nightly").schedule(registrar, new CronTask(() -> {
+			}, "0 0 3 * * *"));
 		}
 
 	}

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.spring.jobs.ReactiveMethodRunnable;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
@@ -30,6 +31,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -169,7 +171,13 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	 * could not see their tasks earlier, so it may fail the start here.
 	 */
 	void onConfigured(ScheduledTaskRegistrar registrar, ScheduledTaskHolder processor) {
-		if (this.configured.addAll(TaskCheck.configuredIn(registrar, processor))) {
+		// an application without a configurer must not depend on the internals of the
+		// registrar
+		boolean hasConfigurer = Stream.of(beans().getBeanNamesForType(SchedulingConfigurer.class))
+			.map(beans()::getType)
+			.anyMatch((type) -> type == null
+					|| !type.getName().matches("(org\\.springframework\\.boot|io\\.clusterboot\\.internal)\\..*"));
+		if (hasConfigurer && this.configured.addAll(TaskCheck.configuredIn(registrar, processor))) {
 			beans().getBeansOfType(ReplicaWatch.class, false, false)
 				.values()
 				.forEach((watch) -> watch.verify(new TaskCheck()));
