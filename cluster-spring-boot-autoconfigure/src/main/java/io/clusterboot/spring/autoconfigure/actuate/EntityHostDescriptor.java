@@ -25,6 +25,12 @@ sealed interface EntityHostDescriptor {
 			@Nullable Integer listed, @Nullable Integer failing,
 			@Nullable List<FailingId> failingIds) implements EntityHostDescriptor {
 
+		public Answered(String type, String member, int shards, int instances, int queued, long activations,
+				long passivations, long discards, long rejections, long shardsMoved, long shardsLost) {
+			this(type, member, shards, instances, queued, activations, passivations, discards, rejections, shardsMoved,
+					shardsLost, null, null, null);
+		}
+
 		static EntityHostDescriptor of(String member, EntityStatistics type, UnaryOperator<String> mask) {
 			EntityStatistics.Listed listed = type.listed();
 			return new Answered(type.type(), member, type.shards(), type.entities(), type.queued(), type.activations(),
