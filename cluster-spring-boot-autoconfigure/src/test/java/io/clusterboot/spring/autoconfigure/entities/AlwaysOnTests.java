@@ -29,6 +29,7 @@ import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.OnEachMember;
 import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
@@ -175,7 +176,8 @@ class AlwaysOnTests {
 	@Test
 	void refusesWhatCouldNotTakeEffect() {
 		Map.of(Unreachable.class, "neither an interface nor 'ids'", Misspelt.class, "has the ids 'idz'", Locked.class,
-				"has @SchedulerLock", EntityApplications.Counting.class, "No entity names the EntityIds bean 'ids'")
+				"has @SchedulerLock", Unlisted.class, "has an idsInterval, but no 'ids'", Everywhere.class,
+				"has @OnEachMember", EntityApplications.Counting.class, "No entity names the EntityIds bean 'ids'")
 			.forEach((type, problem) -> local(type)
 				.run((context) -> assertThat(context).getFailure().hasStackTraceContaining(problem)));
 		local(Worker.class).withPropertyValues("interval=10")
@@ -465,6 +467,25 @@ class AlwaysOnTests {
 
 	@ClusterEntity
 	static class Unreachable {
+
+	}
+
+	@ClusterEntity(value = Runnable.class, idsInterval = "1m")
+	static class Unlisted implements Runnable {
+
+		@Override
+		public void run() {
+		}
+
+	}
+
+	@ClusterEntity(ids = "ids")
+	static class Everywhere {
+
+		@Scheduled(fixedRate = 10)
+		@OnEachMember
+		void run() {
+		}
 
 	}
 

@@ -16,6 +16,7 @@ import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.OnEachMember;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.Assert;
@@ -67,6 +69,15 @@ record EntityDefinition(String beanName, Class<?> beanClass, ClusterEntity annot
 		if (!hasInterface() && !alwaysOn) {
 			throw invalid("has neither an interface nor 'ids', so nothing would activate it",
 					"Name the interface of its callers in @ClusterEntity, or an EntityIds bean in 'ids'");
+		}
+		if (!alwaysOn && !this.annotation.idsInterval()
+			.equals(AnnotationUtils.getDefaultValue(ClusterEntity.class, "idsInterval"))) {
+			throw invalid("has an idsInterval, but no 'ids'",
+					"Name an EntityIds bean in 'ids', or remove the interval");
+		}
+		if (MailboxBypasses.annotationsOf(this.beanClass)
+			.anyMatch((found) -> OnEachMember.class.equals(found.getType()))) {
+			throw invalid("has @OnEachMember, but each id runs on one member", "Move that work to another bean");
 		}
 		if (hasInterface() && !type.isAssignableFrom(this.beanClass)) {
 			throw invalid("does not implement " + type.getName(), "Name one of its interfaces in @ClusterEntity");
