@@ -94,12 +94,13 @@ class ArchitectureTests {
 		packages.put("transport.grpc",
 				row(WIRE, API, "logging", "secret", "state", "joining", "gossip", "protocol", "node", "transport"));
 		packages.put("health", row(API, "logging", "transport"));
-		packages.put("feature", row(API, "logging", "health"));
+		packages.put("offers", row(API));
+		packages.put("feature", row(API, "logging", "health", "offers"));
 		packages.put("history", row(API));
 		packages.put("publishing", row(API, "logging", "state", "protocol", "transport", "feature", "history"));
 		packages.put("splits", row(API, "logging", "joining", "protocol", "transport", "health", "feature"));
 		packages.put("runtime", row(API, "logging", "joining", "protocol", "election", "node", "transport", "health",
-				"feature", "history", "publishing", "splits"));
+				"offers", "feature", "history", "publishing", "splits"));
 		LayeredArchitecture table = layeredArchitecture().consideringOnlyDependenciesInLayers();
 		for (String name : packages.keySet()) {
 			table = table.layer(name)

@@ -10,6 +10,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.offers.Offers;
 
 /**
  * All that a node does for its features: it runs their timers, limits their notices,
@@ -20,6 +21,8 @@ public final class NodeServices {
 	private final Notices notices = new Notices();
 
 	private final Problems problems = new Problems();
+
+	private final Offers offers = new Offers();
 
 	private final Watchdog watchdog;
 
@@ -62,6 +65,11 @@ public final class NodeServices {
 	/** Returns what the health indicator and the endpoint of each member show. */
 	public Problems problems() {
 		return this.problems;
+	}
+
+	/** Returns what this node and the other members offer. */
+	public Offers offers() {
+		return this.offers;
 	}
 
 	/** Returns what watches running work. */

@@ -1,0 +1,21 @@
+package io.clusterboot.internal.offers;
+
+/** What this node knows about whether a member offers something. */
+public enum Offered {
+
+	/** The list of the member has it. */
+	YES,
+
+	/** The list of the member does not have it. */
+	NO,
+
+	/** The member has announced a list, which is on its way. */
+	AWAITED,
+
+	/** The member has announced a list, but a request for it has failed or takes long. */
+	OVERDUE,
+
+	/** The member announces no list, as with 0.1.0-M4 and earlier releases. */
+	UNKNOWN
+
+}
