@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { base, dist, repository } from '../paths.js';
 
 const ALERTS = 'deploy/monitoring/alerts.yaml';
-const RELEASES = ['439da3da', '3b0a1ecd', 'a1f88f72'];
+const RELEASES = ['439da3da', '3b0a1ecd', 'a1f88f72', 'cbd9159b'];
 
 function runbooksOf(source: string, alerts: string): { source: string; href: string }[] {
   const links = [...alerts.matchAll(/^\s*runbook: *["']?([^\s"']+)/gm)].map(([, href]) => ({ source, href: href! }));
