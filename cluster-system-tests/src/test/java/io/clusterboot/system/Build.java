@@ -35,7 +35,7 @@ enum Build {
 	}
 
 	private static String release() {
-		return System.getProperty("released.name", "0.1.0-M3");
+		return System.getProperty("released.name", "0.1.0-M4");
 	}
 
 	/**
@@ -44,6 +44,14 @@ enum Build {
 	 */
 	static boolean releaseIsAtLeastM3() {
 		return !release().equals("0.1.0-M2");
+	}
+
+	/**
+	 * Returns whether the release has what came with 0.1.0-M4, such as entities that are
+	 * always on.
+	 */
+	static boolean releaseIsAtLeastM4() {
+		return releaseIsAtLeastM3() && !release().equals("0.1.0-M3");
 	}
 
 	/** Returns the build that has the jar with this URL. */

@@ -24,7 +24,7 @@ class ReleasedChartIT {
 	@ValueSource(strings = { "topology=deployment", "topology=statefulset,replicas=5", "topology=lighthouses",
 			"tls=false,contactPoints=api,preStopSeconds=5,monitoringNamespace=prometheus,env[0].name=A" })
 	void valuesOfAllReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
-		for (String release : List.of("0.1.0-M1", "0.1.0-M2", "0.1.0-M3")) {
+		for (String release : List.of("0.1.0-M1", "0.1.0-M2", "0.1.0-M3", "0.1.0-M4")) {
 			assertSameResources(release, values, copies.resolve(release));
 		}
 	}
@@ -34,7 +34,7 @@ class ReleasedChartIT {
 			"grpcPort=9090,networkPolicy.istioAmbient=true,networkPolicy.extraIngress[0].ports[0].port=8443",
 			"networkPolicy.enabled=false,rollingUpdate.maxSurge=2,rollingUpdate.maxUnavailable=0" })
 	void valuesOfLaterReleasesGiveTheSameResources(String values, @TempDir Path copies) throws IOException {
-		for (String release : List.of("0.1.0-M2", "0.1.0-M3")) {
+		for (String release : List.of("0.1.0-M2", "0.1.0-M3", "0.1.0-M4")) {
 			assertSameResources(release, values, copies.resolve(release));
 		}
 	}

@@ -30,7 +30,10 @@ class ReleasedPropertiesIT {
 
 	@Test
 	void theUpgradePagesNameEachPropertyThatARollbackMustRemove() throws IOException {
-		String removals = removals("upgrading.md", "0.1.0-M3");
+		String removals = removals("upgrading.md", "0.1.0-M4");
+		if (!Build.releaseIsAtLeastM4()) {
+			removals += removals("upgrading-older.md", "0.1.0-M3");
+		}
 		if (!Build.releaseIsAtLeastM3()) {
 			removals += removals("upgrading-older.md", "0.1.0-M2");
 		}
@@ -39,8 +42,8 @@ class ReleasedPropertiesIT {
 
 	@Test
 	void theUpgradePagesNameEachPropertyThatARollbackToTheFirstReleaseMustRemove() throws IOException {
-		String removals = removals("upgrading.md", "0.1.0-M3") + removals("upgrading-older.md", "0.1.0-M2")
-				+ removals("upgrading-older.md", "0.1.0-M1");
+		String removals = removals("upgrading.md", "0.1.0-M4") + removals("upgrading-older.md", "0.1.0-M3")
+				+ removals("upgrading-older.md", "0.1.0-M2") + removals("upgrading-older.md", "0.1.0-M1");
 		assertNamesAllOthers(removals,
 				FirstRelease.listing("properties").stream().map((line) -> line.split(" ", 2)[0]).toList());
 	}
