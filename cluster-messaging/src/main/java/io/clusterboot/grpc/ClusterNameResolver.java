@@ -15,6 +15,7 @@ import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.MemberJoiningEvent;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.NodeAddress;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.transport.MemberLookup;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -70,7 +71,7 @@ final class ClusterNameResolver extends NameResolver {
 	@Override
 	public void start(Listener2 listener) {
 		this.listener = listener;
-		this.subscription = this.cluster.subscribe((event) -> {
+		this.subscription = NodeServices.observe(this.cluster, (event) -> {
 			if (event instanceof MemberRemovedEvent removed) {
 				this.context.execute(() -> this.hosts.forget(removed.member().id()));
 			}

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.messaging.MessageSender;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -73,7 +74,7 @@ public final class Router implements AutoCloseable {
 		this.environment = environment;
 		this.selector = RouteeSelector.by(settings, environment);
 		this.waitingRoom = new WaitingRoom(settings, environment, this::isRoleUnknown);
-		this.subscription = cluster.subscribe((event) -> openIfAny());
+		this.subscription = NodeServices.observe(cluster, (event) -> openIfAny());
 		present();
 	}
 

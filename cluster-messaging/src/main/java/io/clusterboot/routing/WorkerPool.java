@@ -14,6 +14,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.messaging.HandlerRegistration;
 
 /**
@@ -93,7 +94,7 @@ public final class WorkerPool implements AutoCloseable {
 				.add(new Worker(Routee.workerName(settings.handler(), number), number, factory, environment.clock()));
 		}
 		register(registry, types);
-		this.subscription = cluster.subscribe(this::changed);
+		this.subscription = NodeServices.observe(cluster, this::changed);
 		this.settling.request();
 	}
 

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Notices;
@@ -42,6 +43,15 @@ public final class NodeServices {
 	 */
 	public static NodeServices of(Cluster cluster) {
 		return (cluster instanceof Provider node) ? node.services() : new NodeServices(new Watchdog());
+	}
+
+	/**
+	 * Subscribes a feature to the events of the membership, as {@link Cluster#subscribe}
+	 * does for the application. The node needs the thread, so the observer neither blocks
+	 * nor runs the application's code.
+	 */
+	public static Cluster.Subscription observe(Cluster cluster, Consumer<? super ClusterEvent> observer) {
+		return (cluster instanceof Provider node) ? node.observe(observer) : cluster.subscribe(observer);
 	}
 
 	/** Returns a new timer on the thread that all features share. Close it at the end. */
@@ -96,6 +106,9 @@ public final class NodeServices {
 	public interface Provider {
 
 		NodeServices services();
+
+		/** See {@link NodeServices#observe}. */
+		Cluster.Subscription observe(Consumer<? super ClusterEvent> observer);
 
 	}
 

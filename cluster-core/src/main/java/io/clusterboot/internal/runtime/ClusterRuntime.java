@@ -431,6 +431,11 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		return this.publisher.subscribe(listener);
 	}
 
+	@Override
+	public Subscription observe(Consumer<? super ClusterEvent> observer) {
+		return this.publisher.subscribe(observer);
+	}
+
 	/**
 	 * Returns the present or last term in which this node may grant keys. Its times are
 	 * those of {@link #now}.

@@ -50,7 +50,7 @@ public final class EngineWarmUp {
 			first.join();
 			try (ClusterRuntime second = node(List.of(seed))) {
 				CompletableFuture<Void> bothUp = new CompletableFuture<>();
-				second.subscribe((event) -> {
+				second.observe((event) -> {
 					if (areUp(event)) {
 						bothUp.complete(null);
 					}

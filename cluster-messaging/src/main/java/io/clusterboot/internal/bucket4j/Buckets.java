@@ -101,7 +101,7 @@ public final class Buckets implements AutoCloseable {
 		messenger.handle(
 				HandlerRegistration.of(InternalHandlers.BUCKETS, this::onRequest, byte[].class).runningOnEventLoop());
 		onState(cluster.state());
-		cluster.subscribe(new OncePerState(this::onState));
+		NodeServices.observe(cluster, new OncePerState(this::onState));
 	}
 
 	private void onState(ClusterState state) {

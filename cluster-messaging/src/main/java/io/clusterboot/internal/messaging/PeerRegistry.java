@@ -80,7 +80,7 @@ final class PeerRegistry {
 		this.exits = new ExitClassifier(cluster.state());
 		this.acceptor = new StreamAcceptor(cluster, settings, handlers, this.counters, this.timer);
 		conversations.serve(this.acceptor);
-		this.subscription = cluster.subscribe(new OncePerState(this::onState));
+		this.subscription = NodeServices.observe(cluster, new OncePerState(this::onState));
 	}
 
 	/**

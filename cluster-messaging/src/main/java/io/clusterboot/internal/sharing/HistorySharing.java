@@ -19,6 +19,7 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.messaging.HandlerRegistration;
@@ -61,7 +62,7 @@ public final class HistorySharing implements AutoCloseable {
 		this.messenger = messenger;
 		this.handler = messenger.handle(HandlerRegistration.of(HANDLER, this::onMessage, String.class));
 		cluster.mutableHistory().shareWith(this::sendToAll);
-		this.subscription = cluster.subscribe(this::onEvent);
+		this.subscription = NodeServices.observe(cluster, this::onEvent);
 	}
 
 	private void onEvent(ClusterEvent event) {

@@ -113,7 +113,7 @@ final class TopicRuntime {
 		// it stays until the messenger closes, so that late frames are not dead letters
 		messenger
 			.handle(HandlerRegistration.of(InternalHandlers.TOPICS, this::onFrame, byte[].class).runningOnEventLoop());
-		this.events = cluster.subscribe(this::onEvent);
+		this.events = NodeServices.observe(cluster, this::onEvent);
 	}
 
 	/** Runs an input of an event loop, which must not wait for the lock. */

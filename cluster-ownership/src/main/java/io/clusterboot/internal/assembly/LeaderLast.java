@@ -9,6 +9,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.ownership.ProcessWatch;
 import io.clusterboot.internal.publishing.OncePerState;
 
@@ -35,7 +36,7 @@ final class LeaderLast {
 			return CompletableFuture.completedFuture(true);
 		}
 		CompletableFuture<Boolean> alone = new CompletableFuture<>();
-		Cluster.Subscription states = cluster.subscribe(new OncePerState((seen) -> {
+		Cluster.Subscription states = NodeServices.observe(cluster, new OncePerState((seen) -> {
 			if (!mustWait(cluster.state())) {
 				alone.complete(true);
 			}

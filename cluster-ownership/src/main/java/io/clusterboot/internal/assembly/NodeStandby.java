@@ -45,7 +45,7 @@ final class NodeStandby implements AutoCloseable {
 		follow("true".equals(cluster.initialMetadata().get(Member.STANDBY_KEY)));
 		this.handler = messenger
 			.handle(HandlerRegistration.of(DefaultOwnership.STANDBY_HANDLER, this::onRequest, String.class));
-		this.subscription = cluster.subscribe(new OncePerState((seen) -> onState(cluster.state())));
+		this.subscription = NodeServices.observe(cluster, new OncePerState((seen) -> onState(cluster.state())));
 		NodeServices.of(cluster).problems().add(() -> this.problems);
 	}
 

@@ -26,6 +26,7 @@ import io.clusterboot.internal.entities.v1.EntityAnnouncement;
 import io.clusterboot.internal.entities.v1.EntityReport;
 import io.clusterboot.internal.entities.v1.EntityRequest;
 import io.clusterboot.internal.entities.v1.EntityResponse;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.Problem;
@@ -75,7 +76,7 @@ final class ClusteredNetwork implements EntityNetwork {
 		this.ownership = ownership;
 		this.absence = new LeaderAbsence(cluster.timeoutFactor());
 		// it ends with the node
-		cluster.subscribe((event) -> this.absence.onState(event.state(), Timer.now()));
+		NodeServices.observe(cluster, (event) -> this.absence.onState(event.state(), Timer.now()));
 	}
 
 	@Override
@@ -162,7 +163,7 @@ final class ClusteredNetwork implements EntityNetwork {
 					.runningOnEventLoop());
 		this.cluster.services().problems().add(host::problems);
 		Runnable questions = Question.ENTITY.answer(this.messenger, host::find);
-		Cluster.Subscription events = this.cluster.subscribe((event) -> {
+		Cluster.Subscription events = NodeServices.observe(this.cluster, (event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
 				publish(entry);
 				host.wake();

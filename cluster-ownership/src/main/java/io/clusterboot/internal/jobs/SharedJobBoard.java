@@ -134,7 +134,7 @@ final class SharedJobBoard implements AutoCloseable {
 					HandlerRegistration.of(CHECKPOINT_HANDLER, this::onCheckpointQuery, String.class))
 			.map(messenger::handle)
 			.toList();
-		this.subscription = cluster.subscribe((event) -> {
+		this.subscription = NodeServices.observe(cluster, (event) -> {
 			if (!(event instanceof LoadChangedEvent)) {
 				change((board) -> {
 				});

@@ -23,6 +23,7 @@ import io.clusterboot.MemberLeavingEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.Alarm;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.health.WatchedWork;
@@ -145,7 +146,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 		this.delays = new DelayNotices(cluster, messenger, this.coordinator, this.leaseTimer, this.alarm,
 				(delay) -> run((now) -> this.listeners.values().forEach((listener) -> listener.onDelay(delay))));
 		cluster.setKeysFree(this.coordinator::areKeysFree);
-		this.subscription = cluster.subscribe(this::onEvent);
+		this.subscription = NodeServices.observe(cluster, this::onEvent);
 	}
 
 	private <M> void onTell(Class<M> type, BiConsumer<NodeId, M> handler) {

@@ -58,8 +58,8 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		Meters meters = new Meters(registry, this.cluster.state());
-		this.cluster.subscribe(meters::onEvent);
-		this.cluster.subscribe(new OncePerState(meters::describe));
+		NodeServices.observe(this.cluster, meters::onEvent);
+		NodeServices.observe(this.cluster, new OncePerState(meters::describe));
 		this.cluster.addMonitor(meters);
 		Gauge
 			.builder("clusterboot.uncallable", this.cluster, (cluster) -> ClusterRuntime.uncallableFrom(cluster).size())

@@ -18,9 +18,10 @@ import io.clusterboot.Cluster;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.messaging.Arguments;
-import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.internal.spring.messaging.FluxPage.Source;
+import io.clusterboot.messaging.IncomingMessage;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.Disposable;
@@ -75,7 +76,7 @@ public final class FluxServer implements AutoCloseable {
 		this.producers = Schedulers.fromExecutorService(new ExecutorServiceAdapter(executor::execute));
 		this.cluster = cluster;
 		this.pageBytes = pageBytes;
-		this.subscription = cluster.subscribe((event) -> {
+		this.subscription = NodeServices.observe(cluster, (event) -> {
 			if (event instanceof MembershipEndedEvent) {
 				cancelIf((client) -> true);
 			}

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.ownership.DefaultOwnership;
 import io.clusterboot.internal.publishing.OncePerState;
@@ -65,7 +66,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	private void watchMembers() {
 		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {
-			this.subscription = this.cluster.subscribe(new OncePerState((state) -> onMembersChanged()));
+			this.subscription = NodeServices.observe(this.cluster, new OncePerState((state) -> onMembersChanged()));
 		}
 		onMembersChanged();
 	}

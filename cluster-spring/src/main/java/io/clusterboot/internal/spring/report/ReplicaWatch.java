@@ -91,7 +91,7 @@ public final class ReplicaWatch implements SmartLifecycle {
 						/ 2) {
 			runtime.putInitialMetadata(name);
 		}
-		this.subscription = this.cluster.subscribe(this::onEvent);
+		this.subscription = NodeServices.observe(this.cluster, this::onEvent);
 	}
 
 	/**
