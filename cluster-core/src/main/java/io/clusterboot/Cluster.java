@@ -91,8 +91,9 @@ public interface Cluster {
 	CompletableFuture<Void> down(NodeAddress address);
 
 	/**
-	 * Puts entries into this node's metadata, which all members will see. If the node is
-	 * removed and joins again, it starts with its configured metadata.
+	 * Puts entries into this node's metadata, which all members will see. They belong to
+	 * the process: you can put them before the node has joined, and they remain if it is
+	 * removed and joins again.
 	 * @param entries the entries to put; at most 4 KiB for the whole map (keys and values
 	 * as UTF-8)
 	 * @return completes when the change was recorded at this node, exceptionally with an

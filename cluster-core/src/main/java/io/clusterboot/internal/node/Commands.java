@@ -21,10 +21,12 @@ final class Commands {
 	/**
 	 * Executes a command.
 	 * @param command the command
+	 * @param joining takes the metadata outside a cluster
 	 * @param member the member; null outside a cluster
 	 * @return the reason of a failure; null after success
 	 */
-	static @Nullable RuntimeException execute(Input.Command command, @Nullable MemberPhase member) {
+	static @Nullable RuntimeException execute(Input.Command command, JoiningPhase joining,
+			@Nullable MemberPhase member) {
 		Membership membership = (member != null) ? member.membership : null;
 		if (command instanceof Input.LeaveMember leave) {
 			return raiseStatus(membership, leave.member(), MemberStatus.LEAVING);
@@ -45,7 +47,7 @@ final class Commands {
 			return raiseStatus(membership, down.member(), MemberStatus.DOWN);
 		}
 		if (command instanceof Input.PutMetadata put) {
-			return putMetadata(membership, put);
+			return putMetadata(joining, membership, put);
 		}
 		if (command instanceof Input.ReportLoad report) {
 			if (membership != null) {
@@ -70,12 +72,18 @@ final class Commands {
 		return null;
 	}
 
-	private static @Nullable RuntimeException putMetadata(@Nullable Membership membership, Input.PutMetadata put) {
-		if (membership == null) {
+	private static @Nullable RuntimeException putMetadata(JoiningPhase joining, @Nullable Membership membership,
+			Input.PutMetadata put) {
+		if (membership == null && !ProcessMetadata.isOfApplication(put.entries())) {
 			return new NotMemberException("This node is not a member of a cluster");
 		}
 		try {
-			membership.putMetadata(put.entries());
+			if (membership != null) {
+				membership.putMetadata(put.entries());
+			}
+			else {
+				joining.putMetadata(put.entries());
+			}
 			return null;
 		}
 		catch (InvalidSettingException ex) {

@@ -44,7 +44,7 @@ final class JoiningPhase {
 
 	private static final long REPORT_PAUSE_MS = 30_000;
 
-	private final ClusterSettings settings;
+	private ClusterSettings settings;
 
 	private final RandomGenerator random;
 
@@ -61,6 +61,8 @@ final class JoiningPhase {
 	private final JoinAttempt attempt;
 
 	private List<String> ipAddresses = List.of();
+
+	private Statement statement = Statement.NONE;
 
 	private boolean done;
 
@@ -293,12 +295,40 @@ final class JoiningPhase {
 	}
 
 	private Map<String, String> metadata() {
+		this.statement = (this.statement == Statement.NONE) ? Statement.CURRENT : this.statement;
 		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings),
 				this.settings.timeoutFactor(), this.ipAddresses, this.output);
 	}
 
+	void putMetadata(Map<String, String> entries) {
+		this.settings = ProcessMetadata.put(this.settings, entries);
+		onMetadataChanged();
+	}
+
+	private void onMetadataChanged() {
+		this.statement = (this.statement == Statement.NONE) ? Statement.NONE : Statement.OUTDATED;
+	}
+
+	/**
+	 * Publishes the metadata that has changed since the first request to join. It needs a
+	 * new version even if the welcome has it, as another member may have recorded an
+	 * earlier request.
+	 */
+	void passMetadataTo(Membership membership) {
+		if (this.statement == Statement.OUTDATED) {
+			membership.putMetadata(this.settings.metadata());
+		}
+	}
+
 	void onListening(List<String> ipAddresses) {
 		this.ipAddresses = ipAddresses;
+	}
+
+	/** The metadata in the requests to join so far. */
+	private enum Statement {
+
+		NONE, CURRENT, OUTDATED
+
 	}
 
 	/** Is notified when this phase ends. */

@@ -209,7 +209,7 @@ public final class MembershipProtocol implements Engine {
 		if (this.member == null && command instanceof Input.Leave) {
 			terminate(new Output.Terminated(Output.Cause.LEFT, "this node left before it was a member", this.previous));
 		}
-		this.output.accept(new Output.Done(command.command(), Commands.execute(command, this.member)));
+		this.output.accept(new Output.Done(command.command(), Commands.execute(command, this.joining, this.member)));
 	}
 
 	private void enter(ClusterId clusterId, Delta state, long now) {
@@ -219,6 +219,7 @@ public final class MembershipProtocol implements Engine {
 		this.member = member;
 		this.changed = true;
 		member.start(state);
+		this.joining.passMetadataTo(member.membership);
 	}
 
 	private void terminate(Output.Terminated end) {

@@ -42,6 +42,7 @@ import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.MembershipProtocol;
+import io.clusterboot.internal.node.ProcessMetadata;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.publishing.StatePublisher;
@@ -276,7 +277,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		}
 	}
 
-	/** Returns the metadata with which each incarnation of this node joins. */
+	/** Returns the metadata with which the first incarnation of this node starts. */
 	public synchronized Map<String, String> initialMetadata() {
 		return this.settings.metadata();
 	}
@@ -405,7 +406,31 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	@Override
 	public CompletableFuture<Void> putMetadata(Map<String, String> entries) {
 		Map<String, String> copy = Map.copyOf(entries);
-		return submit((command) -> new Input.PutMetadata(command, copy));
+		if (!ProcessMetadata.isOfApplication(copy)) {
+			return submit((command) -> new Input.PutMetadata(command, copy));
+		}
+		CompletableFuture<Void> done = putApplicationMetadata(copy);
+		Future<?> unused = done.whenComplete((result, failure) -> {
+			if (failure instanceof InvalidSettingException) {
+				this.services.notices()
+					.warn("membership.metadata-refused",
+							"The metadata " + copy.keySet() + " is not published: " + failure.getMessage());
+			}
+		});
+		return done;
+	}
+
+	private synchronized CompletableFuture<Void> putApplicationMetadata(Map<String, String> entries) {
+		if (this.bound != null || this.closed) {
+			return submit((command) -> new Input.PutMetadata(command, entries));
+		}
+		try {
+			putInitialMetadata(entries);
+			return CompletableFuture.completedFuture(null);
+		}
+		catch (InvalidSettingException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
 	}
 
 	private void tryToPutMetadata(Map<String, String> entries) {

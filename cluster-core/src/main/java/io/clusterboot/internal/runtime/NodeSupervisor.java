@@ -14,7 +14,6 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.DowningDecidedEvent;
 import io.clusterboot.DowningDecision;
 import io.clusterboot.ForeignClusterDetectedEvent;
-import io.clusterboot.Member;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
@@ -23,6 +22,7 @@ import io.clusterboot.internal.joining.PreviousIncarnation;
 import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.node.Engine;
+import io.clusterboot.internal.node.ProcessMetadata;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.internal.publishing.StatePublisher;
@@ -83,6 +83,9 @@ final class NodeSupervisor {
 	/** The nodes whose requests have not been answered yet, by call. */
 	private final Map<Long, NodeAddress> callers = new HashMap<>();
 
+	/** The metadata that the node has not accepted yet, by command. */
+	private final Map<Long, Map<String, String>> puts = new HashMap<>();
+
 	private Engine node;
 
 	private long incarnations;
@@ -137,6 +140,9 @@ final class NodeSupervisor {
 			this.callers.put(call.call(), call.request().from().self().address());
 			this.node.receive(new Input.WallClock(System.currentTimeMillis()), now);
 		}
+		if (input instanceof Input.PutMetadata put) {
+			this.puts.put(put.command(), put.entries());
+		}
 		this.node.receive(input, now);
 		if (input instanceof Input.FrameReceived received) {
 			this.transport.handled(received.link());
@@ -174,7 +180,6 @@ final class NodeSupervisor {
 			Map<NodeId, MemberStatus> lastStatuses = this.node.lastStatuses();
 			ClusterState state = this.node.snapshot(this.publisher.state().view() + 1);
 			this.publisher.publish(state, lastStatuses);
-			state.selfMember().ifPresent(this::keepStandby);
 			if (this.upSince == Long.MAX_VALUE && isUp(state)) {
 				this.upSince = now;
 			}
@@ -183,16 +188,6 @@ final class NodeSupervisor {
 		this.afterState.clear();
 		if (termination != null) {
 			onTerminated(termination, now);
-		}
-	}
-
-	/** The next incarnation joins on standby if this one was, and only then. */
-	private void keepStandby(Member self) {
-		String value = self.metadata().get(Member.STANDBY_KEY);
-		if (value != null && !value.equals(this.settings.metadata().get(Member.STANDBY_KEY))) {
-			Map<String, String> metadata = new HashMap<>(this.settings.metadata());
-			metadata.put(Member.STANDBY_KEY, value);
-			this.settings = this.settings.toBuilder().metadata(metadata).build();
 		}
 	}
 
@@ -231,6 +226,7 @@ final class NodeSupervisor {
 			this.publisher.log(notice);
 		}
 		else if (output instanceof Output.Done done) {
+			keepMetadata(done);
 			this.afterState.add(() -> this.commands.onDone(done.command(), done.failure()));
 		}
 		else if (output instanceof Output.ForeignCluster foreign) {
@@ -255,6 +251,14 @@ final class NodeSupervisor {
 		}
 		else if (output instanceof Output.Terminated terminated) {
 			this.termination = terminated;
+		}
+	}
+
+	/** The next incarnation joins with the metadata that this one has accepted. */
+	private void keepMetadata(Output.Done done) {
+		Map<String, String> entries = this.puts.remove(done.command());
+		if (entries != null && done.failure() == null) {
+			this.settings = ProcessMetadata.put(this.settings, entries);
 		}
 	}
 

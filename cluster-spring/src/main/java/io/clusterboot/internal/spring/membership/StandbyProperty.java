@@ -34,7 +34,7 @@ public final class StandbyProperty implements SmartApplicationListener {
 		return type.getName().equals("org.springframework.cloud.context.environment.EnvironmentChangeEvent");
 	}
 
-	/** Fails the refresh if the node is in no cluster. The next one tries again. */
+	/** Fails the refresh if the membership of the node has ended. */
 	@Override
 	public synchronized void onApplicationEvent(ApplicationEvent event) {
 		boolean wanted = this.property.get();

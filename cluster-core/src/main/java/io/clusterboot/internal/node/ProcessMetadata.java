@@ -1,0 +1,45 @@
+package io.clusterboot.internal.node;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.clusterboot.InvalidSettingException;
+import io.clusterboot.Member;
+import io.clusterboot.settings.ClusterSettings;
+
+/**
+ * The metadata of the application belongs to its process: it can be put before the join,
+ * and each incarnation joins with it. An entry that a feature puts under a reserved key
+ * is a statement of one incarnation, such as that its row is in the database.
+ */
+public final class ProcessMetadata {
+
+	private static final String RESERVED = "clusterboot.";
+
+	private ProcessMetadata() {
+	}
+
+	/** Returns whether entries are those of the application. */
+	public static boolean isOfApplication(Map<String, String> entries) {
+		return entries.isEmpty() || entries.keySet().stream().anyMatch(ProcessMetadata::isOfApplication);
+	}
+
+	private static boolean isOfApplication(String key) {
+		return !key.startsWith(RESERVED) || key.equals(Member.STANDBY_KEY);
+	}
+
+	/**
+	 * Returns the settings with which a process joins after entries were put.
+	 * @throws InvalidSettingException if its metadata would be too large
+	 */
+	public static ClusterSettings put(ClusterSettings settings, Map<String, String> entries) {
+		Map<String, String> metadata = new TreeMap<>(settings.metadata());
+		entries.forEach((key, value) -> {
+			if (isOfApplication(key) || metadata.containsKey(key)) {
+				metadata.put(key, value);
+			}
+		});
+		return settings.toBuilder().metadata(metadata).build();
+	}
+
+}
