@@ -31,7 +31,8 @@ class ArchitectureTests {
 					List.of("internal.bucket4j.protocol", "internal.messaging", "internal.publishing",
 							"internal.runtime", "messaging")),
 			Map.entry("internal.bucket4j.protocol", List.of()), Map.entry("internal.load", List.of()),
-			Map.entry("internal.messaging", List.of("internal.publishing", "internal.transport", "messaging")),
+			Map.entry("internal.messaging",
+					List.of("internal.publishing", "internal.serving", "internal.transport", "messaging")),
 			Map.entry("internal.serving", List.of()),
 			Map.entry("internal.sharing", List.of("internal.history", "internal.runtime", "messaging")),
 			Map.entry("internal.topics",
@@ -51,10 +52,11 @@ class ArchitectureTests {
 	@Test
 	void packagesUseOnlyTheirAllowedPackages() {
 		USES.forEach((name, used) -> {
-			String[] allowed = Stream
-				.concat(Stream.of("io.clusterboot", "io.clusterboot.settings", "io.clusterboot.internal",
-						"io.clusterboot.internal.logging", "io.clusterboot.internal.feature",
-						"io.clusterboot.internal.health"), used.stream().map(ArchitectureTests::inFull))
+			String[] allowed = Stream.concat(
+					Stream.of("io.clusterboot", "io.clusterboot.settings", "io.clusterboot.internal",
+							"io.clusterboot.internal.logging", "io.clusterboot.internal.feature",
+							"io.clusterboot.internal.health", "io.clusterboot.internal.offers"),
+					used.stream().map(ArchitectureTests::inFull))
 				.toArray(String[]::new);
 			noClasses().that()
 				.resideInAPackage(inFull(name))

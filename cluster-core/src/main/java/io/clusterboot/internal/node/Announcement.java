@@ -20,11 +20,13 @@ import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.Validity;
 import io.clusterboot.internal.protocol.Output;
 import io.clusterboot.settings.ClusterSettings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry of the metadata in which a member announces its {@link Capability
- * capabilities}, its flags, its timeout factor and its IP addresses. Nodes of every build
- * pass on metadata, whereas they drop fields that they do not know.
+ * capabilities}, its flags, its timeout factor, its IP addresses and the digest of its
+ * offers. Nodes of every build pass on metadata, whereas they drop fields that they do
+ * not know.
  * <p>
  * The entry exists in the tables and on the wire only: applications neither read nor
  * write it. Their entries come first, as nodes of every build reject more than
@@ -40,6 +42,9 @@ final class Announcement {
 
 	/** What precedes each IP address. They follow the flags. */
 	private static final String ADDRESS = ",@";
+
+	/** What precedes the digest of the offers, which comes last. */
+	private static final String OFFERS = ",#";
 
 	private static final List<Capability> KNOWN = List.of(Capability.values());
 
@@ -95,6 +100,38 @@ final class Announcement {
 		Map<String, String> changed = new TreeMap<>(metadata);
 		changed.replace(KEY, text(flags) + text(timeoutFactor(metadata)) + text(ipAddresses(metadata)));
 		return changed;
+	}
+
+	/**
+	 * Returns published metadata with the digest of the offers, if there is room for it.
+	 * It fits into the room that is kept for a flag, so it takes none from the
+	 * application.
+	 */
+	static Map<String, String> withOffers(Map<String, String> metadata, @Nullable String digest,
+			Consumer<Output> output) {
+		String value = metadata.get(KEY);
+		if (value == null || digest == null) {
+			return metadata;
+		}
+		int former = value.indexOf(OFFERS);
+		Map<String, String> changed = new TreeMap<>(metadata);
+		changed.put(KEY, ((former < 0) ? value : value.substring(0, former)) + OFFERS + digest);
+		long excess = Limits.metadataBytes(changed) - Limits.METADATA_BYTES;
+		if (excess > 0) {
+			output.accept(new Output.Notice(Output.Severity.WARN, "full-metadata",
+					"The metadata of this node leaves no room to announce its handlers. Routers may send it "
+							+ "messages for which it has none. Shorten the metadata by " + excess + " bytes"));
+			return metadata;
+		}
+		return changed;
+	}
+
+	/** Returns the digest of the offers in published metadata; null if it has none. */
+	static @Nullable String offers(Map<String, String> metadata) {
+		String value = metadata.getOrDefault(KEY, "");
+		int start = value.indexOf(OFFERS);
+		int end = value.indexOf(',', start + 1);
+		return (start < 0) ? null : value.substring(start + OFFERS.length(), (end < 0) ? value.length() : end);
 	}
 
 	private static String text(Set<Flag> flags) {

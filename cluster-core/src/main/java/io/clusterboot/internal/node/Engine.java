@@ -77,6 +77,15 @@ public interface Engine {
 	}
 
 	/**
+	 * Returns what the other members have announced of their offers. Publish it before
+	 * the {@link #snapshot}, so that no router considers a new member one without offers.
+	 * @return the digests, by member
+	 */
+	default Map<NodeId, String> announcedOffers() {
+		return Map.of();
+	}
+
+	/**
 	 * Returns until when this node is the leader, even if it receives no further vote.
 	 * @return monotonic time in ms; {@link Validity#NEVER} if it does not lead
 	 */

@@ -64,6 +64,8 @@ final class JoiningPhase {
 
 	private Statement statement = Statement.NONE;
 
+	private @Nullable String offers;
+
 	private boolean done;
 
 	private long startedAt;
@@ -296,8 +298,14 @@ final class JoiningPhase {
 
 	private Map<String, String> metadata() {
 		this.statement = (this.statement == Statement.NONE) ? Statement.CURRENT : this.statement;
-		return Announcement.addTo(this.settings.metadata(), Announcement.initialFlags(this.settings),
-				this.settings.timeoutFactor(), this.ipAddresses, this.output);
+		Map<String, String> metadata = Announcement.addTo(this.settings.metadata(),
+				Announcement.initialFlags(this.settings), this.settings.timeoutFactor(), this.ipAddresses, this.output);
+		return Announcement.withOffers(metadata, this.offers, this.output);
+	}
+
+	void announceOffers(String digest) {
+		this.offers = digest;
+		onMetadataChanged();
 	}
 
 	void putMetadata(Map<String, String> entries) {
@@ -315,6 +323,7 @@ final class JoiningPhase {
 	 * earlier request.
 	 */
 	void passMetadataTo(Membership membership) {
+		membership.announceOffers(this.offers);
 		if (this.statement == Statement.OUTDATED) {
 			membership.putMetadata(this.settings.metadata());
 		}

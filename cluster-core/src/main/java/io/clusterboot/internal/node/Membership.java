@@ -76,6 +76,8 @@ final class Membership implements LocalMembership {
 
 	private final Set<Announcement.Flag> flags;
 
+	private @Nullable String offers;
+
 	private boolean forwardedPort;
 
 	private Tables tables = Tables.EMPTY;
@@ -207,7 +209,7 @@ final class Membership implements LocalMembership {
 	@Override
 	public void announceKeysWait(boolean waits) {
 		if (waits ? this.flags.add(Announcement.Flag.KEYS_WAIT) : this.flags.remove(Announcement.Flag.KEYS_WAIT)) {
-			updateData(ownData().withMetadata(Announcement.withFlags(ownData().metadata(), this.flags)));
+			updateMetadata(Announcement.withFlags(ownData().metadata(), this.flags));
 		}
 	}
 
@@ -422,8 +424,31 @@ final class Membership implements LocalMembership {
 		Map<String, String> metadata = new TreeMap<>(Announcement.removeFrom(before.metadata()));
 		metadata.putAll(entries);
 		this.settings.toBuilder().metadata(metadata).build();
-		updateData(before.withMetadata(Announcement.addTo(metadata, this.flags, this.settings.timeoutFactor(),
-				Announcement.ipAddresses(before.metadata()), this.output)));
+		updateMetadata(Announcement.addTo(metadata, this.flags, this.settings.timeoutFactor(),
+				Announcement.ipAddresses(before.metadata()), this.output));
+	}
+
+	void announceOffers(@Nullable String digest) {
+		this.offers = digest;
+		if (!Objects.equals(digest, Announcement.offers(ownData().metadata()))) {
+			updateMetadata(ownData().metadata());
+		}
+	}
+
+	/** See {@link Engine#announcedOffers}. */
+	Map<NodeId, String> announcedOffers() {
+		Map<NodeId, String> digests = new TreeMap<>();
+		for (NodeData data : this.tables.data()) {
+			String digest = Announcement.offers(data.metadata());
+			if (digest != null && !data.id().equals(this.self)) {
+				digests.put(data.id(), digest);
+			}
+		}
+		return digests;
+	}
+
+	private void updateMetadata(Map<String, String> metadata) {
+		updateData(ownData().withMetadata(Announcement.withOffers(metadata, this.offers, this.output)));
 	}
 
 	void reportLoad(MemberLoad load) {

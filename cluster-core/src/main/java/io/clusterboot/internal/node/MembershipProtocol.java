@@ -167,6 +167,9 @@ public final class MembershipProtocol implements Engine {
 		else if (input instanceof Input.Listening listening) {
 			this.joining.onListening(listening.ipAddresses());
 		}
+		else if (input instanceof Input.Offering offering) {
+			onOffering(offering.digest());
+		}
 		else if (input instanceof Input.Start start) {
 			setClock(start.wallClock(), now);
 			this.listeningSince = now - start.listeningFor();
@@ -183,6 +186,15 @@ public final class MembershipProtocol implements Engine {
 		}
 		else if (input instanceof Input.ContactPointsFound found) {
 			this.joining.onContactPoints(found, now);
+		}
+	}
+
+	private void onOffering(String digest) {
+		if (this.member != null) {
+			this.member.membership.announceOffers(digest);
+		}
+		else {
+			this.joining.announceOffers(digest);
 		}
 	}
 
@@ -296,6 +308,11 @@ public final class MembershipProtocol implements Engine {
 		return (this.member != null)
 				? new AnnouncedAddresses(Greeting.of(this.settings.name(), self()), this.member.membership.tables())
 				: null;
+	}
+
+	@Override
+	public Map<NodeId, String> announcedOffers() {
+		return (this.member != null) ? this.member.membership.announcedOffers() : Map.of();
 	}
 
 	private List<String> blockedBy() {

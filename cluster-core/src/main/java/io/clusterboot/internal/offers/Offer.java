@@ -18,6 +18,12 @@ public record Offer(Kind kind, String name, String detail) {
 		/** A pool, by the name of its handler. The detail is its number of workers. */
 		POOL,
 
+		/**
+		 * A handler that a member has only while it runs a singleton. The detail is the
+		 * name of the singleton.
+		 */
+		SINGLETON,
+
 		/** A job or a singleton. The detail identifies its code. */
 		JOB,
 

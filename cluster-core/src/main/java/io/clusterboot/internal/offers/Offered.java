@@ -12,7 +12,7 @@ public enum Offered {
 	/** The member has announced a list, which is on its way. */
 	AWAITED,
 
-	/** The member has announced a list, but a request for it has failed or takes long. */
+	/** The member has announced a list, which takes long to arrive. */
 	OVERDUE,
 
 	/** The member announces no list, as with 0.1.0-M4 and earlier releases. */

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Offers {
 
+	/** These 48 bits fit into the room that the metadata has left. */
+	public static final int DIGEST_LENGTH = 8;
+
 	private static final OfferList NOTHING = new OfferList(List.of());
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -37,7 +40,8 @@ public final class Offers {
 	/** The last list that is known of each other member. */
 	private final Map<NodeId, Listed> lists = new HashMap<>();
 
-	private final Set<String> overdue = new HashSet<>();
+	/** The members for whose lists messages no longer wait. */
+	private final Set<NodeId> overdue = new HashSet<>();
 
 	private Map<NodeId, String> announced = Map.of();
 
@@ -80,7 +84,9 @@ public final class Offers {
 	}
 
 	private static String text(long sum) {
-		return Base64.getUrlEncoder().withoutPadding().encodeToString(ByteBuffer.allocate(8).putLong(sum).array());
+		return Base64.getUrlEncoder()
+			.encodeToString(ByteBuffer.allocate(Long.BYTES).putLong(sum).array())
+			.substring(0, DIGEST_LENGTH);
 	}
 
 	/**
@@ -123,7 +129,7 @@ public final class Offers {
 			return Offered.YES;
 		}
 		if (isMissing(member)) {
-			return this.overdue.contains(this.announced.get(member)) ? Offered.OVERDUE : Offered.AWAITED;
+			return this.overdue.contains(member) ? Offered.OVERDUE : Offered.AWAITED;
 		}
 		return (offers != null) ? Offered.NO : Offered.UNKNOWN;
 	}
@@ -159,15 +165,21 @@ public final class Offers {
 			known.add(own());
 			known.add(new Listed(text(0), NOTHING));
 			this.lists.keySet().retainAll(digests.keySet());
-			this.overdue.retainAll(digests.values());
+			this.overdue.retainAll(digests.keySet());
 			known.forEach(this::assign);
 		}
 		changed();
 	}
 
-	/** Takes a list for all members that announce its digest. */
-	public void onList(Listed list) {
+	/**
+	 * Takes a list for all members that announce its digest. It is also the last known
+	 * one of its sender, whose offers may have changed since its announcement.
+	 */
+	public void onList(NodeId sender, Listed list) {
 		synchronized (this) {
+			if (isMissing(sender)) {
+				this.lists.put(sender, list);
+			}
 			assign(list);
 		}
 		changed();
@@ -177,14 +189,15 @@ public final class Offers {
 		this.announced.forEach((member, digest) -> {
 			if (digest.equals(list.digest())) {
 				this.lists.put(member, list);
+				this.overdue.remove(member);
 			}
 		});
 	}
 
-	/** Ends the wait of messages for the list with a digest. */
-	public void onOverdue(String digest) {
+	/** Ends the wait of messages for the list of a member. */
+	public void onOverdue(NodeId member) {
 		synchronized (this) {
-			if (!missing().containsKey(digest) || !this.overdue.add(digest)) {
+			if (!isMissing(member) || !this.overdue.add(member)) {
 				return;
 			}
 		}

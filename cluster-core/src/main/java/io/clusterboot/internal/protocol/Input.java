@@ -34,6 +34,14 @@ public sealed interface Input {
 	}
 
 	/**
+	 * The offers of this node have changed, before or after it has joined.
+	 *
+	 * @param digest their digest, of a fixed length and without a comma
+	 */
+	record Offering(String digest) implements Input {
+	}
+
+	/**
 	 * The time of day. Precedes each {@link CallReceived}, as clocks are corrected and
 	 * the monotonic time stops while a machine is suspended.
 	 *

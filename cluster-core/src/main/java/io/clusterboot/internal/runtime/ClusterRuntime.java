@@ -238,7 +238,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 			PreviousIncarnation previous = PreviousIncarnation
 				.votedUntil(this.startedAt + settings.timeoutFactor() * Validity.VOTE_BOUND_MS);
 			NodeSupervisor node = new NodeSupervisor(settings, this.factory, this.transport, this.gate::perform,
-					this.publisher, this.commands, this.leases, this.authority, previous);
+					this.publisher, this.commands, this.leases, this.authority, this.services.offers(), previous);
+			this.services.offers().onChange(() -> this.loop.offer(new Input.Tick()));
 			this.publisher.start("cluster-events-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
 			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);

@@ -23,8 +23,10 @@ import io.clusterboot.internal.joining.Rejection;
 import io.clusterboot.internal.joining.Response;
 import io.clusterboot.internal.node.Engine;
 import io.clusterboot.internal.node.ProcessMetadata;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.protocol.Output;
+import io.clusterboot.internal.protocol.Output.Terminated;
 import io.clusterboot.internal.publishing.StatePublisher;
 import io.clusterboot.internal.transport.Transport;
 import io.clusterboot.settings.ClusterSettings;
@@ -67,6 +69,8 @@ final class NodeSupervisor {
 
 	private final Authority authority;
 
+	private final Offers offers;
+
 	private final SecureRandom seeds = new SecureRandom();
 
 	private final ExponentialBackoff rejoinBackoff = new ExponentialBackoff(FIRST_REJOIN_PAUSE_MS);
@@ -87,6 +91,9 @@ final class NodeSupervisor {
 	private final Map<Long, Map<String, String>> puts = new HashMap<>();
 
 	private Engine node;
+
+	/** The digest of the offers that this incarnation has. */
+	private @Nullable String offered;
 
 	private long incarnations;
 
@@ -109,7 +116,7 @@ final class NodeSupervisor {
 	 */
 	NodeSupervisor(ClusterSettings settings, Engine.Factory factory, Transport transport,
 			Consumer<Output.Network> network, StatePublisher publisher, PendingCommands commands, Leases leases,
-			Authority authority, PreviousIncarnation previous) {
+			Authority authority, Offers offers, PreviousIncarnation previous) {
 		this.settings = settings;
 		this.factory = factory;
 		this.transport = transport;
@@ -118,6 +125,7 @@ final class NodeSupervisor {
 		this.commands = commands;
 		this.leases = leases;
 		this.authority = authority;
+		this.offers = offers;
 		this.node = create(Incarnations.next(settings.address(), 0), previous);
 		publisher.publish(this.node.snapshot(0));
 	}
@@ -125,6 +133,7 @@ final class NodeSupervisor {
 	private Engine create(long incarnation, PreviousIncarnation previous) {
 		long firstNumber = (this.incarnations << NUMBER_BITS) + 1;
 		this.incarnations++;
+		this.offered = null;
 		Engine node = this.factory.create(this.settings, incarnation, previous, firstNumber,
 				new SplittableRandom(this.seeds.nextLong()), this.outputs::add);
 		List<String> ipAddresses = this.transport.ipAddresses();
@@ -134,7 +143,17 @@ final class NodeSupervisor {
 		return node;
 	}
 
+	/** Precedes each input, so metadata that is put after an offer arrives with it. */
+	private void passOffers(long now) {
+		String digest = this.offers.digest();
+		if (digest != null && !digest.equals(this.offered)) {
+			this.offered = digest;
+			this.node.receive(new Input.Offering(digest), now);
+		}
+	}
+
 	void handle(Input input, long now) {
+		passOffers(now);
 		this.leaving |= input instanceof Input.Leave;
 		if (input instanceof Input.CallReceived call) {
 			this.callers.put(call.call(), call.request().from().self().address());
@@ -155,6 +174,7 @@ final class NodeSupervisor {
 
 	/** Called when the deadline has come. */
 	void tick(long now) {
+		passOffers(now);
 		if (now >= this.rejoinAt) {
 			this.rejoinAt = Long.MAX_VALUE;
 			// Zero, as the previous incarnation rejected invitations.
@@ -179,6 +199,7 @@ final class NodeSupervisor {
 		else if (!this.ended && this.node.hasChanged()) {
 			Map<NodeId, MemberStatus> lastStatuses = this.node.lastStatuses();
 			ClusterState state = this.node.snapshot(this.publisher.state().view() + 1);
+			this.offers.onAnnounced(state.self(), this.node.announcedOffers());
 			this.publisher.publish(state, lastStatuses);
 			if (this.upSince == Long.MAX_VALUE && isUp(state)) {
 				this.upSince = now;

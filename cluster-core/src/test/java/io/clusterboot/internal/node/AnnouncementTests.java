@@ -94,6 +94,22 @@ class AnnouncementTests {
 	}
 
 	@Test
+	void theDigestOfTheOffersFitsWhereverTheCapabilitiesFit() {
+		String rest = "x".repeat(Limits.METADATA_BYTES - KEY.length() - (OWN + ",+forwarded,+keys-wait").length() - 1);
+		Map<String, String> published = Announcement.withFlags(publish(Map.of("a", rest)),
+				Set.of(Announcement.Flag.FORWARDED));
+		published = Announcement.withOffers(published, "earlier1", this.outputs::add);
+		published = Announcement.withOffers(published, "present2", this.outputs::add);
+		assertThat(published).containsEntry(KEY, OWN + ",+forwarded,#present2");
+		assertThat(Announcement.offers(published)).isEqualTo("present2");
+		assertThat(Announcement.offers(Map.of(KEY, OWN + ",#present2,later"))).isEqualTo("present2");
+		assertThat(this.outputs).isEmpty();
+		published = Announcement.withFlags(published, Set.of(Announcement.Flag.values()));
+		assertThat(Announcement.offers(Announcement.withOffers(published, "present2", this.outputs::add))).isNull();
+		assertThat(this.outputs).singleElement().asString().contains("WARN", "its handlers", "by 10 bytes");
+	}
+
+	@Test
 	void metadataWithoutItHasNoCapabilities() {
 		assertThat(Announcement.read(Map.of("zone", "announcements"))).isEmpty();
 	}

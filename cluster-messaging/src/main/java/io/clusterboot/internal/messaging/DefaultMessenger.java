@@ -60,6 +60,8 @@ public final class DefaultMessenger implements Messenger {
 
 	private final PeerRegistry peers;
 
+	private final OfferExchange offers;
+
 	/**
 	 * Creates the messaging of a node without an observer, before its transport is bound.
 	 * @param cluster its membership
@@ -94,6 +96,8 @@ public final class DefaultMessenger implements Messenger {
 		this.handlers = new Handlers(cluster, codecs, this.limits, this.deadLetters, executor, observer);
 		this.loopback = new LoopbackDelivery(this.handlers, settings.queueBytes());
 		this.peers = new PeerRegistry(cluster, conversations, settings, this.handlers, this.deadLetters);
+		this.offers = new OfferExchange(cluster, this, this.peers, settings);
+		this.offers.start(this.handlers);
 	}
 
 	@Override
@@ -280,6 +284,7 @@ public final class DefaultMessenger implements Messenger {
 
 	@Override
 	public void close() {
+		this.offers.close();
 		this.peers.close();
 	}
 

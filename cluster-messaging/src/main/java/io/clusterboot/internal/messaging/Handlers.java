@@ -15,6 +15,8 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.transport.Envelope;
 import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.IncomingMessage;
@@ -42,6 +44,8 @@ final class Handlers {
 
 	private final Notices notices;
 
+	private final Offers offers;
+
 	private final Map<String, Registered> byName = new ConcurrentHashMap<>();
 
 	private final Cluster cluster;
@@ -68,6 +72,7 @@ final class Handlers {
 			@Nullable MessageObserver observer) {
 		this.cluster = cluster;
 		this.notices = NodeServices.of(cluster).notices();
+		this.offers = NodeServices.of(cluster).offers();
 		this.codecs = codecs;
 		this.limits = limits;
 		this.deadLetters = deadLetters;
@@ -84,7 +89,15 @@ final class Handlers {
 		if (this.byName.putIfAbsent(registration.name(), added) != null) {
 			throw new IllegalArgumentException("There is a handler named '" + registration.name() + "' already");
 		}
-		return () -> this.byName.remove(registration.name(), added);
+		Runnable removal = () -> this.byName.remove(registration.name(), added);
+		if (InternalHandlers.contains(registration.name())) {
+			return removal;
+		}
+		Runnable withdrawal = this.offers.add(new Offer(Offer.Kind.HANDLER, registration.name(), ""));
+		return () -> {
+			withdrawal.run();
+			removal.run();
+		};
 	}
 
 	boolean hasAnyOfApplication() {

@@ -120,7 +120,9 @@ final class InboundPeer implements Conversation.Listener {
 			if (this.internal) {
 				this.counter.detach();
 			}
-			this.order = this.acceptor.orderOf(this);
+			// a request for offers has its own conversation, which replaces no other
+			this.order = handler.equals(InternalHandlers.OFFERS) ? new LatestConversation()
+					: this.acceptor.orderOf(this);
 		}
 		LatestConversation order = this.order;
 		if (order != null) {

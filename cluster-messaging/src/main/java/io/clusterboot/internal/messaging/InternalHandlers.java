@@ -23,6 +23,9 @@ public final class InternalHandlers {
 	/** The handler of rate limits. */
 	public static final String BUCKETS = "clusterboot.buckets";
 
+	/** The handler that returns the offers of a member. */
+	static final String OFFERS = "clusterboot.offers";
+
 	/** With a type appended, asks {@link #ENTITIES} within that type's own share. */
 	public static final String ENTITIES_OF = ENTITIES + "/";
 

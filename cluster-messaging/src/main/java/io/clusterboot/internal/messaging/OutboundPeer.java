@@ -6,6 +6,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
 import io.clusterboot.internal.feature.Timer;
+import io.clusterboot.internal.serving.ServingMembers;
 import io.clusterboot.internal.transport.Conversation;
 import io.clusterboot.internal.transport.ConversationHello;
 import io.clusterboot.internal.transport.Conversations;
@@ -23,16 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundPeer implements Conversation.Listener {
 
-	/**
-	 * The time for which a message that another member could handle waits for a
-	 * connection.
-	 */
-	private static final long REPLACEABLE_WAIT_MS = 500;
-
 	/** The pause after the first failure to connect; it doubles with each further one. */
-	private static final long FIRST_PAUSE_MS = 50;
+	static final long FIRST_PAUSE_MS = 50;
 
-	private static final long LONGEST_PAUSE_MS = 1000;
+	static final long LONGEST_PAUSE_MS = 1000;
 
 	/** With more open asks, further messages follow soon and can share a frame. */
 	static final int FEW_ASKS = 4;
@@ -227,7 +222,7 @@ final class OutboundPeer implements Conversation.Listener {
 			}
 			this.conversation = dialled;
 			dialled.setReachable(!this.unreachable);
-			this.timer.after(REPLACEABLE_WAIT_MS, () -> onSlow(dialled));
+			this.timer.after(ServingMembers.REPLACEABLE_WAIT_MS, () -> onSlow(dialled));
 		}
 	}
 

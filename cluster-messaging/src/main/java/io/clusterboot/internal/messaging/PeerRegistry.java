@@ -47,6 +47,9 @@ final class PeerRegistry {
 	/** Carry the urgent messages to {@link InternalHandlers}. */
 	private final Map<NodeId, OutboundPeer> internal = new ConcurrentHashMap<>();
 
+	/** Carry the requests of the {@link OfferExchange}, and end after them. */
+	private final Map<NodeId, OutboundPeer> offers = new ConcurrentHashMap<>();
+
 	/** Outbound peers that still receive messages after they or this node left. */
 	private final Set<OutboundPeer> finishing = ConcurrentHashMap.newKeySet();
 
@@ -89,9 +92,20 @@ final class PeerRegistry {
 	 */
 	OutboundPeer outbound(NodeId id, String handler) {
 		boolean internal = InternalHandlers.isUrgent(handler);
-		Map<NodeId, OutboundPeer> peers = internal ? this.internal : this.outbound;
+		Map<NodeId, OutboundPeer> peers = internal ? internalPeers(handler) : this.outbound;
 		OutboundPeer known = peers.get(id);
 		return (known != null) ? known : add(id, peers, internal);
+	}
+
+	private Map<NodeId, OutboundPeer> internalPeers(String handler) {
+		return handler.equals(InternalHandlers.OFFERS) ? this.offers : this.internal;
+	}
+
+	/** Ends the conversations in which this node has asked for offers. */
+	void endOffers() {
+		this.offers.values()
+			.forEach((peer) -> peer.end(new UndeliveredException(Reason.STOPPED, "no offers are needed")));
+		this.offers.clear();
 	}
 
 	private OutboundPeer add(NodeId id, Map<NodeId, OutboundPeer> peers, boolean internal) {
@@ -146,6 +160,7 @@ final class PeerRegistry {
 		this.outbound.values().removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft, FINISH_TIMEOUT_MS));
 		this.internal.values()
 			.removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft, InternalHandlers.FINISH_TIMEOUT_MS));
+		this.offers.values().removeIf((peer) -> endIfGone(peer, seen, thisNodeLeft, 0));
 		this.counters.removeIf((peer) -> this.cluster.state().member(peer).isEmpty());
 		this.acceptor.onMembersChanged(this.exits);
 	}
@@ -217,6 +232,7 @@ final class PeerRegistry {
 		this.outbound.clear();
 		this.internal.values().forEach((peer) -> peer.end(over));
 		this.internal.clear();
+		endOffers();
 		this.acceptor.close("this node stopped");
 		this.timer.close();
 	}

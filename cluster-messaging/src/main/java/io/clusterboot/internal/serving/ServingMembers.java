@@ -14,6 +14,12 @@ import io.clusterboot.MemberStatus;
  */
 public final class ServingMembers {
 
+	/**
+	 * The time for which a message that another member could handle waits for a
+	 * connection to its member, or for the list of its handlers.
+	 */
+	public static final long REPLACEABLE_WAIT_MS = 500;
+
 	private ServingMembers() {
 	}
 
