@@ -150,6 +150,9 @@ final class Outsiders {
 			this.aliases.put(address, clustered.self().address());
 		}
 		Outsider node = track(resolve(address), now);
+		if (node.origin == Origin.LOST && node.verdict != Verdict.SPLIT && node.returnedAt == Validity.NEVER) {
+			node.returnedAt = now;
+		}
 		node.answer = classify(response);
 		node.detail = "answers, but is not in this group";
 		if (response instanceof Response.Rejected rejected) {
@@ -197,6 +200,7 @@ final class Outsiders {
 
 	/** Applies the state and the time. Precedes each question. */
 	void update(ClusterState state, long now) {
+		ClusterState earlier = (this.state != null) ? this.state : state;
 		this.state = state;
 		if (state.isPrimary()) {
 			this.lease = new LeaseActivity();
@@ -224,7 +228,12 @@ final class Outsiders {
 		Optional.ofNullable(this.lease.holder()).ifPresent(named::add);
 		before.stream()
 			.filter((address) -> !this.inside.contains(address) && address.port() != 0)
-			.forEach((address) -> this.outsiders.putIfAbsent(address, new Outsider(Origin.LOST, now)));
+			.forEach((address) -> {
+				this.outsiders.putIfAbsent(address, new Outsider(Origin.LOST, now));
+				track(address, now).lighthouse = earlier.member(address)
+					.filter((member) -> member.hasRole(SplitWatch.LIGHTHOUSE_ROLE))
+					.isPresent();
+			});
 		named.stream().filter((address) -> !this.inside.contains(address)).forEach((address) -> track(address, now));
 		this.outsiders.forEach((address, node) -> {
 			if (this.inside.contains(address) && node.unheard) {
@@ -295,7 +304,7 @@ final class Outsiders {
 			return Verdict.ENDED;
 		}
 		boolean proven = node.lastSign > node.since && node.lastSign - node.firstSign >= SIGNS_SPAN_MS;
-		if (!proven && hasCrashed(node, primary, now)) {
+		if ((!proven && hasCrashed(node, primary, now)) || node.returnedAt > now - MERGE_MS) {
 			return Verdict.POSSIBLE;
 		}
 		boolean overdue = node.verdict != Verdict.ENDED
@@ -316,7 +325,7 @@ final class Outsiders {
 			return now - this.readAt < MERGE_MS || this.readAt - node.lastSign > RENEWED_MS;
 		}
 		// If a firewall refuses in its name, the side without a leader raises the alarm.
-		return primary && !node.voter && node.answer == Answer.REFUSES;
+		return primary && (!node.voter || node.lighthouse) && node.answer == Answer.REFUSES;
 	}
 
 	private Outsider track(NodeAddress address, long now) {
@@ -522,6 +531,12 @@ final class Outsiders {
 
 		private long excusedUntil = Validity.NEVER;
 
+		/**
+		 * The first answer after its loss. It may have restarted, and needs time to
+		 * merge.
+		 */
+		private long returnedAt = Validity.NEVER;
+
 		private long firstSign = Long.MAX_VALUE;
 
 		private long lastSign = Validity.NEVER;
@@ -533,6 +548,8 @@ final class Outsiders {
 		private boolean listed;
 
 		private boolean voter;
+
+		private boolean lighthouse;
 
 		/** Whether it may have run while this node was a member, and it was not. */
 		private boolean unheard;

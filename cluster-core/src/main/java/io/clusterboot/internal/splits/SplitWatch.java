@@ -56,7 +56,7 @@ public final class SplitWatch {
 
 	private static final int MAX_NAMED = 5;
 
-	private static final String LIGHTHOUSE_ROLE = "lighthouse";
+	static final String LIGHTHOUSE_ROLE = "lighthouse";
 
 	private static final long NO_VIEW = -1;
 

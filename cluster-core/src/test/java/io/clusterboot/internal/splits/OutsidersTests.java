@@ -82,6 +82,53 @@ class OutsidersTests {
 	}
 
 	@Test
+	void aSeedNodeThatRestartsWithAClusterOfItsOwnHasTimeToMerge() {
+		NodeId seed = new NodeId(new NodeAddress("127.0.0.1", 7946), 1);
+		ClusterState missing = ALONE.toBuilder()
+			.group(new Group(true, List.of(new Voter(seed.address(), Voter.State.SILENT, null, null)), null, Map.of()))
+			.build();
+		Response alone = new Response.Clustered(new GroupSummary(new ClusterId(2, 2), false, true, 1, seed), seed,
+				true);
+		pass(ALONE.toBuilder().members(List.of(Member.builder(SELF).build(), Member.builder(seed).build())).build(), 0);
+		pass(missing, 0);
+		this.outsiders.onFailure(seed.address(), Disconnect.REFUSED, "refused", this.now);
+		pass(missing, 2 * Outsiders.MERGE_MS);
+		this.outsiders.onAnswer(seed.address(), alone, this.now);
+		pass(missing, Outsiders.MERGE_MS - 1);
+		assertDoubt();
+		this.outsiders.onAnswer(seed.address(), alone, this.now);
+		pass(missing, 1);
+		assertThat(this.outsiders.split()).hasSize(1);
+	}
+
+	@Test
+	void aLighthouseThatRefusesIsNoSplitButASilentOneIs() {
+		ClusterState missing = VOTER_MISSING.toBuilder().leader(SELF).build();
+		Member lighthouse = Member.builder(OTHER_ID).roles("lighthouse").build();
+		pass(ALONE.toBuilder().members(List.of(Member.builder(SELF).build(), lighthouse)).build(), 0);
+		pass(missing, 0);
+		fail(Disconnect.REFUSED);
+		pass(missing, Outsiders.START_MS);
+		assertDoubt();
+		fail(Disconnect.UNREACHABLE);
+		pass(missing, 0);
+		assertThat(this.outsiders.split()).hasSize(1);
+	}
+
+	@Test
+	void aLighthouseThatStartsLongAfterItsCrashIsNoSplit() {
+		ClusterState missing = VOTER_MISSING.toBuilder().leader(SELF).build();
+		Member lighthouse = Member.builder(OTHER_ID).roles("lighthouse").build();
+		pass(ALONE.toBuilder().members(List.of(Member.builder(SELF).build(), lighthouse)).build(), 0);
+		pass(missing, 0);
+		fail(Disconnect.REFUSED);
+		pass(missing, Outsiders.START_MS);
+		answerFrom(ALONE.clusterId());
+		pass(missing, 1000);
+		assertDoubt();
+	}
+
+	@Test
 	void aMemberThatWasOnlyUnreachableIsNoLoss() {
 		pass(TOGETHER, 0);
 		pass(ALONE.toBuilder()
