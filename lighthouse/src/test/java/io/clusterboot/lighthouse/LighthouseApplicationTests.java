@@ -32,6 +32,7 @@ class LighthouseApplicationTests {
 			ClusterState state = awaitAgreement(context);
 			assertThat(state.name()).isEqualTo("shop");
 			assertThat(state.selfMember().orElseThrow().roles()).containsExactly("lighthouse");
+			assertThat(state.selfMember().orElseThrow().metadata()).containsEntry("clusterboot.topics", "none");
 			assertThat(output).contains("Lighthouse 127.0.0.1:").contains("web server off");
 		}
 		assertThat(output).contains("This node left the cluster");

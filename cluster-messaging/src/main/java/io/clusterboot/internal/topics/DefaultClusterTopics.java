@@ -15,15 +15,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.topics.protocol.TopicLimits;
+import io.clusterboot.internal.topics.protocol.TopicProtocol;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.topics.ClusterTopics;
 import io.clusterboot.topics.Topic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link ClusterTopics} of a node. Until the first topic is opened, it has no thread
@@ -64,6 +65,17 @@ public final class DefaultClusterTopics implements ClusterTopics, AutoCloseable 
 		this.codecs = codecs;
 		this.executor = executor;
 		this.observer = observer;
+	}
+
+	/**
+	 * Lets a node that has no means to publish join with that fact, so that its crash
+	 * causes no gap. It takes no room that the metadata of the application may need.
+	 */
+	public static void declareUnused(Cluster cluster) {
+		ClusterRuntime.of(cluster)
+			.filter((node) -> !node.initialMetadata().containsKey(TopicProtocol.FLAG)
+					&& Limits.metadataBytes(node.initialMetadata()) < Limits.METADATA_BYTES / 2)
+			.ifPresent((node) -> node.putInitialMetadata(TopicProtocol.UNUSED));
 	}
 
 	@Override

@@ -65,6 +65,9 @@ final class TopicProcess implements TopicOutput {
 		this.number = number;
 		this.process = node.process();
 		TopicSimulation.TOPICS.forEach((topic) -> this.published.put(topic, new ArrayList<>()));
+		if (simulation.withoutTopics.containsKey(node.index())) {
+			return;
+		}
 		node.setBeforeLeaving((action) -> input(() -> {
 			this.leave = action;
 			this.protocol.finish(now());
@@ -160,7 +163,8 @@ final class TopicProcess implements TopicOutput {
 	}
 
 	boolean isRunning() {
-		return this.node.isRunning() && this.node.process() == this.process;
+		return this.node.isRunning() && this.node.process() == this.process
+				&& !this.simulation.withoutTopics.containsKey(this.node.index());
 	}
 
 	private void after(long millis, Runnable action) {

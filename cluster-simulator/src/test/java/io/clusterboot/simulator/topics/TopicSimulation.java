@@ -46,6 +46,9 @@ final class TopicSimulation implements SimulationListener {
 	/** The nodes that lack the capability for hubs, and so poll and are polled. */
 	Set<Integer> released = Set.of();
 
+	/** The nodes that open no topic, each with its metadata. */
+	Map<Integer, Map<String, String>> withoutTopics = Map.of();
+
 	/** Two nodes that reach each other, but whose frames of topics are lost. */
 	Set<Integer> blocked = Set.of();
 
@@ -70,7 +73,10 @@ final class TopicSimulation implements SimulationListener {
 		if (!node.isRunning()) {
 			int number = this.processes.size();
 			Map<String, String> metadata = (number % 2 == 1) ? TopicProtocol.flagOf(number) : Map.of();
-			node.configure(node.settings().toBuilder().metadata(metadata).build());
+			node.configure(node.settings()
+				.toBuilder()
+				.metadata(this.withoutTopics.getOrDefault(node.index(), metadata))
+				.build());
 			node.start();
 		}
 	}

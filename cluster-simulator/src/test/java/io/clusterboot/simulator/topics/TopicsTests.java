@@ -1,6 +1,7 @@
 package io.clusterboot.simulator.topics;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -8,13 +9,13 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 import io.clusterboot.internal.topics.protocol.Delivery;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import io.clusterboot.internal.topics.protocol.TopicLimits;
+import io.clusterboot.internal.topics.protocol.TopicProtocol;
 import io.clusterboot.simulator.cluster.Setup;
 import io.clusterboot.simulator.cluster.SimulatedCluster;
 import io.clusterboot.simulator.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,6 +125,33 @@ class TopicsTests {
 			topics.released = Set.of(0, 3);
 		};
 		aRollingRestartCausesNoGap();
+	}
+
+	@Test
+	void aMemberThatCannotPublishCrashesWithoutAGap() {
+		assertGapsAfter(SimulatedNode::crash, TopicProtocol.UNUSED, 0);
+	}
+
+	@Test
+	void aMemberThatMayHaveJustOpenedATopicCrashesWithAGap() {
+		assertGapsAfter(SimulatedNode::crash, Map.of(), 1);
+	}
+
+	@Test
+	void aMemberThatCannotPublishCausesAGapIfOthersMayHaveJoinedBehindIt() {
+		assertGapsAfter(this::cutOff, TopicProtocol.UNUSED, 1);
+	}
+
+	private void assertGapsAfter(Consumer<SimulatedNode> fault, Map<String, String> metadata, int gaps) {
+		this.configuration = (topics) -> topics.withoutTopics = Map.of(0, metadata);
+		forSeeds(1, USUAL, (seed) -> {
+			SimulatedNode node = this.cluster.node(0);
+			fault.accept(node);
+			this.cluster.runUntil("removed", 60_000, () -> this.cluster.agreedOn(this.cluster.without(node)));
+			repair();
+			settle();
+			assertThat(listeners()).hasSize(6).allMatch((listener) -> listener.gaps() == gaps);
+		});
 	}
 
 	private int hub() {
@@ -241,6 +269,13 @@ class TopicsTests {
 	void nothingIsLostSilentlyUnderManyRandomFaults() {
 		this.configuration = TopicsTests::vary;
 		forSeeds(30, TINY, this::injectRandomFaults);
+	}
+
+	@Test
+	@Tag("slow")
+	void nothingIsLostSilentlyBesideAMemberThatCannotPublish() {
+		this.configuration = (topics) -> topics.withoutTopics = Map.of(0, TopicProtocol.UNUSED);
+		forSeeds(3, TINY, this::injectRandomFaults);
 	}
 
 	private static void vary(TopicSimulation topics) {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.topics.protocol;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,14 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.clusterboot.Capability;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.ClusterState;
+import io.clusterboot.Evidence;
 import io.clusterboot.Member;
 import io.clusterboot.MemberRemovedEvent;
 import io.clusterboot.MemberStatus;
@@ -36,6 +37,7 @@ import io.clusterboot.internal.topics.protocol.TopicFrame.Status;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Summary;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToPublisher;
 import io.clusterboot.internal.topics.protocol.TopicFrame.ToSubscriber;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topics of one process. It follows the members that use topics, and passes their
@@ -51,6 +53,12 @@ public final class TopicProtocol {
 	 * The key in the metadata of members that use topics; its value names the process.
 	 */
 	public static final String FLAG = "clusterboot.topics";
+
+	/**
+	 * The metadata of a process that has no means to publish. To 0.1.0-M4 and earlier
+	 * releases, it is the same as no flag.
+	 */
+	public static final Map<String, String> UNUSED = Map.of(FLAG, "none");
 
 	/** The metadata that replaces the end marks of a process that has never published. */
 	private static final Map.Entry<String, String> ENDS_EMPTY = Map.entry("clusterboot.topics.end", "0");
@@ -88,6 +96,12 @@ public final class TopicProtocol {
 	private final Map<NodeId, Peer> peers = new TreeMap<>();
 
 	private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
+
+	/**
+	 * The members that cannot publish and have crashed, so that their removal loses
+	 * nothing. One that is only silent may be cut off, and admit members that publish.
+	 */
+	private final Set<NodeId> crashedUnused = new HashSet<>();
 
 	/** The frames of this process to itself. */
 	private final Queue<TopicFrame> loopback = new ArrayDeque<>();
@@ -445,6 +459,7 @@ public final class TopicProtocol {
 			}
 			else {
 				processOf(other).ifPresent((process) -> onMember(other, process, now));
+				noteCrash(other);
 			}
 		}
 		boolean hubChanged = elect(now);
@@ -462,6 +477,17 @@ public final class TopicProtocol {
 		}
 		loop(now);
 		this.subscriptions.values().forEach(this::report);
+	}
+
+	private void noteCrash(Member other) {
+		if (isReachable(other) || !other.metadata().entrySet().containsAll(UNUSED.entrySet())) {
+			this.crashedUnused.remove(other.id());
+		}
+		else if (this.state.unreachable()
+			.stream()
+			.anyMatch((report) -> report.member().equals(other.id()) && report.evidence() == Evidence.CRASHED)) {
+			this.crashedUnused.add(other.id());
+		}
 	}
 
 	/**
@@ -546,7 +572,7 @@ public final class TopicProtocol {
 		Peer peer = this.peers.get(id);
 		if (peer == null) {
 			// it may have published before its flag arrived. A leave spreads the flag
-			if (!left && !hasLeft()) {
+			if (!this.crashedUnused.remove(id) && !left && !hasLeft()) {
 				this.subscriptions.values()
 					.forEach((subscription) -> subscription.onUnknownLoss(id, Delivery.Cause.REMOVED));
 			}

@@ -9,6 +9,7 @@ import com.example.invalid.InvalidEvents;
 import com.example.plain.Unrelated;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.events.InvalidEventTypeException;
@@ -64,6 +65,19 @@ class ClusterEventsAutoConfigurationTests {
 	@AfterEach
 	void close() {
 		this.context.close();
+	}
+
+	@Test
+	void onlyAMemberWithoutMessagingStatesThatItCannotPublish() {
+		for (boolean enabled : List.of(false, true)) {
+			try (var context = EventNodes.create(List.of("clusterboot.messaging.enabled=" + enabled))) {
+				context.refresh();
+				Cluster cluster = context.getBean(Cluster.class);
+				EventNodes.await(() -> cluster.state().selfMember().isPresent());
+				assertThat(cluster.state().selfMember().orElseThrow().metadata().get("clusterboot.topics"))
+					.isEqualTo(enabled ? null : "none");
+			}
+		}
 	}
 
 	@Test

@@ -81,6 +81,12 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.engine = findEngine();
+		if (this.engine == null && !isMessagingEnabled()) {
+			// not for the node of a parent context, which may have messaging
+			this.context.getBeansOfType(ClusterHolder.class, false, false)
+				.values()
+				.forEach((node) -> DefaultClusterTopics.declareUnused(node.cluster()));
+		}
 		for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
 			listenIn(each);
 		}
@@ -238,8 +244,12 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 				? new Engine(topics, this.context.getBean(Codecs.class), ClusterHolder.clusterIn(this.context)) : null;
 	}
 
+	private boolean isMessagingEnabled() {
+		return this.context.getEnvironment().getProperty(MESSAGING_ENABLED, Boolean.class, true);
+	}
+
 	private RuntimeException withoutTopics(Class<?> type) {
-		if (!this.context.getEnvironment().getProperty(MESSAGING_ENABLED, Boolean.class, true)) {
+		if (!isMessagingEnabled()) {
 			return new InvalidSettingException(MESSAGING_ENABLED, "is false, so the @ClusterWide event "
 					+ type.getName() + " cannot reach other members. Enable messaging, or remove the annotation");
 		}
