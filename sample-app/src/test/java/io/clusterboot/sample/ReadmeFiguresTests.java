@@ -32,33 +32,45 @@ class ReadmeFiguresTests {
 
 	private static final String TAKEOVER = "docs/measurements/reliability.md#takeover-of-a-singleton";
 
+	private static final String HAZELCAST = "docs/measurements/benchmarks.md#against-hazelcast";
+
+	private static final String START = "docs/measurements/start-up.md#results";
+
+	private static final String SECRET = "docs/measurements/start-up.md#a-shared-secret";
+
+	private static final String SIZE = "docs/measurements/start-up.md#size";
+
 	/** The sources of the figures, in the order of the README. */
-	private static final List<Source> SOURCES = List.of(
+	private static final List<Source> LIMITS = List.of(
 			new Source(TOPOLOGIES, "the leader fails", "two seed nodes and a witness", Unit.SECONDS),
-			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "form, s", "Cluster Boot", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "form, s", "Pekko", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "form, s", "ScaleCube", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "leave: removed", "Cluster Boot", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "leave: removed", "Pekko", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "leave: removed", "ScaleCube", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "crash: removed", "Cluster Boot", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "crash: removed", "Pekko", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "crash: removed", "ScaleCube", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "silent node: removed", "Cluster Boot", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "silent node: removed", "Pekko", Unit.SECONDS),
-			new Source(TWENTY_FIVE, "silent node: removed", "ScaleCube", Unit.SECONDS),
-			new Source(FIVE, "idle: processor time", "Cluster Boot", Unit.MILLISECONDS),
-			new Source(FIVE, "idle: processor time", "Pekko", Unit.MILLISECONDS),
-			new Source(FIVE, "idle: processor time", "ScaleCube", Unit.MILLISECONDS),
+			new Source(TOPOLOGIES, "all members start after a crash", "no seed nodes", Unit.SECONDS));
+
+	/** Each row has the same measure for each system, in both sizes. */
+	private static final List<Source> MEMBERSHIP = Stream
+		.of("form, s", "join, s", "leave: reported", "crash: removed", "silent node: removed", "idle: processor time")
+		.flatMap((row) -> Stream.of("Cluster Boot", "Pekko", "ScaleCube")
+			.flatMap((system) -> Stream.of(FIVE, TWENTY_FIVE)
+				.map((size) -> new Source(size, row, system,
+						row.startsWith("idle") ? Unit.MILLISECONDS : Unit.SECONDS))))
+		.toList();
+
+	private static final List<Source> OTHERS = List.of(
 			new Source(REDIS, "free lock", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "free lock", "Redis", Unit.MICROSECONDS),
 			new Source(REDIS, "exchange call, µs", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "exchange call, µs", "Redis", Unit.MICROSECONDS),
+			new Source(REDIS, "exchange calls with 16", "Cluster Boot", Unit.PLAIN),
+			new Source(REDIS, "exchange calls with 16", "Redis", Unit.PLAIN),
 			new Source(REDIS, "one event", "Cluster Boot", Unit.MICROSECONDS),
 			new Source(REDIS, "one event", "Redis", Unit.MICROSECONDS),
 			new Source(TAKEOVER, "only a witness", "killed", Unit.SECONDS),
-			new Source(TAKEOVER, "only a witness", "killed, and was the leader", Unit.SECONDS));
+			new Source(TAKEOVER, "only a witness", "killed, and was the leader", Unit.SECONDS),
+			new Source(HAZELCAST, "entity call, µs", "Cluster Boot", Unit.MICROSECONDS),
+			new Source(HAZELCAST, "entity call, µs", "Hazelcast", Unit.MICROSECONDS),
+			new Source(START, "time", "added", Unit.MILLISECONDS),
+			new Source(START, "time", "`plain`", Unit.MILLISECONDS),
+			new Source(SECRET, "time", "added", Unit.MILLISECONDS), new Source(SIZE, "jars", "added", Unit.MEGABYTES),
+			new Source(SIZE, "memory", "added", Unit.MEBIBYTES));
 
 	private static final Pattern FIGURE = Pattern.compile("\\[\\d[^]]*]\\([^)]*\\)");
 
@@ -72,7 +84,7 @@ class ReadmeFiguresTests {
 	@Test
 	void eachFigureIsThatOfItsTable() throws IOException {
 		List<String> expected = new ArrayList<>();
-		for (Source source : SOURCES) {
+		for (Source source : Stream.of(LIMITS, MEMBERSHIP, OTHERS).flatMap(List::stream).toList()) {
 			expected.add("[" + source.figure() + "](" + source.link() + ")");
 		}
 		assertThat(FIGURE.matcher(readme()).results().map(MatchResult::group)).containsExactlyElementsOf(expected);
@@ -128,13 +140,15 @@ class ReadmeFiguresTests {
 
 	private enum Unit {
 
-		SECONDS, MILLISECONDS, MICROSECONDS, PLAIN;
+		SECONDS, MILLISECONDS, MICROSECONDS, MEGABYTES, MEBIBYTES, PLAIN;
 
 		String format(String value) {
 			return switch (this) {
 				case SECONDS -> value + " s";
 				case MILLISECONDS -> value + " ms";
 				case MICROSECONDS -> value + " µs";
+				case MEGABYTES -> value + " MB";
+				case MEBIBYTES -> value + " MiB";
 				case PLAIN -> value;
 			};
 		}
