@@ -190,7 +190,7 @@ final class ExactJsonCodec implements MessageCodec {
 			// Earlier versions read the standard JSON in this way, so that must not fail
 			Object copy = read(json, type);
 			if (writer != this.usual && writer != this.complete) {
-				copy = writer.decode(json, type);
+				copy = writer.read(json, type);
 				json = Arrays.copyOf(json, json.length + 1);
 				json[json.length - 1] = STANDARD;
 			}
@@ -206,12 +206,12 @@ final class ExactJsonCodec implements MessageCodec {
 
 	private Object read(byte[] json, Type type) {
 		try {
-			return this.complete.decode(json, type);
+			return this.complete.read(json, type);
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// The class may initialize a final field that JSON or a native image cannot
 			// set.
-			return this.usual.decode(json, type);
+			return this.usual.read(json, type);
 		}
 	}
 
@@ -222,7 +222,7 @@ final class ExactJsonCodec implements MessageCodec {
 			return plain;
 		}
 		boolean standard = json.length > 0 && json[json.length - 1] == STANDARD;
-		Object message = standard ? this.standard.get().decode(json, type) : read(json, type);
+		Object message = standard ? this.standard.get().read(json, type) : read(json, type);
 		Map<String, Map<String, JsonNode>> received;
 		Map<String, Map<String, JsonNode>> expected;
 		Set<String> unknown;

@@ -42,6 +42,8 @@ public final class JsonCodec implements Codecs.Lossy {
 
 	private final Supplier<MessageCodec> exact;
 
+	private final Supplier<TolerantReader> tolerant;
+
 	private final Map<Class<?>, Boolean> unreadable = new ConcurrentHashMap<>();
 
 	private final Map<Type, Function<Object, byte[]>> encoders = new ConcurrentHashMap<>();
@@ -59,6 +61,7 @@ public final class JsonCodec implements Codecs.Lossy {
 	public JsonCodec(@Nullable JsonMapper applicationMapper, boolean strict) {
 		this.original = new SingletonSupplier<>(applicationMapper, JsonCodec::createDefaultMapper)::obtain;
 		this.mapper = SingletonSupplier.of(this::addSealedTypes)::obtain;
+		this.tolerant = SingletonSupplier.of(() -> new TolerantReader(this.mapper.get()))::obtain;
 		this.exact = SingletonSupplier.<MessageCodec>of(() -> new ExactJsonCodec(this.original.get(), strict))::obtain;
 	}
 
@@ -120,7 +123,17 @@ public final class JsonCodec implements Codecs.Lossy {
 
 	@Override
 	public Object decode(byte[] bytes, Type type) {
-		Object payload = this.readers.computeIfAbsent(type, this::createReader).readValue(bytes);
+		return required(this.tolerant.get().read(bytes, type));
+	}
+
+	/**
+	 * Reads only by the settings of the mapper. Events have their own rules of change.
+	 */
+	Object read(byte[] bytes, Type type) {
+		return required(this.readers.computeIfAbsent(type, this::createReader).readValue(bytes));
+	}
+
+	private static Object required(@Nullable Object payload) {
 		if (payload == null) {
 			throw new IllegalArgumentException("The payload must not be null");
 		}

@@ -8,7 +8,8 @@
  * instance to invoke. {@code ClusterServiceExporter} serves an interface, and {@code
  * ClusterClientFactory} creates its client. {@code FluxServer} and {@code FluxClient}
  * carry a stream in pages. {@code JsonCodec} encodes payloads, and {@code ExactJsonCodec}
- * those of events and topics, which must not change unnoticed.
+ * those of events and topics, which must not change unnoticed. {@code TolerantReader}
+ * lets the classes of other payloads gain and lose fields.
  * <p>
  * To support another return type, add a {@code ReturnTypeAdapter}.
  */
