@@ -1,5 +1,7 @@
 package io.clusterboot.messaging;
 
+import java.util.List;
+
 import io.clusterboot.ClusterException;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Printable;
@@ -17,6 +19,8 @@ public final class HandlerFailedException extends ClusterException {
 
 	private final String failureMessage;
 
+	private final List<String> failureSuperclasses;
+
 	/**
 	 * Creates the exception.
 	 * @param member the member that handled the ask
@@ -25,12 +29,26 @@ public final class HandlerFailedException extends ClusterException {
 	 * @param failureMessage its message
 	 */
 	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage) {
+		this(member, handler, failureType, failureMessage, List.of());
+	}
+
+	/**
+	 * Creates the exception for a failure whose superclasses are known.
+	 * @param member the member that handled the ask
+	 * @param handler the name of its handler
+	 * @param failureType the simple class name of the exception that the handler threw
+	 * @param failureMessage its message
+	 * @param failureSuperclasses the simple names of its superclasses, the closest first
+	 */
+	public HandlerFailedException(NodeId member, String handler, String failureType, String failureMessage,
+			List<String> failureSuperclasses) {
 		super(Printable.of("Handler '" + handler + "' at " + member.address() + " failed with " + failureType + ": "
 				+ failureMessage));
 		this.member = member;
 		this.handler = handler;
 		this.failureType = failureType;
 		this.failureMessage = failureMessage;
+		this.failureSuperclasses = List.copyOf(failureSuperclasses);
 	}
 
 	/**
@@ -55,6 +73,15 @@ public final class HandlerFailedException extends ClusterException {
 	 */
 	public String failureType() {
 		return this.failureType;
+	}
+
+	/**
+	 * Returns the superclasses of the exception that the handler threw.
+	 * @return their simple names, the closest first; empty if they are unknown, as for an
+	 * entity
+	 */
+	public List<String> failureSuperclasses() {
+		return this.failureSuperclasses;
 	}
 
 	/**

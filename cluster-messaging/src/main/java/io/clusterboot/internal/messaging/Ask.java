@@ -83,7 +83,8 @@ final class Ask extends QueuedMessage {
 				return new UndeliveredException(reason, message);
 			}
 		}
-		return new HandlerFailedException(this.to, this.envelope.handler(), reply.type(), message);
+		return new HandlerFailedException(this.to, this.envelope.handler(), reply.type(), message,
+				Superclasses.fromHeaders(reply.headers()));
 	}
 
 }

@@ -163,8 +163,12 @@ final class Handlers {
 
 	/** Returns the failure that answers an ask, or replaces its reply. */
 	static Envelope failure(Envelope ask, String type, String detail) {
+		return failure(ask, type, detail, Map.of());
+	}
+
+	private static Envelope failure(Envelope ask, String type, String detail, Map<String, String> headers) {
 		String text = (detail.length() <= MAX_DETAIL_LENGTH) ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
-		return new Envelope(Envelope.Kind.FAILURE, "", type, ask.correlation(), Map.of(),
+		return new Envelope(Envelope.Kind.FAILURE, "", type, ask.correlation(), headers,
 				text.getBytes(StandardCharsets.UTF_8));
 	}
 
@@ -271,6 +275,11 @@ final class Handlers {
 		private void onFailure(Throwable failure) {
 			Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
 					? failure.getCause() : failure;
+			if (cause instanceof UnreadablePayloadException) {
+				this.handlers.reject(this.sender, this.message, this.origin, Reason.MALFORMED,
+						String.valueOf(cause.getMessage()));
+				return;
+			}
 			fail(cause.getClass().getSimpleName(), cause);
 		}
 
@@ -284,7 +293,8 @@ final class Handlers {
 						failure);
 			}
 			if (this.message.kind() == Envelope.Kind.ASK) {
-				this.origin.reply(failure(this.message, type, String.valueOf(failure.getMessage())));
+				this.origin.reply(failure(this.message, type, String.valueOf(failure.getMessage()),
+						Superclasses.toHeaders(failure)));
 			}
 			this.origin.onDone(this.message);
 		}

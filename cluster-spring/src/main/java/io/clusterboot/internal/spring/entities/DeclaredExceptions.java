@@ -7,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.messaging.ServiceMethod;
 import io.clusterboot.messaging.HandlerFailedException;
 
 import org.springframework.beans.BeanUtils;
@@ -45,15 +45,7 @@ final class DeclaredExceptions {
 
 	/** Returns the declared types, and the permitted subclasses of sealed ones. */
 	static List<Class<?>> typesOf(Method method) {
-		return Stream.of(method.getExceptionTypes())
-			.filter((type) -> type != RuntimeException.class)
-			.flatMap(DeclaredExceptions::withPermitted)
-			.toList();
-	}
-
-	private static Stream<Class<?>> withPermitted(Class<?> type) {
-		return Stream.concat(Stream.of(type), type.isSealed()
-				? Stream.of(type.getPermittedSubclasses()).flatMap(DeclaredExceptions::withPermitted) : Stream.empty());
+		return ServiceMethod.exceptionTypes(method).filter((type) -> type != RuntimeException.class).toList();
 	}
 
 	/** Warns of each exception that a caller cannot create. */

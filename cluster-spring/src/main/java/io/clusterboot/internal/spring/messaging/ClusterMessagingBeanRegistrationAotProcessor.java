@@ -61,7 +61,7 @@ public final class ClusterMessagingBeanRegistrationAotProcessor implements BeanR
 		for (Method method : ServiceMethod.methods(type)) {
 			hints.registerMethod(method, ExecutableMode.INVOKE);
 			registerPayloads(new Signature(method, type), (parameter) -> true, hints);
-			for (Class<?> exception : method.getExceptionTypes()) {
+			for (Class<?> exception : ServiceMethod.exceptionTypes(method).toList()) {
 				hints.registerType(exception, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 			}
 		}

@@ -9,9 +9,12 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.messaging.UnreadablePayloadException;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.RoutingKey;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +133,13 @@ public final class ServiceMethod {
 	}
 
 	@Nullable Object[] decodeArguments(IncomingMessage message) {
-		return decodeArguments((Arguments) message.payload());
+		try {
+			return decodeArguments((Arguments) message.payload());
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new UnreadablePayloadException("the arguments of '" + message.handler() + "' are not readable: " + ex,
+					ex);
+		}
 	}
 
 	public @Nullable Object[] decodeArguments(Arguments received) {
@@ -160,7 +169,15 @@ public final class ServiceMethod {
 
 	/** Decodes the answer, or an element of a returned stream. */
 	Object decodeValue(byte[] value) {
-		return this.answer.decode(value);
+		try {
+			return this.answer.decode(value);
+		}
+		catch (RuntimeException ex) {
+			UndeliveredException failure = new UndeliveredException(Reason.MALFORMED,
+					"the answer of '" + nameIn(this.type.getSimpleName()) + "' is not readable: " + ex, true);
+			failure.initCause(ex);
+			throw failure;
+		}
 	}
 
 	private byte @Nullable [] encodeAnswer(@Nullable Object value) {
@@ -171,25 +188,44 @@ public final class ServiceMethod {
 		return (answer != null) ? decodeValue(answer) : null;
 	}
 
+	/** Returns the declared exceptions, and the permitted subclasses of sealed ones. */
+	public static Stream<Class<?>> exceptionTypes(Method method) {
+		return Stream.of(method.getExceptionTypes()).flatMap(ServiceMethod::withPermitted);
+	}
+
+	private static Stream<Class<?>> withPermitted(Class<?> type) {
+		return Stream.concat(Stream.of(type), type.isSealed()
+				? Stream.of(type.getPermittedSubclasses()).flatMap(ServiceMethod::withPermitted) : Stream.empty());
+	}
+
 	/**
-	 * Recreates the exception of the service if the method declares its type, so that the
-	 * caller can catch it. That requires a constructor with a message.
+	 * Recreates the exception of the service as the closest class that the method
+	 * declares, so that the caller can catch it. That requires a constructor with a
+	 * message.
 	 */
 	Exception declaredException(HandlerFailedException failure) {
-		for (Class<?> type : this.method.getExceptionTypes()) {
-			if (type.getSimpleName().equals(failure.failureType()) && Exception.class.isAssignableFrom(type)) {
-				try {
-					Exception declared = (Exception) BeanUtils
-						.instantiateClass(type.getDeclaredConstructor(String.class), failure.failureMessage());
-					declared.addSuppressed(failure);
-					return declared;
-				}
-				catch (NoSuchMethodException ex) {
-					failure.addSuppressed(ex);
-				}
+		// A superclass such as Exception already catches the failure, which tells more.
+		Stream<Class<?>> superclasses = failure.failureSuperclasses()
+			.stream()
+			.flatMap(this::exceptionsNamed)
+			.filter((type) -> !type.isInstance(failure));
+		for (Class<?> type : Stream.concat(exceptionsNamed(failure.failureType()), superclasses).toList()) {
+			try {
+				Exception declared = (Exception) BeanUtils.instantiateClass(type.getDeclaredConstructor(String.class),
+						failure.failureMessage());
+				declared.addSuppressed(failure);
+				return declared;
+			}
+			catch (NoSuchMethodException | RuntimeException ex) {
+				failure.addSuppressed(ex);
 			}
 		}
 		return failure;
+	}
+
+	private Stream<Class<?>> exceptionsNamed(String name) {
+		return exceptionTypes(this.method)
+			.filter((type) -> type.getSimpleName().equals(name) && Exception.class.isAssignableFrom(type));
 	}
 
 	public boolean hasRoutingKey() {
