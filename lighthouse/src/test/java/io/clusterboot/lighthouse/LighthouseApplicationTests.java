@@ -55,6 +55,8 @@ class LighthouseApplicationTests {
 			RestClient client = RestClient
 				.create("http://localhost:" + context.getEnvironment().getRequiredProperty("local.server.port"));
 			assertThat(client.get().uri("/actuator/cluster").retrieve().body(String.class)).contains("\"agreed\":true");
+			assertThat(client.get().uri("/actuator/cluster/services").retrieve().body(String.class))
+				.contains("\"name\":\"lighthouse\"", "\"handlersKnown\":true", "\"services\":[]");
 			assertThat(client.get().uri("/actuator/health/readiness").retrieve().body(String.class))
 				.contains("\"status\":\"UP\"");
 		}

@@ -278,6 +278,11 @@ public class ClusterEndpoint {
 		return TrafficDescriptor.of((this.messenger != null) ? this.messenger.traffic() : List.of());
 	}
 
+	ServiceDescriptor.Overview describeServices() {
+		return ServiceDescriptor.Overview.of(this.cluster.state(), NodeServices.of(this.cluster).offers()::of,
+				this::sanitize);
+	}
+
 	TopicDescriptor.Overview describeTopics() {
 		return new TopicDescriptor.Overview((this.topics != null)
 				? this.topics.statistics().stream().map(TopicDescriptor::of).toList() : List.of());

@@ -20,7 +20,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @RegisterReflectionForBinding({ HistoryDescriptor.class, ExplanationDescriptor.class, TrafficDescriptor.class,
 		TopicDescriptor.Overview.class, JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class,
 		EntityHostDescriptor.Answered.class, EntityHostDescriptor.Unanswered.class, Lookup.class,
-		ReplicaReportDescriptor.class })
+		ReplicaReportDescriptor.class, ServiceDescriptor.Overview.class })
 public class ClusterEndpointWebExtension {
 
 	private final EndpointRouter router;
@@ -34,10 +34,11 @@ public class ClusterEndpointWebExtension {
 	}
 
 	/**
-	 * Describe a member, the history, the jobs, the entities, or the topics, the messages
-	 * or the replica report of this node.
+	 * Describe a member, the history, the jobs, the services, the entities, or the
+	 * topics, the messages or the replica report of this node.
 	 * @param address the address of a member, {@code history}, {@code jobs},
-	 * {@code entities}, {@code topics}, {@code traffic} or {@code replica-report}
+	 * {@code services}, {@code entities}, {@code topics}, {@code traffic} or
+	 * {@code replica-report}
 	 * @return the description; null if there is no such member
 	 */
 	@ReadOperation

@@ -28,7 +28,8 @@ import org.springframework.util.function.SingletonSupplier;
 @RegisterReflectionForBinding({ ManagementService.Response.class, ClusterDescriptor.class, HistoryDescriptor.class,
 		ExplanationDescriptor.class, TrafficDescriptor.class, TopicDescriptor.Overview.class,
 		JobDescriptor.Overview.class, EntityHostDescriptor.Overview.class, EntityHostDescriptor.Answered.class,
-		EntityHostDescriptor.Unanswered.class, Lookup.class, ReplicaReportDescriptor.class, Problem.class })
+		EntityHostDescriptor.Unanswered.class, Lookup.class, ReplicaReportDescriptor.class,
+		ServiceDescriptor.Overview.class, Problem.class })
 final class ManagementService {
 
 	private static final int MAX_THREADS = 4;

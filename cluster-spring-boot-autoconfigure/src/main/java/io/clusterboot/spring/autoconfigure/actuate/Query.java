@@ -29,6 +29,7 @@ sealed interface Query {
 				case "topics" -> new Topics();
 				case "entities" -> new Entities();
 				case "jobs" -> new Jobs();
+				case "services" -> new Services();
 				case "replica-report" -> new LocalItems();
 				default -> new MemberAt(path[0]);
 			});
@@ -71,6 +72,16 @@ sealed interface Query {
 		@Override
 		public OperationResponseBody answer(ClusterEndpoint endpoint) {
 			return endpoint.traffic();
+		}
+
+	}
+
+	/** The members of each application and of each handler. */
+	record Services() implements Query {
+
+		@Override
+		public OperationResponseBody answer(ClusterEndpoint endpoint) {
+			return endpoint.describeServices();
 		}
 
 	}
