@@ -153,6 +153,12 @@ public final class Clusterctl {
 				Report.table(members, "address", "status", "reachable", "roles", "appVersion", "standby"));
 	}
 
+	@Command(description = "Lists the members and versions of each application, and the members of each handler.")
+	void services() {
+		JsonObject answer = askAny((node) -> readFromNewer(node, "services"));
+		print(answer, paragraphs(ServiceReport.applications(answer), ServiceReport.handlers(answer)));
+	}
+
 	@Command(description = "Lists the singletons and their owners.")
 	void singletons() {
 		printOwners("singletons");

@@ -306,6 +306,36 @@ class WorkCommandTests {
 				"a:1     busy   \\u001b[2J");
 	}
 
+	@Test
+	void listsApplicationsAndHandlersUnlessTheNodeIsTooOld() {
+		assertThat(run("services")).isEqualTo(3);
+		assertThat(this.err.toString()).contains("is too old for this command");
+		this.answers.put("/services",
+				"""
+						{ "applications": [ { "name": "a\\nb", "members": [
+						    { "address": "a:1", "version": "2.0", "state": "up", "handlersKnown": true },
+						    { "address": "z:1", "state": "standby", "handlersKnown": false } ] } ],
+						  "services": [
+						    { "handlers": [ { "name": "a\\u001b[2J", "kind": "listener" }, { "name": "resize", "kind": "pool" } ],
+						      "available": [ "a:1", "b:1", "c:1", "d:1", "e:1" ], "waiting": [], "unavailable": [] },
+						    { "handlers": [ { "name": "next", "kind": "singleton" } ],
+						      "available": [], "waiting": [ "a:1" ], "unavailable": [ "f:1" ] } ] }""");
+		assertThat(run("services")).isZero();
+		assertThat(this.out.toString()).isEqualToNormalizingNewlines("""
+				APPLICATION  VERSION  ADDRESS  STATE    HANDLERS
+				a\\nb         2.0      a:1      up       known
+				a\\nb         -        z:1      standby  unknown
+
+				HANDLER     KIND       AVAILABLE                  WAITING  UNAVAILABLE
+				a\\u001b[2J  listener   a:1, b:1, c:1, and 2 more  -        -
+				next        singleton  -                          a:1      f:1
+				resize      pool       a:1, b:1, c:1, and 2 more  -        -
+				""");
+		this.out.getBuffer().setLength(0);
+		assertThat(run("services --json")).isZero();
+		assertThat(this.out.toString()).isEqualToIgnoringWhitespace(this.answers.get("/services"));
+	}
+
 	private int run(String command) {
 		return Clusterctl.run(new PrintWriter(this.out), new PrintWriter(this.err),
 				("-n http://localhost:" + this.server.getAddress().getPort() + " " + command).split(" "));
