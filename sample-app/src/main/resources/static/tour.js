@@ -102,9 +102,23 @@ function showNodes() {
 		button.ariaLabel = `${button.textContent} ${name}`;
 		button.disabled = Boolean(node.change) || (node.cluster ? steady.length < 2 : steady.length === 0);
 	}
+	if (!isDemo) {
+		showOtherMembers(nodes[0]);
+	}
 	for (const link of document.querySelectorAll("a[data-path]")) {
 		link.href = serving()[0].url + link.dataset.path;
 	}
+}
+
+/** Lists the members that this page cannot call, as its own node sees them. */
+function showOtherMembers({ row, cluster }) {
+	const others = (cluster?.members ?? []).filter(({ address }) => address !== cluster.self.address);
+	element("replicas").replaceChildren(row, ...others.map(({ address, status, reachable }) => {
+		const other = row.cloneNode(true);
+		other.firstChild.textContent = `${address}: ${reachable ? status.toLowerCase() : "unreachable"}${cluster.leader === address ? ", leader" : ""}`;
+		other.dataset.state = !reachable ? "lost" : status === "UP" ? "agreed" : "open";
+		return other;
+	}));
 }
 
 const read = (node, path) => call(node, path).then((response) => response.ok ? response.json() : null).catch(() => null);
@@ -134,6 +148,9 @@ async function watchWorkers() {
 		const workers = Object.entries(await read(node, "/tour/workers") ?? {}).map(([id, rounds]) => `#${id} (${rounds})`);
 		return { text: `${nameOf(node.address)}: ${workers.join(", ") || "no worker"}` };
 	}));
+	if (!isDemo && nodes[0].cluster?.members.length > 1) {
+		lines.push({ text: "The page of each other node shows its workers." });
+	}
 	show("workers", lines);
 	setTimeout(watchWorkers, POLL_MILLIS);
 }
