@@ -3,10 +3,12 @@ package io.clusterboot.sample.page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -15,6 +17,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ScreenshotAnimations;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Group;
 import io.clusterboot.MemberStatus;
@@ -22,6 +25,9 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
 import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobStatus;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.offers.OfferList;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.spring.report.LocalItem;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -353,6 +359,84 @@ class ClusterPageTests {
 					return Math.round((performance.now() - start) / 60);
 				}"""));
 		page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/dashboard-500.png")));
+	}
+
+	@Test
+	void showsAThousandHandlersOfFiftyMembersAsText() {
+		String markup = "<img src=x onerror=alert(1)>" + "x".repeat(150);
+		IntStream.rangeClosed(7004, 7052).forEach((member) -> this.cluster.put(member, MemberStatus.UP));
+		this.cluster.put(7001, MemberStatus.UP, "lighthouse");
+		this.cluster.metadata(7002, Map.of("clusterboot.application", markup));
+		this.cluster.unreachable(7002);
+		this.cluster.publish();
+		List<Offer> many = new ArrayList<>();
+		IntStream.range(0, 1000).forEach((number) -> many.add(new Offer(Offer.Kind.HANDLER, "Orders.m" + number, "")));
+		Offers offers = this.cluster.services().offers();
+		offers.onAnnounced(FakeCluster.id(7001),
+				IntStream.rangeClosed(7002, 7052)
+					.boxed()
+					.collect(Collectors.toMap(FakeCluster::id, (member) -> (member == 7002) ? "one" : "many")));
+		offers.onList(new Offers.Listed("many", new OfferList(many)));
+		offers.onList(new Offers.Listed("one", new OfferList(List.of(new Offer(Offer.Kind.POOL, "z" + markup, "4")))));
+		Page page = open();
+		Locator rows = page.locator("#handlers tbody tr");
+		assertThat(rows).hasCount(100);
+		assertThat(rows.first().locator("> *"))
+			.hasText(new String[] { "z" + markup, "pool", markup, "0 of 1", "127.0.0.1:7002 unreachable" });
+		assertThat(page.locator("#more-handlers")).containsText("100 of 1,001");
+		assertThat(page.locator("#applications tbody th")).hasText(new String[] { markup, "lighthouse", "shop" });
+		assertThat(page.locator("#members td:nth-child(2)"))
+			.containsText(new String[] { "lighthouse", markup, "shop" });
+		assertThat(page.locator("#applications")).containsText("127.0.0.1:7001 handlers unknown");
+		page.locator("#service-card")
+			.screenshot(new Locator.ScreenshotOptions().setPath(Path.of("target/dashboard-handlers.png")));
+
+		page.getByLabel("Filter the handlers").fill("M999");
+		assertThat(rows).containsText("50 of 50");
+		rows.getByText("50 members").click();
+		assertThat(rows.getByText("127.0.0.1:7052")).isVisible();
+		assertThat(new AxeBuilder(page).include("#service-card").analyze().getViolations()).isEmpty();
+		page.setViewportSize(390, 844);
+		assertThat((Integer) page.evaluate("() => document.documentElement.scrollWidth - innerWidth")).isNotPositive();
+	}
+
+	@Test
+	void keepsTheHistoryInItsCardBelowTheMetadataOfTheApplication() {
+		this.cluster.metadata(7001, Map.of("clusterboot.jobs", "5f3a", "note", "many words ".repeat(60)));
+		IntStream.range(0, 30).forEach((number) -> this.cluster.record("up", "entry " + number));
+		this.cluster.publish();
+		Page page = open();
+		assertThat(page.locator("#events li")).hasCount(30);
+		assertThat(page.locator("#details")).containsText("many words");
+		assertThat(page.locator("#details")).not().containsText("5f3a");
+		assertThat(page.locator(".events").evaluate("(card) => card.scrollHeight - card.clientHeight")).isEqualTo(0);
+	}
+
+	@Test
+	void keepsLinesOutOfTheTextInTheRing() {
+		this.cluster.put(7004, MemberStatus.UP);
+		this.cluster.publish();
+		Page page = open();
+		Locator.ScreenshotOptions still = new Locator.ScreenshotOptions().setAnimations(ScreenshotAnimations.DISABLED);
+		byte[] withLines = page.locator("#centre-number").screenshot(still);
+		page.locator("#links").evaluate("(links) => links.replaceChildren()");
+		assertThat(page.locator("#centre-number").screenshot(still)).isEqualTo(withLines);
+	}
+
+	@Test
+	void sampleListsTheMembersInOtherProcesses() {
+		this.cluster.unreachable(7003);
+		this.cluster.publish();
+		Page page = chromium.open();
+		page.navigate("http://localhost:" + this.port + "/");
+		assertThat(page.locator("#replicas span")).hasText(
+				new String[] { "127.0.0.1:7001: up, leader", "127.0.0.1:7002: up", "127.0.0.1:7003: unreachable" });
+		this.cluster.remove(7003);
+		this.cluster.publish();
+		assertThat(page.locator("#replicas li")).hasCount(2);
+		// The page asks for the demo, the tour and the job, which this node lacks.
+		chromium.closePage();
+		chromium.discardErrors();
 	}
 
 	private Page open() {

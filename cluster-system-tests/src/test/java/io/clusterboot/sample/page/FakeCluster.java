@@ -22,12 +22,16 @@ import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.Unreachability;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
 
 /**
  * A {@link Cluster} whose members are set by a test. This node has port 7001. The first
  * member that is UP is the leader and the oldest one.
  */
-final class FakeCluster implements Cluster {
+final class FakeCluster implements Cluster, NodeServices.Provider {
+
+	private final NodeServices services = new NodeServices(new Watchdog());
 
 	private final Map<Integer, Member> members = new TreeMap<>();
 
@@ -66,6 +70,10 @@ final class FakeCluster implements Cluster {
 		Member unreachable = member.toBuilder().reachable(false).build();
 		this.members.put(port, unreachable);
 		return unreachable;
+	}
+
+	void metadata(int port, Map<String, String> metadata) {
+		this.members.put(port, member(port).toBuilder().metadata(metadata).build());
 	}
 
 	Member remove(int port) {
@@ -121,6 +129,11 @@ final class FakeCluster implements Cluster {
 			throw new IllegalArgumentException("No member at port " + port);
 		}
 		return member;
+	}
+
+	@Override
+	public NodeServices services() {
+		return this.services;
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import { JobList } from "./jobs.js";
 import { lookUp } from "./lookup.js";
 import { drawReport } from "./report.js";
 import { Ring } from "./ring.js";
+import { drawHandlers, drawServices } from "./services.js";
 import { drawTraffic, withRates } from "./traffic.js";
 import { drawVerdict } from "./verdict.js";
 
@@ -13,6 +14,7 @@ const TRAFFIC_INTERVAL_MILLIS = 1_000;
 const HISTORY_INTERVAL_MILLIS = 2_000;
 const TOPICS_INTERVAL_MILLIS = 2_000;
 const REPORT_INTERVAL_MILLIS = 5_000;
+const SERVICES_INTERVAL_MILLIS = 3_000;
 const JOBS_INTERVAL_MILLIS = 1_000;
 /** The answer grows with the number of jobs, so the page asks less often. */
 const INTERVAL_PER_JOB_MILLIS = 2;
@@ -22,7 +24,7 @@ const INTERVAL_PER_HOST_MILLIS = 50;
 
 const byId = (id) => document.getElementById(id);
 
-const ring = new Ring(byId("nodes"), byId("links"), select);
+const ring = new Ring(byId("nodes"), byId("links"), byId("rates"), select);
 const eventList = new EventList(byId("events"), byId("no-events"), byId("filter"), byId("announcement"));
 const jobList = new JobList(() => void refreshJobs());
 
@@ -60,6 +62,15 @@ async function refreshJobs() {
 	}
 	clearTimeout(jobsTimer);
 	jobsTimer = setTimeout(refreshJobs, JOBS_INTERVAL_MILLIS + jobList.size * INTERVAL_PER_JOB_MILLIS);
+}
+
+async function refreshServices() {
+	const answer = await read("services").catch(() => null);
+	byId("service-card").toggleAttribute("data-stale", !answer);
+	if (answer) {
+		drawServices(answer);
+	}
+	setTimeout(refreshServices, SERVICES_INTERVAL_MILLIS);
 }
 
 async function refreshTopics() {
@@ -110,6 +121,7 @@ function withMemberDetails(answer) {
 	const members = answer.members.map(({ load, ...member }) => ({
 		...member,
 		id: `${member.address}#${member.incarnation}`,
+		application: member.metadata["clusterboot.application"] ?? (member.roles.includes("lighthouse") ? "lighthouse" : answer.name),
 		self: member.address === answer.self.address && member.incarnation === answer.self.incarnation,
 		leader: member.address === answer.leader,
 		oldest: member.address === answer.oldest,
@@ -223,6 +235,7 @@ byId("members").addEventListener("click", ({ target }) => {
 		byId("details-title").focus();
 	}
 });
+byId("handler-filter").addEventListener("input", drawHandlers);
 byId("lookup").addEventListener("submit", lookUp);
 byId("why").addEventListener("submit", async (event) => {
 	event.preventDefault();
@@ -231,6 +244,7 @@ byId("why").addEventListener("submit", async (event) => {
 refreshHistory();
 refreshCluster().then(refreshEntities);
 refreshJobs();
+refreshServices();
 refreshTopics();
 refreshReport();
 refreshTraffic();

@@ -65,19 +65,21 @@ export function drawDetails(title, list, member, selfAddress) {
 	}
 	list.replaceChildren(
 		...entry("Address", code(member.address)),
+		...entry("Application", member.application),
+		...entry("Version", member.appVersion || "–"),
 		...entry("Status", status(member)),
 		...entry("Reachable", reachability(member)),
 		...entry("Position", position(member)),
 		...entry("Roles", ...roles(member)),
 		...entry("Incarnation", code(member.incarnation)),
-		...entry("Version", member.appVersion || "–"),
-		...Object.entries(member.metadata).flatMap(([key, value]) => entry(key, (key === "http-port" && /^\d+$/.test(value)) ? pageLink(member, value) : value)));
+		...Object.entries(member.metadata).filter(([key]) => !key.startsWith("clusterboot."))
+			.flatMap(([key, value]) => entry(key, (key === "http-port" && /^\d+$/.test(value)) ? pageLink(member, value) : value)));
 }
 
 export function drawMembers(body, members, selected) {
 	drawItems(body, members, (member) => {
 		const select = Object.assign(element("button", "code plain", member.address), { value: member.id });
-		const cells = [[status(member)], [reachability(member)], [position(member)], roles(member), [code(member.incarnation)]];
+		const cells = [[member.application], [member.appVersion || "–"], [status(member)], [reachability(member)], [position(member)], roles(member)];
 		return row(select, ...cells.map((content) => element("td", "", ...content)));
 	});
 	members.forEach((member, index) => body.children[index].toggleAttribute("data-selected", member.id === selected));

@@ -23,11 +23,13 @@ export class Ring {
 	#nodes = new Map();
 	#group;
 	#links;
+	#rates;
 	#onSelect;
 
-	constructor(group, links, onSelect) {
+	constructor(group, links, rates, onSelect) {
 		this.#group = group;
 		this.#links = links;
+		this.#rates = rates;
 		this.#onSelect = onSelect;
 	}
 
@@ -93,6 +95,7 @@ export class Ring {
 		}
 		this.#links.dataset.key = key;
 		this.#links.replaceChildren();
+		this.#rates.replaceChildren();
 		if (members.length > MAX_MEMBERS_WITH_LINKS) {
 			return;
 		}
@@ -105,7 +108,7 @@ export class Ring {
 				this.#links.prepend(line);
 			}
 			if (i !== j && members.length <= MAX_MEMBERS_WITH_RATES) {
-				this.#links.append(rateLabel(from, to, places[i], places[j]));
+				this.#rates.append(rateLabel(from, to, places[i], places[j]));
 			}
 		}));
 	}
@@ -120,7 +123,7 @@ export class Ring {
 			line.toggleAttribute("data-busy", total > 0);
 			line.style.strokeWidth = (total > 0) ? `${Math.min(14, 2 + 1.6 * Math.log2(1 + total))}px` : "";
 		}
-		for (const label of this.#links.querySelectorAll(".rate")) {
+		for (const label of this.#rates.children) {
 			const sent = rate(label.dataset.from, label.dataset.to);
 			label.textContent = (sent > 0) ? `${formatRate(sent)}/s` : "";
 		}

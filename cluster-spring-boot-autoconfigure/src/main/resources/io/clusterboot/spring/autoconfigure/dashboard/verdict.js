@@ -4,6 +4,9 @@
 import { absentVoters, code, drawItems, element } from "./panels.js";
 import { openItems } from "./report.js";
 
+/** The names of the other types of problems explain themselves. */
+const PROBLEM_TEXTS = { "no-routee": "messages fail for lack of a member" };
+
 const byId = (id) => document.getElementById(id);
 const count = (number, one, many) => (number > 0) && `${number} ${(number === 1) ? one : many}`;
 
@@ -18,7 +21,7 @@ export function drawVerdict(cluster, jobs, failingIds) {
 }
 
 function judge(cluster, jobs, failingIds) {
-	const faults = [...new Set(cluster.problems?.map(({ type }) => type.replaceAll("-", " "))),
+	const faults = [...new Set(cluster.problems?.map(({ type }) => PROBLEM_TEXTS[type] ?? type.replaceAll("-", " "))),
 		cluster.clusterId ? !cluster.leader && "no leader" : "this node is in no cluster",
 		cluster.keysWait && "jobs and locks wait",
 		cluster.keysDelay && `jobs, locks and entities wait (${cluster.keysDelay})`,
