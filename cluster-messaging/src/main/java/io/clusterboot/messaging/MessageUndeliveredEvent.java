@@ -10,7 +10,7 @@ import io.clusterboot.messaging.UndeliveredException.Reason;
  * them.
  *
  * @param from the node that sent it
- * @param to the node that it was for
+ * @param to the node that it was for; its sender if no member has the handler
  * @param handler the name of the handler that it was for
  * @param type the name of its payload's type
  * @param reason why it was lost

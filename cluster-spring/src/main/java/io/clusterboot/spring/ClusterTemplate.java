@@ -10,6 +10,8 @@ import io.clusterboot.Cluster;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.messaging.LossLog;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -49,6 +51,8 @@ public class ClusterTemplate implements DisposableBean {
 
 	private final Executor executor;
 
+	private final LossLog losses;
+
 	private final Map<Destination, Router> routers = new ConcurrentHashMap<>();
 
 	/**
@@ -63,10 +67,11 @@ public class ClusterTemplate implements DisposableBean {
 		this.messenger = messenger;
 		this.defaults = new MessageOptions(Map.of(), askTimeout, false);
 		this.executor = executor;
+		this.losses = new LossLog(NodeServices.of(cluster).notices());
 	}
 
 	/**
-	 * Select any member. Each message goes to the next one in turn.
+	 * Select any member. Each message goes to the next one that has its handler.
 	 * @return the target
 	 */
 	public MemberTarget anyMember() {
@@ -74,7 +79,8 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select any member with a role. Each message goes to the next one in turn.
+	 * Select any member with a role. Each message goes to the next one that has its
+	 * handler.
 	 * @param role the role
 	 * @return the target
 	 */
@@ -88,11 +94,11 @@ public class ClusterTemplate implements DisposableBean {
 	 * @return the target
 	 */
 	public MemberTarget member(NodeAddress address) {
-		return new MemberTarget(new OneMember(this.cluster, this.messenger, address), this.defaults);
+		return new MemberTarget(new OneMember(this.cluster, this.messenger, this.losses, address), this.defaults);
 	}
 
 	/**
-	 * Select all members.
+	 * Select all members. A message goes to those that have its handler.
 	 * @return the target
 	 */
 	public AllMembersTarget allMembers() {
@@ -100,7 +106,7 @@ public class ClusterTemplate implements DisposableBean {
 	}
 
 	/**
-	 * Select all members with a role.
+	 * Select all members with a role. A message goes to those that have its handler.
 	 * @param role the role
 	 * @return the target
 	 */
@@ -145,7 +151,7 @@ public class ClusterTemplate implements DisposableBean {
 		}
 	}
 
-	private record OneMember(Cluster cluster, Messenger messenger,
+	private record OneMember(Cluster cluster, Messenger messenger, LossLog losses,
 			NodeAddress address) implements MemberTarget.Receiver {
 		@Override
 		public CompletableFuture<Void> send(String handler, Object payload, Map<String, String> headers) {
@@ -154,6 +160,7 @@ public class ClusterTemplate implements DisposableBean {
 				return CompletableFuture.completedFuture(null);
 			}
 			catch (UndeliveredException ex) {
+				this.losses.onNotSent(handler, ex);
 				return CompletableFuture.failedFuture(ex);
 			}
 		}

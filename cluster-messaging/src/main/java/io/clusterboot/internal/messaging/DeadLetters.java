@@ -17,8 +17,8 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 
 /**
- * Counts the messages that were accepted from their sender but lost, and notifies the
- * listeners.
+ * Counts the messages that were accepted from their sender but lost, logs them, and
+ * notifies the listeners.
  */
 final class DeadLetters {
 
@@ -29,6 +29,8 @@ final class DeadLetters {
 	private static final int MAX_PENDING = 1000;
 
 	private final Notices notices;
+
+	private final LossLog log;
 
 	private final List<Consumer<? super MessageUndeliveredEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,6 +44,7 @@ final class DeadLetters {
 
 	DeadLetters(Supplier<NodeId> self, Executor executor, Notices notices) {
 		this.notices = notices;
+		this.log = new LossLog(notices);
 		this.self = self;
 		this.executor = executor;
 	}
@@ -63,11 +66,13 @@ final class DeadLetters {
 				message.envelope.type(), failure.reason(), String.valueOf(failure.getMessage()));
 		Predicate<UndeliveredException> returned = message.returned;
 		if (returned == null) {
+			this.log.onNotSent(lost.handler(), failure);
 			add(lost);
 			return;
 		}
 		this.executor.execute(() -> {
 			if (!returned.test(failure)) {
+				this.log.onNotSent(lost.handler(), failure);
 				add(lost);
 			}
 		});
@@ -75,10 +80,11 @@ final class DeadLetters {
 
 	/** Records a message for this node that was not handled. */
 	void onNotHandled(NodeId from, Envelope message, Reason reason, String detail) {
+		this.log.onNotHandled(from, message.handler(), reason, detail);
 		add(new MessageUndeliveredEvent(from, this.self.get(), message.handler(), message.type(), reason, detail));
 	}
 
-	private void add(MessageUndeliveredEvent lost) {
+	void add(MessageUndeliveredEvent lost) {
 		this.counts.incrementAndGet(lost.reason().ordinal());
 		for (Consumer<? super MessageUndeliveredEvent> listener : this.listeners) {
 			if (this.pending.incrementAndGet() <= MAX_PENDING) {

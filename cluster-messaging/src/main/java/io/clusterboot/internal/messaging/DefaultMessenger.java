@@ -115,6 +115,15 @@ public final class DefaultMessenger implements Messenger {
 		this.deadLetters.addListener(listener);
 	}
 
+	/**
+	 * Counts and publishes a message that a router gave up as no member has its handler.
+	 */
+	public void onNoHandler(String handler, Object payload, String detail) {
+		NodeId self = this.cluster.self();
+		this.deadLetters
+			.add(new MessageUndeliveredEvent(self, self, handler, Codecs.nameOf(payload), Reason.NO_HANDLER, detail));
+	}
+
 	@Override
 	public long undeliveredCount(Reason reason) {
 		return this.deadLetters.count(reason);

@@ -2,6 +2,7 @@ package io.clusterboot.internal.messaging;
 
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -153,10 +154,18 @@ final class Handlers {
 
 	private void reject(NodeId sender, Envelope message, Origin origin, Reason reason, String detail) {
 		if (message.kind() == Envelope.Kind.ASK) {
+			if (reason != Reason.NO_HANDLER && !InternalHandlers.contains(message.handler())) {
+				// its sender does not notice if another member answers
+				this.notices.log(Level.WARN, "messaging.ask-unread", message.handler(),
+						"An ask cannot be read: handler '" + message.handler() + "', it came from " + sender.address()
+								+ ". " + reason + ": " + shorten(detail)
+								+ ". A router asks another member if there is one",
+						null);
+			}
 			origin.reply(failure(message, reason.name(), detail));
 		}
 		else {
-			this.deadLetters.onNotHandled(sender, message, reason, detail);
+			this.deadLetters.onNotHandled(sender, message, reason, shorten(detail));
 		}
 		origin.onDone(message);
 	}
@@ -167,9 +176,20 @@ final class Handlers {
 	}
 
 	private static Envelope failure(Envelope ask, String type, String detail, Map<String, String> headers) {
-		String text = (detail.length() <= MAX_DETAIL_LENGTH) ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
 		return new Envelope(Envelope.Kind.FAILURE, "", type, ask.correlation(), headers,
-				text.getBytes(StandardCharsets.UTF_8));
+				shorten(detail).getBytes(StandardCharsets.UTF_8));
+	}
+
+	private static String shorten(String detail) {
+		return (detail.length() <= MAX_DETAIL_LENGTH) ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
+	}
+
+	/** Records the one-way messages of a frame that later ones have overtaken. */
+	void onOvertaken(NodeId sender, List<Envelope> messages) {
+		messages.stream()
+			.filter((message) -> message.kind() == Envelope.Kind.TELL)
+			.forEach((message) -> this.deadLetters.onNotHandled(sender, message, Reason.CONNECTION_LOST,
+					"it arrived on a connection that its sender had given up"));
 	}
 
 	/** The source of a message, which receives the reply. */

@@ -125,11 +125,11 @@ final class InboundPeer implements Conversation.Listener {
 					: this.acceptor.orderOf(this);
 		}
 		LatestConversation order = this.order;
-		if (order != null) {
-			order.deliver(this, () -> deliver(messages));
-		}
-		else {
+		if (order == null) {
 			deliver(messages);
+		}
+		else if (!order.deliver(this, () -> deliver(messages))) {
+			this.handlers.onOvertaken(id(), messages);
 		}
 	}
 

@@ -23,12 +23,13 @@ final class LatestConversation {
 	/**
 	 * Delivers a frame, unless a later conversation has delivered one. Ends the earlier
 	 * conversation.
+	 * @return whether it has delivered the frame
 	 */
-	synchronized void deliver(InboundPeer peer, Runnable delivery) {
+	synchronized boolean deliver(InboundPeer peer, Runnable delivery) {
 		InboundPeer known = this.latest;
 		if (known != null && known.number > peer.number) {
 			peer.onReplaced();
-			return;
+			return false;
 		}
 		if (known != null && known.number < peer.number) {
 			known.onReplaced();
@@ -38,6 +39,7 @@ final class LatestConversation {
 		}
 		this.latest = peer;
 		delivery.run();
+		return true;
 	}
 
 	/** Returns the weight of the messages of earlier conversations that still wait. */
