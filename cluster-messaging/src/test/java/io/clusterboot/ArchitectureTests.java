@@ -39,7 +39,8 @@ class ArchitectureTests {
 					List.of("internal.messaging", "internal.runtime", "internal.topics.protocol", "messaging",
 							"topics")),
 			Map.entry("internal.topics.protocol", List.of()), Map.entry("messaging", List.of()),
-			Map.entry("routing", List.of("internal.serving", "messaging")), Map.entry("topics", List.of("messaging")));
+			Map.entry("routing", List.of("internal.messaging", "internal.serving", "messaging")),
+			Map.entry("topics", List.of("messaging")));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

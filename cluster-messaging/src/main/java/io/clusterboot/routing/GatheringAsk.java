@@ -26,9 +26,13 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 
 	private final AskRequest<T> request;
 
+	/** Monotonic ns. */
+	private final long begin;
+
 	GatheringAsk(AskRequest<T> request, Router router) {
 		super(router);
 		this.request = request;
+		this.begin = router.environment.clock().getAsLong();
 	}
 
 	@Override
@@ -41,10 +45,11 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 			add(away.id(), null, new UndeliveredException(Reason.NOT_CONNECTED, away.id() + " is unreachable"));
 		}
 
-		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsedNanos()));
+		long elapsed = this.router.environment.clock().getAsLong() - this.begin;
+		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsed));
 		List<CompletableFuture<?>> replies = new ArrayList<>();
 		present.list().forEach((routee) -> replies.add(ask(routee, left)));
-		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(() -> end(all(), null));
+		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(() -> finish(present));
 		return true;
 	}
 
@@ -67,7 +72,24 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 		}
 	}
 
-	private synchronized GatheredAnswers<T> all() {
+	private void finish(Routees asked) {
+		GatheredAnswers<T> all = all(asked.supply());
+		if (all.answers().isEmpty()) {
+			all.failures().values().stream().findAny().ifPresent(this::report);
+		}
+		end(all, null);
+	}
+
+	/**
+	 * A member whose handlers were not known yet is no routee if it lacks the handler,
+	 * unless all lack it.
+	 */
+	private synchronized GatheredAnswers<T> all(Supply supply) {
+		if (!this.answers.isEmpty() || !this.failures.values().stream().allMatch(RetryDecision::isWithoutHandler)) {
+			this.failures.entrySet()
+				.removeIf((failure) -> supply.isPending(failure.getKey())
+						&& RetryDecision.isWithoutHandler(failure.getValue()));
+		}
 		return new GatheredAnswers<>(this.answers, this.failures);
 	}
 

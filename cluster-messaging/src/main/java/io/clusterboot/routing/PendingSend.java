@@ -16,28 +16,29 @@ abstract class PendingSend<R extends @Nullable Object> {
 
 	final Router router;
 
-	/** Monotonic ns. */
-	private final long begin;
-
 	/** Whether it was in the {@link WaitingRoom}. */
 	private volatile boolean waited;
 
 	PendingSend(Router router) {
 		this.router = router;
-		this.begin = router.environment.clock().getAsLong();
 	}
 
-	/** Sends the message; returns false if there is no routee. */
+	/**
+	 * Sends the message; returns false if there is no routee.
+	 * @throws io.clusterboot.messaging.UndeliveredException if it cannot be sent
+	 */
 	abstract boolean send();
 
 	/** Does the same after the wait for a routee, unless the message is cancelled. */
 	final boolean sendAfterWaiting() {
 		this.waited = true;
-		return this.result.isDone() || send();
-	}
-
-	final long elapsedNanos() {
-		return this.router.environment.clock().getAsLong() - this.begin;
+		try {
+			return this.result.isDone() || send();
+		}
+		catch (RuntimeException ex) {
+			end(null, ex);
+			return true;
+		}
 	}
 
 	final void end(@Nullable R value, @Nullable Throwable failure) {
@@ -48,9 +49,21 @@ abstract class PendingSend<R extends @Nullable Object> {
 				this.result.complete(value);
 			}
 			else {
-				this.result.completeExceptionally(RetryDecision.cause(failure));
+				fail(RetryDecision.cause(failure));
 			}
 		});
+	}
+
+	/** Reports a failure, and completes the result with it on this thread. */
+	final void fail(Throwable failure) {
+		if (!this.result.isDone()) {
+			report(failure);
+			this.result.completeExceptionally(failure);
+		}
+	}
+
+	void report(Throwable failure) {
+		this.router.shortage.onFailure(failure);
 	}
 
 }

@@ -14,6 +14,9 @@ enum RetryDecision {
 	/** The routee certainly did not handle the message. */
 	RETRY,
 
+	/** The member could not read the message, which one of another version may. */
+	RETRY_ELSEWHERE,
+
 	/** The routee is gone, and may have handled the message. */
 	RETRY_IF_IDEMPOTENT,
 
@@ -27,9 +30,8 @@ enum RetryDecision {
 		return switch (undelivered.reason()) {
 			case NO_SUCH_MEMBER, MEMBER_GONE, CONNECTION_LOST, NOT_CONNECTED, NO_HANDLER ->
 				undelivered.mayBeHandled() ? RETRY_IF_IDEMPOTENT : RETRY;
-			case QUEUE_FULL, PAYLOAD_TOO_LARGE, NOT_ENCODABLE, NO_ROUTEE, TIMEOUT, ANSWER_LOST, UNKNOWN_TYPE, MALFORMED,
-					STOPPED ->
-				FAIL;
+			case UNKNOWN_TYPE, MALFORMED -> undelivered.mayBeHandled() ? FAIL : RETRY_ELSEWHERE;
+			case QUEUE_FULL, PAYLOAD_TOO_LARGE, NOT_ENCODABLE, NO_ROUTEE, TIMEOUT, ANSWER_LOST, STOPPED -> FAIL;
 		};
 	}
 

@@ -31,6 +31,9 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 
 	private final AskRequest<T> request;
 
+	/** Monotonic ns. */
+	private final long begin;
+
 	/** The routees that did not handle the request. */
 	private final Set<Routee.Key> lost = ConcurrentHashMap.newKeySet();
 
@@ -38,9 +41,13 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 
 	private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_PAUSE_MS);
 
+	/** Why a member could not read the request. It says more than later refusals. */
+	private volatile @Nullable Throwable unread;
+
 	RoutedAsk(AskRequest<T> request, Router router) {
 		super(router);
 		this.request = request;
+		this.begin = router.environment.clock().getAsLong();
 		this.retriesLeft = new AtomicInteger(request.idempotent() ? router.settings().retries() : 0);
 	}
 
@@ -92,10 +99,30 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 				failover());
 		return reply.whenComplete((value, failure) -> {
 			routee.outstanding().decrementAndGet();
-			if (failure != null && RetryDecision.of(failure) != RetryDecision.FAIL) {
-				this.lost.add(routee.key());
+			if (failure != null) {
+				exclude(routee, failure);
 			}
 		});
+	}
+
+	private void exclude(Routee routee, Throwable failure) {
+		RetryDecision decision = RetryDecision.of(failure);
+		if (decision != RetryDecision.FAIL) {
+			this.lost.add(routee.key());
+		}
+		if (decision == RetryDecision.RETRY_ELSEWHERE) {
+			this.unread = failure;
+			// all workers of a member have the same code
+			this.router.present()
+				.list()
+				.stream()
+				.filter((other) -> other.id().equals(routee.id()))
+				.forEach((other) -> this.lost.add(other.key()));
+		}
+	}
+
+	private long elapsedNanos() {
+		return this.router.environment.clock().getAsLong() - this.begin;
 	}
 
 	private Failover failover() {
@@ -109,11 +136,20 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 
 	private void onFailure(Throwable failure) {
 		RetryDecision decision = RetryDecision.of(failure);
-		boolean again = decision == RetryDecision.RETRY
+		boolean again = decision == RetryDecision.RETRY || decision == RetryDecision.RETRY_ELSEWHERE
 				|| (decision == RetryDecision.RETRY_IF_IDEMPOTENT && this.retriesLeft.getAndDecrement() > 0);
 		if (!again || (!send() && !askLater(failure))) {
-			end(null, failure);
+			end(null, explain(failure));
 		}
+	}
+
+	private Throwable explain(Throwable failure) {
+		Throwable unread = this.unread;
+		if (unread != null && RetryDecision.of(failure) == RetryDecision.RETRY) {
+			return unread;
+		}
+		return (RetryDecision.isWithoutHandler(failure) && !this.router.present().isServed())
+				? this.router.shortage.failure(Duration.ofNanos(elapsedNanos())) : failure;
 	}
 
 	/**
@@ -122,16 +158,17 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 	 */
 	private boolean askLater(Throwable failure) {
 		RouterSettings settings = this.router.settings();
-		boolean misnamed = settings.pool() == null && RetryDecision.isWithoutHandler(failure);
+		boolean moving = settings.pool() != null || this.router.present().supply().form() == Supply.Form.SINGLETON;
+		boolean misnamed = !moving && RetryDecision.isWithoutHandler(failure);
 		long limit = Math.min(settings.awaitMembers().toNanos(), this.request.timeout().toNanos());
 		Duration pause = Duration.ofMillis(this.backoff.next(LONGEST_PAUSE_MS));
-		if (misnamed || elapsedNanos() + pause.toNanos() > limit) {
+		if (misnamed || this.unread != null || elapsedNanos() + pause.toNanos() > limit) {
 			return false;
 		}
 		this.router.environment.delayedTasks().after(pause, () -> {
 			this.lost.clear();
 			if (!this.result.isDone() && !send() && !askLater(failure)) {
-				end(null, failure);
+				end(null, explain(failure));
 			}
 		});
 		return true;

@@ -10,6 +10,9 @@ import java.util.function.Predicate;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.offers.Offer.Kind;
+import io.clusterboot.internal.offers.Offered;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.serving.ServingMembers;
 import org.jspecify.annotations.Nullable;
 
@@ -20,19 +23,23 @@ import org.jspecify.annotations.Nullable;
  * @param list the reachable routees, sorted by id, or by number in a pool
  * @param away the unreachable ones
  * @param assignment which member runs which worker of the pool
+ * @param supply which members have the handler
+ * @param pending whether the handlers of a reachable routee are not known yet
  */
-record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, Routee> away, Assignment assignment) {
+record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, Routee> away, Assignment assignment,
+		Supply supply, boolean pending) {
 
-	static final Routees NONE = new Routees(null, List.of(), Map.of(), Assignment.NONE);
+	static final Routees NONE = new Routees(null, List.of(), Map.of(), Assignment.NONE, Supply.UNKNOWN, false);
 
 	/** The routees in the next snapshot. They keep their counters and slow starts. */
-	Routees next(ClusterState next, RouterSettings settings, long now) {
+	Routees next(ClusterState next, Offers offers, RouterSettings settings, long now) {
+		Supply supply = supply(next, offers, settings);
 		Map<Routee.Key, Routee> before = new HashMap<>();
 		this.list.forEach((routee) -> before.put(routee.key(), routee));
 		List<Routee> present = new ArrayList<>();
 		Map<Routee.Key, Routee> missing = new HashMap<>();
-		Assignment places = assignment(next, settings);
-		for (Routee routee : candidates(next, settings, places)) {
+		Assignment places = assignment(next, supply, settings);
+		for (Routee routee : candidates(next, offers, supply, settings, places)) {
 			Routee known = before.get(routee.key());
 			Routee lost = this.away.get(routee.key());
 			if (!routee.member().reachable()) {
@@ -49,38 +56,62 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 				present.add(routee);
 			}
 		}
-		return new Routees(next, List.copyOf(present), Map.copyOf(missing), places);
+		return new Routees(next, List.copyOf(present), Map.copyOf(missing), places, supply,
+				present.stream().anyMatch((routee) -> supply.isPending(routee.id())));
 	}
 
-	private Assignment assignment(ClusterState next, RouterSettings settings) {
+	/** The workers of a pool are assigned alike on all members, whatever the locality. */
+	private static Supply supply(ClusterState state, Offers offers, RouterSettings settings) {
+		return Supply.of(offers,
+				state.members()
+					.stream()
+					.filter((member) -> hasRole(member, settings)
+							&& (settings.pool() != null || isInLocality(member, state, settings)))
+					.toList(),
+				settings);
+	}
+
+	static boolean hasRole(Member member, RouterSettings settings) {
+		String role = settings.role();
+		return role == null || member.hasRole(role);
+	}
+
+	private static boolean isInLocality(Member member, ClusterState state, RouterSettings settings) {
+		return settings.locality() != (member.id().equals(state.self()) ? Locality.REMOTE : Locality.LOCAL);
+	}
+
+	private Assignment assignment(ClusterState next, Supply supply, RouterSettings settings) {
 		PoolSettings pool = settings.pool();
-		return (pool != null) ? this.assignment.next(hosts(next, settings), pool) : Assignment.NONE;
+		return (pool != null) ? this.assignment.next(hosts(next, supply, settings), pool) : Assignment.NONE;
 	}
 
 	/** The members that run workers, whether this node reaches them or not. */
-	static List<NodeId> hosts(ClusterState state, RouterSettings settings) {
-		return serving(state, settings, (member) -> true).stream().map(Member::id).toList();
+	static List<NodeId> hosts(ClusterState state, Offers offers, RouterSettings settings) {
+		return hosts(state, supply(state, offers, settings), settings);
 	}
 
-	private static List<Member> serving(ClusterState state, RouterSettings settings, Predicate<Member> allowed) {
-		String role = settings.role();
+	private static List<NodeId> hosts(ClusterState state, Supply supply, RouterSettings settings) {
+		return serving(state, supply, settings, (member) -> true).stream().map(Member::id).toList();
+	}
+
+	private static List<Member> serving(ClusterState state, Supply supply, RouterSettings settings,
+			Predicate<Member> allowed) {
 		// no other member can take such a message in place of one on standby
 		boolean includesStandby = settings.pool() == null
 				&& (settings.strategy() == RoutingStrategy.BROADCAST || settings.locality() == Locality.LOCAL);
-		Predicate<Member> suitable = allowed.and((member) -> role == null || member.hasRole(role))
+		Predicate<Member> suitable = allowed
+			.and((member) -> hasRole(member, settings) && supply.at(member.id()) != Offered.NO)
 			.and((member) -> includesStandby || !member.isStandby());
 		return settings.weaklyUp() ? ServingMembers.includingWeaklyUp(state, suitable)
 				: ServingMembers.of(state, suitable);
 	}
 
-	private static Collection<Routee> candidates(ClusterState state, RouterSettings settings, Assignment places) {
-		Predicate<Member> allowed = (member) -> {
-			Locality excluded = member.id().equals(state.self()) ? Locality.REMOTE : Locality.LOCAL;
-			return settings.locality() != excluded;
-		};
+	private static Collection<Routee> candidates(ClusterState state, Offers offers, Supply supply,
+			RouterSettings settings, Assignment places) {
+		Predicate<Member> allowed = (member) -> isInLocality(member, state, settings);
 		PoolSettings pool = settings.pool();
 		if (pool == null) {
-			return serving(state, settings, allowed).stream()
+			return serving(state, supply, settings, allowed).stream()
 				.map((member) -> Routee.of(member, settings.handler()))
 				.toList();
 		}
@@ -93,14 +124,48 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 				candidates.add(Routee.of(host, settings.handler(), worker));
 			}
 		}
+		// a member has fewer workers while an update enlarges the pool
+		candidates.removeIf((routee) -> supply.at(routee.id()) == Offered.YES
+				&& offers.offered(routee.id(), Kind.HANDLER, routee.handler()) == Offered.NO);
 		return candidates;
 	}
 
 	Routees without(Collection<Routee.Key> excluded) {
-		return excluded.isEmpty() ? this
-				: new Routees(this.state,
-						this.list.stream().filter((routee) -> !excluded.contains(routee.key())).toList(), this.away,
-						this.assignment);
+		return excluded.isEmpty() ? this : only((routee) -> !excluded.contains(routee.key()));
+	}
+
+	/**
+	 * The routees among which a one-way message is given to one. A member without the
+	 * handler would lose it.
+	 * @param keyed whether the message prefers a short wait to another routee
+	 */
+	Routees forOneWay(boolean keyed) {
+		if (isLacking()) {
+			return NONE;
+		}
+		return this.pending ? only((routee) -> !this.supply.isPending(routee.id()) || (keyed && isAwaited(routee)))
+				: this;
+	}
+
+	private Routees only(Predicate<Routee> wanted) {
+		return new Routees(this.state, this.list.stream().filter(wanted).toList(), this.away, this.assignment,
+				this.supply, this.pending);
+	}
+
+	boolean isAwaited(Routee routee) {
+		return this.pending && this.supply.at(routee.id()) == Offered.AWAITED;
+	}
+
+	/**
+	 * Whether members with the role are available, and no such member has the handler.
+	 */
+	boolean isLacking() {
+		return this.supply.form() == Supply.Form.LACKING && !isEmpty();
+	}
+
+	/** Whether an available member has the handler, or may have it. */
+	boolean isServed() {
+		return !isEmpty() && !isLacking();
 	}
 
 	boolean isEmpty() {

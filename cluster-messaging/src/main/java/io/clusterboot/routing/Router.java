@@ -2,7 +2,7 @@ package io.clusterboot.routing;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,18 +13,21 @@ import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.messaging.LossLog;
+import io.clusterboot.internal.offers.Offers;
+import io.clusterboot.internal.serving.ServingMembers;
 import io.clusterboot.messaging.MessageSender;
+import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.UndeliveredException;
-import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to the members with a role, according to a {@link RoutingStrategy}. The
- * messages go to a handler that each of these members has (a group), or to workers that
- * the members start (a {@link WorkerPool}). The routees are the reachable UP members of
- * the latest snapshot, or the WEAKLY_UP ones if there are none. A member that leaves or
- * becomes unreachable receives no further messages. One on {@linkplain Member#isStandby()
- * standby} receives only broadcasts and local messages.
+ * messages go to a handler on those of these members that have it (a group), or to
+ * workers that the members start (a {@link WorkerPool}). The routees are the reachable UP
+ * members of the latest snapshot, or the WEAKLY_UP ones if there are none. A member that
+ * leaves or becomes unreachable receives no further messages. One on
+ * {@linkplain Member#isStandby() standby} receives only broadcasts and local messages.
  * <p>
  * The messages of one thread to one routee arrive in order, including those that waited
  * for the first routee. Only an ask that is repeated may be overtaken. Safe for use by
@@ -40,7 +43,15 @@ public final class Router implements AutoCloseable {
 
 	final RouteeSelector selector;
 
+	final Shortage shortage;
+
+	final LossLog losses;
+
 	private final Cluster cluster;
+
+	private final Offers offers;
+
+	private final Runnable offerSubscription;
 
 	private final RouterSettings settings;
 
@@ -49,9 +60,6 @@ public final class Router implements AutoCloseable {
 	private final Cluster.Subscription subscription;
 
 	private volatile Routees routees = Routees.NONE;
-
-	/** Whether any member has had the role of the routees. */
-	private volatile boolean roleSeen;
 
 	private volatile boolean closed;
 
@@ -73,7 +81,12 @@ public final class Router implements AutoCloseable {
 		this.settings = settings;
 		this.environment = environment;
 		this.selector = RouteeSelector.by(settings, environment);
-		this.waitingRoom = new WaitingRoom(settings, environment, this::isRoleUnknown);
+		NodeServices node = NodeServices.of(cluster);
+		this.offers = node.offers();
+		this.losses = new LossLog(node.notices());
+		this.shortage = new Shortage(cluster, node, settings, environment.clock(), this::present);
+		this.waitingRoom = new WaitingRoom(settings, environment, this.shortage);
+		this.offerSubscription = this.offers.onChange(this.waitingRoom::open);
 		this.subscription = NodeServices.observe(cluster, (event) -> openIfAny());
 		present();
 	}
@@ -87,7 +100,8 @@ public final class Router implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the members to which the router currently sends.
+	 * Returns the members to which the router currently sends. If no member has the
+	 * handler, these are the members that an ask tries.
 	 * @return the members, sorted by id, each once
 	 */
 	public List<Member> routees() {
@@ -107,34 +121,7 @@ public final class Router implements AutoCloseable {
 	 */
 	public CompletableFuture<Void> tell(Object payload, Map<String, String> headers, @Nullable Object key) {
 		checkKey(key);
-		try {
-			if (this.closed) {
-				throw this.waitingRoom.stopped();
-			}
-			if (this.waitingRoom.isEmpty() && send(payload, headers, key)) {
-				return CompletableFuture.completedFuture(null);
-			}
-			PendingSend<Void> tell = new PendingSend<>(this) {
-				@Override
-				boolean send() {
-					try {
-						if (!Router.this.send(payload, headers, key)) {
-							return false;
-						}
-						end(null, null);
-					}
-					catch (RuntimeException ex) {
-						end(null, ex);
-					}
-					return true;
-				}
-			};
-			await(tell, payload, headers, this.settings.awaitMembers());
-			return tell.result;
-		}
-		catch (UndeliveredException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+		return submit(new RoutedTell(payload, headers, key, this), payload, headers, ChronoUnit.FOREVER.getDuration());
 	}
 
 	/**
@@ -171,20 +158,48 @@ public final class Router implements AutoCloseable {
 		return ask(request, new GatheringAsk<>(request, this));
 	}
 
-	/** Asks now, or later if there is no routee yet. */
+	/**
+	 * If no member has the handler, an ask waits behind one-way messages only as long as
+	 * the news of a handler takes.
+	 */
 	private <R extends @Nullable Object> CompletableFuture<R> ask(AskRequest<?> request, PendingSend<R> ask) {
+		Duration most = present().isLacking()
+				? shorter(request.timeout(), Duration.ofMillis(ServingMembers.REPLACEABLE_WAIT_MS)) : request.timeout();
+		return submit(ask, request.payload(), request.headers(), most);
+	}
+
+	/** Sends now, or later if there is no routee yet. */
+	private <R extends @Nullable Object> CompletableFuture<R> submit(PendingSend<R> send, Object payload,
+			Map<String, String> headers, Duration most) {
 		try {
 			if (this.closed) {
 				throw this.waitingRoom.stopped();
 			}
-			if (!this.waitingRoom.isEmpty() || !ask.send()) {
-				await(ask, request.payload(), request.headers(), request.timeout());
+			if (!this.waitingRoom.isEmpty() || !send.send()) {
+				this.waitingRoom.enter(send, this.sender.weight(payload, headers), shorter(most, longestWait()));
+				this.shortage.onWaiting();
+				// the first routee may have appeared in the meantime
+				openIfAny();
 			}
-			return ask.result;
 		}
 		catch (UndeliveredException ex) {
-			return CompletableFuture.failedFuture(ex);
+			send.fail(ex);
 		}
+		return send.result;
+	}
+
+	/**
+	 * If there is a routee, a message waits only for the list of its handlers. That is a
+	 * wait for a connection, which the settings of a router do not shorten.
+	 */
+	private Duration longestWait() {
+		Duration members = this.settings.awaitMembers();
+		Duration connection = MessagingSettings.DEFAULT.connectTimeout();
+		return (present().isServed() && connection.compareTo(members) > 0) ? connection : members;
+	}
+
+	private static Duration shorter(Duration one, Duration other) {
+		return (one.compareTo(other) < 0) ? one : other;
 	}
 
 	private void checkKey(@Nullable Object key) {
@@ -194,123 +209,31 @@ public final class Router implements AutoCloseable {
 		}
 	}
 
-	private void await(PendingSend<?> send, Object payload, Map<String, String> headers, Duration most) {
-		this.waitingRoom.enter(send, this.sender.weight(payload, headers), most);
-		// the first routee may have appeared in the meantime
-		openIfAny();
-	}
-
 	private void openIfAny() {
 		if (!present().isEmpty()) {
 			this.waitingRoom.open();
 		}
 	}
 
-	/**
-	 * Sends a message to one routee or to all, depending on the strategy.
-	 * @return false if there is no routee
-	 * @throws UndeliveredException if the message cannot be sent
-	 */
-	private boolean send(Object payload, Map<String, String> headers, @Nullable Object key) {
-		return (this.settings.strategy() == RoutingStrategy.BROADCAST) ? sendToAll(payload, headers)
-				: sendToOne(present(), payload, headers, key);
-	}
-
-	private boolean sendToOne(Routees among, Object payload, Map<String, String> headers, @Nullable Object key) {
-		Routees left = among;
-		while (!left.isEmpty()) {
-			Routee routee = this.selector.of(left, key);
-			// without another routee, the message waits for a connection to this one
-			boolean replaceable = left.size() > 1;
-			try {
-				this.sender.tell(routee.id(), routee.handler(), payload, headers, replaceable,
-						(failure) -> sendToAnother(routee, replaceable, failure, payload, headers, key));
-				return true;
-			}
-			catch (UndeliveredException ex) {
-				if (ex.reason() != Reason.NOT_CONNECTED && !RetryDecision.isGone(ex)) {
-					throw ex;
-				}
-				// the snapshot is older than what the sender knows
-				left = left.without(List.of(routee.key()));
-			}
-		}
-		return false;
-	}
-
-	/**
-	 * Sends a message that came back unsent to another routee; returns false if it is
-	 * lost.
-	 */
-	private boolean sendToAnother(Routee lost, boolean replaceable, UndeliveredException failure, Object payload,
-			Map<String, String> headers, @Nullable Object key) {
-		boolean disconnected = failure.reason() == Reason.NOT_CONNECTED;
-		if (!disconnected && !RetryDecision.isGone(failure)) {
-			return false;
-		}
-		Routees present = present();
-		Routees others = present.without(List.of(lost.key()));
-		if (disconnected && !replaceable && others.size() < present.size()) {
-			// it has waited for the connection as long as the settings say
-			return false;
-		}
-		try {
-			return sendToOne((disconnected && others.isEmpty()) ? present : others, payload, headers, key);
-		}
-		catch (UndeliveredException ex) {
-			return false;
-		}
-	}
-
-	private boolean sendToAll(Object payload, Map<String, String> headers) {
-		List<UndeliveredException> failures = new ArrayList<>();
-		int reached = 0;
-		for (Routee routee : present().list()) {
-			try {
-				this.sender.tell(routee.id(), routee.handler(), payload, headers);
-				reached++;
-			}
-			catch (UndeliveredException ex) {
-				if (!RetryDecision.isGone(ex)) {
-					failures.add(ex);
-				}
-			}
-		}
-		if (!failures.isEmpty()) {
-			UndeliveredException first = failures.get(0);
-			UndeliveredException all = new UndeliveredException(first.reason(),
-					"sent to " + reached + " of " + (reached + failures.size()) + " routees: " + first.getMessage(),
-					reached > 0);
-			failures.forEach(all::addSuppressed);
-			throw all;
-		}
-		return reached > 0;
-	}
-
 	/** The routees in the latest snapshot of the cluster. */
 	Routees present() {
 		Routees known = this.routees;
-		return (known.state() == this.cluster.state()) ? known : refresh();
+		return isCurrent(known, this.cluster.state()) ? known : refresh();
+	}
+
+	private boolean isCurrent(Routees known, ClusterState state) {
+		return known.state() == state && known.supply().version() == this.offers.version();
 	}
 
 	private synchronized Routees refresh() {
 		ClusterState state = this.cluster.state();
 		Routees known = this.routees;
-		if (known.state() != state) {
-			known = known.next(state, this.settings, this.environment.clock().getAsLong());
+		if (!isCurrent(known, state)) {
+			known = known.next(state, this.offers, this.settings, this.environment.clock().getAsLong());
+			this.shortage.onRoutees(state, known);
 			this.routees = known;
-			this.roleSeen = this.roleSeen || hasRole(state, this.settings.role());
 		}
 		return known;
-	}
-
-	/** Whether this node is in a cluster in which no member has had the role. */
-	private boolean isRoleUnknown() {
-		return !this.roleSeen && !this.cluster.state().members().isEmpty();
-	}
-
-	private static boolean hasRole(ClusterState state, @Nullable String role) {
-		return role == null || state.members().stream().anyMatch((member) -> member.hasRole(role));
 	}
 
 	/**
@@ -321,6 +244,7 @@ public final class Router implements AutoCloseable {
 	public void close() {
 		this.closed = true;
 		this.subscription.close();
+		this.offerSubscription.run();
 		this.waitingRoom.close();
 	}
 

@@ -5,9 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 
-import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +29,7 @@ final class WaitingRoom {
 
 	private final CoalescingTask sending;
 
-	private final BooleanSupplier roleUnknown;
+	private final Shortage shortage;
 
 	private final Deque<Waiting> queue = new ArrayDeque<>();
 
@@ -41,19 +39,9 @@ final class WaitingRoom {
 
 	private volatile boolean closed;
 
-	/**
-	 * Whether a message has timed out before any member had the role. From then on,
-	 * messages do not wait until there is such a member.
-	 */
-	private volatile boolean roleMissed;
-
-	/**
-	 * Creates an empty room.
-	 * @param roleUnknown whether no member has had the role of the routees
-	 */
-	WaitingRoom(RouterSettings settings, RouterEnvironment environment, BooleanSupplier roleUnknown) {
+	WaitingRoom(RouterSettings settings, RouterEnvironment environment, Shortage shortage) {
 		this.settings = settings;
-		this.roleUnknown = roleUnknown;
+		this.shortage = shortage;
 		this.delayedTasks = environment.delayedTasks();
 		this.sending = new CoalescingTask(environment.executor(), this::sendAll);
 	}
@@ -66,14 +54,12 @@ final class WaitingRoom {
 	 * Adds a message.
 	 * @param send sends it
 	 * @param weight the bytes that it takes
-	 * @param most the maximum time to wait, if the settings do not contain a shorter one
+	 * @param timeout the time to wait
 	 * @throws UndeliveredException if there is no room, or the router does not wait
 	 */
-	void enter(PendingSend<?> send, int weight, Duration most) {
-		Duration awaitMembers = this.settings.awaitMembers();
-		Duration timeout = (most.compareTo(awaitMembers) < 0) ? most : awaitMembers;
-		if (awaitMembers.isZero() || (this.roleMissed && this.roleUnknown.getAsBoolean())) {
-			throw noRoutee(Duration.ZERO);
+	void enter(PendingSend<?> send, int weight, Duration timeout) {
+		if (timeout.isZero() || this.shortage.isLasting()) {
+			throw this.shortage.failure(Duration.ZERO);
 		}
 		Waiting added = new Waiting(send, weight, timeout);
 		synchronized (this) {
@@ -82,7 +68,7 @@ final class WaitingRoom {
 			}
 			if (this.queue.size() >= MAX_MESSAGES || this.bytes + weight > MAX_BYTES) {
 				throw new UndeliveredException(Reason.QUEUE_FULL, "router '" + this.settings.name() + "' has no "
-						+ wanted() + " and " + this.queue.size() + " messages already wait for one");
+						+ this.shortage.wanted() + " and " + this.queue.size() + " messages already wait for one");
 			}
 			this.queue.add(added);
 			this.bytes += weight;
@@ -113,7 +99,7 @@ final class WaitingRoom {
 			next = first();
 		}
 		if (next != null && isOver(next)) {
-			next.send.result.completeExceptionally(this.closed ? stopped() : noRoutee(next.timeout));
+			next.send.fail(this.closed ? stopped() : this.shortage.failure(next.timeout));
 			open();
 		}
 	}
@@ -145,14 +131,8 @@ final class WaitingRoom {
 				return;
 			}
 		}
-		if (!this.roleMissed && this.roleUnknown.getAsBoolean()) {
-			this.roleMissed = true;
-			Loggers.MESSAGING.warn(
-					"No member has had the role '{}' of router '{}'. It may be misspelt. "
-							+ "Messages to it fail at once until there is such a member",
-					this.settings.role(), this.settings.name());
-		}
-		waiting.send.result.completeExceptionally(noRoutee(waiting.timeout));
+		this.shortage.onTimeout(waiting.timeout);
+		waiting.send.fail(this.shortage.failure(waiting.timeout));
 	}
 
 	private synchronized boolean remove(Waiting waiting) {
@@ -174,31 +154,12 @@ final class WaitingRoom {
 		}
 		all.forEach((waiting) -> {
 			waiting.timeoutTask.cancel();
-			waiting.send.result.completeExceptionally(stopped());
+			waiting.send.fail(stopped());
 		});
-	}
-
-	private UndeliveredException noRoutee(Duration waited) {
-		return new UndeliveredException(Reason.NO_ROUTEE,
-				"router '" + this.settings.name() + "' found no " + wanted() + " within " + waited.toMillis() + " ms"
-						+ (this.roleUnknown.getAsBoolean() ? ", and no member has had this role" : ""));
 	}
 
 	UndeliveredException stopped() {
 		return new UndeliveredException(Reason.STOPPED, "router '" + this.settings.name() + "' is closed", false);
-	}
-
-	private String wanted() {
-		return "reachable UP or WEAKLY_UP member" + where()
-				+ ((this.settings.role() != null) ? " with role '" + this.settings.role() + "'" : "");
-	}
-
-	private String where() {
-		return switch (this.settings.locality()) {
-			case ANY -> "";
-			case LOCAL -> " at this node";
-			case REMOTE -> " at another node";
-		};
 	}
 
 	private static final class Waiting {

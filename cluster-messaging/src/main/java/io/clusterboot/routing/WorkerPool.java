@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -15,13 +16,16 @@ import io.clusterboot.MemberEvent;
 import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.messaging.HandlerRegistration;
 
 /**
- * The workers of a pool at this member. Each member with the role derives from its own
- * snapshot which workers it runs, without a coordinator. Workers are spread evenly, and
- * when a member is removed, the other members start its workers. A {@link Router} with
- * the same settings sends to them, from any member.
+ * The workers of a pool at this member. Each member with the role and the pool derives
+ * from its own snapshot which workers it runs, without a coordinator. Workers are spread
+ * evenly, and when a member is removed, the other members start its workers. A
+ * {@link Router} with the same settings sends to them, from any member.
  * <p>
  * Members see changes of the membership at slightly different times. Therefore, a worker
  * that moves to another member keeps running for a while to handle messages that were
@@ -38,6 +42,8 @@ public final class WorkerPool implements AutoCloseable {
 	private static final Duration MOVED_WORKER_TIMEOUT = Duration.ofSeconds(10);
 
 	private final Cluster cluster;
+
+	private final Offers offers;
 
 	private final RouterSettings settings;
 
@@ -85,6 +91,7 @@ public final class WorkerPool implements AutoCloseable {
 					+ settings.name() + ".pool.max-total");
 		}
 		this.cluster = cluster;
+		this.offers = NodeServices.of(cluster).offers();
 		this.settings = settings;
 		this.pool = pool;
 		this.environment = environment;
@@ -94,6 +101,9 @@ public final class WorkerPool implements AutoCloseable {
 				.add(new Worker(Routee.workerName(settings.handler(), number), number, factory, environment.clock()));
 		}
 		register(registry, types);
+		this.registrations
+			.add(this.offers.add(new Offer(Offer.Kind.POOL, settings.handler(), String.valueOf(pool.maxTotal()))));
+		this.registrations.add(0, this.offers.onChange(this::onOffersChanged));
 		this.subscription = NodeServices.observe(cluster, this::changed);
 		this.settling.request();
 	}
@@ -110,6 +120,16 @@ public final class WorkerPool implements AutoCloseable {
 		}
 	}
 
+	private void onOffersChanged() {
+		try {
+			this.settling.request();
+		}
+		catch (RejectedExecutionException ex) {
+			Loggers.MESSAGING.debug("The pool '{}' no longer follows the members, as its executor has stopped",
+					this.settings.name(), ex);
+		}
+	}
+
 	private void changed(ClusterEvent event) {
 		if (event instanceof MemberEvent || event instanceof MetadataChangedEvent) {
 			this.settling.request();
@@ -122,7 +142,7 @@ public final class WorkerPool implements AutoCloseable {
 	 */
 	public List<Integer> workers() {
 		ClusterState state = this.cluster.state();
-		Assignment places = new Assignment(Routees.hosts(state, this.settings), this.pool);
+		Assignment places = new Assignment(Routees.hosts(state, this.offers, this.settings), this.pool);
 		return IntStream.range(0, this.pool.maxTotal())
 			.filter((number) -> state.self().equals(places.host(number)))
 			.boxed()
@@ -133,7 +153,7 @@ public final class WorkerPool implements AutoCloseable {
 	private void settle() {
 		ClusterState state = this.cluster.state();
 		NodeId self = state.self();
-		this.assignment = this.assignment.next(Routees.hosts(state, this.settings), this.pool);
+		this.assignment = this.assignment.next(Routees.hosts(state, this.offers, this.settings), this.pool);
 		boolean again = false;
 		for (int number = 0; number < this.workers.size(); number++) {
 			boolean here = self.equals(this.assignment.host(number));

@@ -21,13 +21,15 @@ import io.clusterboot.MemberUpEvent;
 import io.clusterboot.MetadataChangedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Watchdog;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Cluster} whose members are set by a test. This node has the number 0, and is
  * not a member until it is added.
  */
-final class FakeMembers implements Cluster {
+final class FakeMembers implements Cluster, NodeServices.Provider {
 
 	static final String ROLE = "worker";
 
@@ -36,6 +38,8 @@ final class FakeMembers implements Cluster {
 	private final SortedMap<NodeId, Member> members = new TreeMap<>();
 
 	private final List<Consumer<? super ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
+
+	private final NodeServices services = new NodeServices(new Watchdog());
 
 	private long view;
 
@@ -131,6 +135,16 @@ final class FakeMembers implements Cluster {
 			.agreed(true)
 			.members(List.copyOf(this.members.values()))
 			.build();
+	}
+
+	@Override
+	public NodeServices services() {
+		return this.services;
+	}
+
+	@Override
+	public Subscription observe(Consumer<? super ClusterEvent> observer) {
+		return subscribe(observer);
 	}
 
 	@Override

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 import io.clusterboot.MemberLoad;
+import io.clusterboot.internal.offers.Offers;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -22,7 +23,7 @@ class RouteeSelectorPropertyTests {
 	private static final int KEYS = 2000;
 
 	private static Routees routees(RouterSettings settings, int... numbers) {
-		return Routees.NONE.next(new FakeMembers().up(numbers).state(), settings, 0);
+		return Routees.NONE.next(new FakeMembers().up(numbers).state(), new Offers(), settings, 0);
 	}
 
 	private static Routees routees(RoutingStrategy strategy, int... numbers) {
@@ -67,7 +68,7 @@ class RouteeSelectorPropertyTests {
 		Routees oneByOne = Routees.NONE;
 		FakeMembers members = new FakeMembers();
 		for (int number = count - 1; number >= 0; number--) {
-			oneByOne = oneByOne.next(members.up(number).state(), settings, number);
+			oneByOne = oneByOne.next(members.up(number).state(), new Offers(), settings, number);
 		}
 		assertThat(chosen(selector(RoutingStrategy.CONSISTENT_HASH, one), atOnce, key))
 			.isEqualTo(chosen(selector(RoutingStrategy.CONSISTENT_HASH, other), oneByOne, key));
@@ -101,8 +102,8 @@ class RouteeSelectorPropertyTests {
 		RouterSettings settings = RouterFixture.settings(RoutingStrategy.ROUND_ROBIN);
 		FakeTime time = new FakeTime();
 		FakeMembers members = new FakeMembers().up(IntStream.range(0, count).toArray());
-		Routees away = Routees.NONE.next(members.reachable(0, false).state(), settings, time.now());
-		Routees routees = away.next(members.reachable(0, true).state(), settings, time.now());
+		Routees away = Routees.NONE.next(members.reachable(0, false).state(), new Offers(), settings, time.now());
+		Routees routees = away.next(members.reachable(0, true).state(), new Offers(), settings, time.now());
 		RouteeSelector selector = RouteeSelector.by(settings, time.environment(seed));
 		Map<Integer, Integer> counts = new HashMap<>();
 		for (int i = 0; i < 1000; i++) {
@@ -142,7 +143,8 @@ class RouteeSelectorPropertyTests {
 	void adaptiveAlsoSelectsABusyRoutee(@ForAll @IntRange(max = 1000) int busy, @ForAll long seed) {
 		RouterSettings settings = RouterFixture.settings(RoutingStrategy.ADAPTIVE);
 		FakeMembers members = new FakeMembers().up(1, 2).load(1, new MemberLoad(busy, busy, busy, busy * 1000));
-		Routees routees = Routees.NONE.next(members.load(2, new MemberLoad(0, 0, 0, 0)).state(), settings, 0);
+		Routees routees = Routees.NONE.next(members.load(2, new MemberLoad(0, 0, 0, 0)).state(), new Offers(), settings,
+				0);
 		RouteeSelector selector = selector(RoutingStrategy.ADAPTIVE, seed);
 		long got = IntStream.range(0, 4000).filter((i) -> chosen(selector, routees, "any") == 1).count();
 		assertThat(got).isBetween(5L, 2200L);

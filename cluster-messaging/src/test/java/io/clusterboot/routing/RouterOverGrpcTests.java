@@ -131,6 +131,39 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	void aMemberWithoutThePoolGetsNoWorkerAndNoMessage() {
+		RouterSettings settings = RouterSettings.builder("pool", RoutingStrategy.ROUND_ROBIN, "pool")
+			.pool(new PoolSettings(4, 4))
+			.build();
+		Set<Object> handled = ConcurrentHashMap.newKeySet();
+		try (Nodes nodes = new Nodes(2).announcing(); Router router = router(nodes, settings)) {
+			Nodes.Node host = nodes.node(1);
+			try (WorkerPool pool = new WorkerPool(host.runtime(), host.messenger()::handle, settings,
+					(number) -> (message) -> String.valueOf(handled.add(message.payload())), this.executor,
+					String.class)) {
+				send(router, new ArrayList<>(), 100);
+				Nodes.await("all messages are handled", () -> handled.size() == 100);
+				Nodes.await("the host has all workers", () -> pool.workers().size() == 4);
+				assertThat(router.routees()).extracting(Member::id).containsExactly(host.id());
+			}
+		}
+	}
+
+	@Test
+	void aMessageForWhichNoMemberHasTheHandlerIsCountedAndLogged() {
+		RouterSettings settings = RouterSettings.builder("typo", RoutingStrategy.ROUND_ROBIN, "typo")
+			.awaitMembers(Duration.ZERO)
+			.build();
+		try (Nodes nodes = new Nodes(1).announcing(); Router router = router(nodes, settings)) {
+			Nodes.Node node = nodes.node(0);
+			assertThat(RouterFixture.reason(router.tell("routed", Map.of(), null))).isEqualTo(Reason.NO_HANDLER);
+			node.messenger().tell(node.id(), "typo", "direct", Map.of());
+			assertThat(node.messenger().undeliveredCount(Reason.NO_HANDLER)).isEqualTo(2);
+			assertThat(node.runtime().services().notices().count("messaging.message-lost")).isEqualTo(2);
+		}
+	}
+
+	@Test
 	void messagesWaitForTheFirstMember() {
 		RouterSettings settings = RouterSettings.builder("early", RoutingStrategy.ROUND_ROBIN, "early")
 			.locality(Locality.REMOTE)

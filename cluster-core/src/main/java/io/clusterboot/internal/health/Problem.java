@@ -21,6 +21,9 @@ public record Problem(Type type, String message) {
 		/** Work has no host, because its members are on standby. */
 		ONLY_STANDBY,
 
+		/** Messages fail, because no available member has their handler. */
+		NO_ROUTEE,
+
 		/** The stored deadlines of a type of entities cannot be read. */
 		UNREAD_DEADLINES,
 

@@ -18,12 +18,16 @@ public final class Problems {
 		this.sources.add(source);
 	}
 
+	public void remove(Supplier<List<Problem>> source) {
+		this.sources.remove(source);
+	}
+
 	public List<Problem> current() {
 		List<Problem> problems = new ArrayList<>();
 		for (Supplier<List<Problem>> source : this.sources) {
 			problems.addAll(source.get());
 		}
-		return List.copyOf(problems);
+		return problems.stream().distinct().toList();
 	}
 
 }

@@ -16,6 +16,8 @@ public final class OfferList {
 		.thenComparing(Offer::name)
 		.thenComparing(Offer::detail);
 
+	public static final OfferList EMPTY = new OfferList(List.of());
+
 	private final List<Offer> offers;
 
 	private final Map<Name, List<String>> details = new HashMap<>();

@@ -28,8 +28,6 @@ public final class Offers {
 	/** These 48 bits fit into the room that the metadata has left. */
 	public static final int DIGEST_LENGTH = 8;
 
-	private static final OfferList NOTHING = new OfferList(List.of());
-
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
 	private final AtomicLong version = new AtomicLong();
@@ -163,7 +161,7 @@ public final class Offers {
 			this.announced = Map.copyOf(digests);
 			Set<Listed> known = new HashSet<>(this.lists.values());
 			known.add(own());
-			known.add(new Listed(text(0), NOTHING));
+			known.add(new Listed(text(0), OfferList.EMPTY));
 			this.lists.keySet().retainAll(digests.keySet());
 			this.overdue.retainAll(digests.keySet());
 			known.forEach(this::assign);

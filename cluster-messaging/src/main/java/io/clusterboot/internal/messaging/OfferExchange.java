@@ -84,8 +84,7 @@ final class OfferExchange implements AutoCloseable {
 		this.registrations.add(handlers.add(HandlerRegistration.of(InternalHandlers.OFFERS,
 				(request) -> answer((byte[]) request.payload()), byte[].class)));
 		this.registrations.add(this.offers.onChange(this.alarm::setForNow));
-		this.registrations.add(this.cluster.subscribe(this::onEvent)::close);
-		this.offers.announce();
+		this.registrations.add(NodeServices.observe(this.cluster, this::onEvent)::close);
 	}
 
 	private void onEvent(ClusterEvent event) {

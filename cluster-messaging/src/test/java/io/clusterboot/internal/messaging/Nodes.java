@@ -90,6 +90,12 @@ public final class Nodes implements AutoCloseable {
 		return node;
 	}
 
+	/** Lets the present nodes announce their offers. Otherwise these are unknown. */
+	public Nodes announcing() {
+		this.nodes.forEach((node) -> node.runtime.services().offers().announce());
+		return this;
+	}
+
 	public Node node(int index) {
 		return this.nodes.get(index);
 	}

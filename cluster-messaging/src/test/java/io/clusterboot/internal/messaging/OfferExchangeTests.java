@@ -25,7 +25,7 @@ class OfferExchangeTests {
 
 	@Test
 	void membersKnowTheHandlersOfEachOtherAsTheyComeAndGo() {
-		try (Nodes nodes = new Nodes(2)) {
+		try (Nodes nodes = new Nodes(2).announcing()) {
 			await(nodes, "quotes", Offered.NO);
 			Runnable removal = handle(nodes.node(1), "quotes");
 			await(nodes, "quotes", Offered.YES);
@@ -40,6 +40,7 @@ class OfferExchangeTests {
 	void fiveThousandHandlersPassTheSmallestPayloadAndTakeNoRoomFromTheMetadata() {
 		try (Nodes nodes = new Nodes(1, Nodes.patientSettings().toBuilder().maxPayloadBytes(1024).build())) {
 			Nodes.Node worker = nodes.add(Nodes.patientSettings());
+			nodes.announcing();
 			// the most that leaves room for the capabilities
 			Map<String, String> metadata = Map.of("a", "x".repeat(4010));
 			assertThat(worker.runtime().putMetadata(metadata)).succeedsWithin(Patience.LIMIT);
@@ -53,7 +54,7 @@ class OfferExchangeTests {
 
 	@Test
 	void theNextIncarnationHasTheSameOffers() {
-		try (Nodes nodes = new Nodes(2)) {
+		try (Nodes nodes = new Nodes(2).announcing()) {
 			handle(nodes.node(1), "quotes");
 			await(nodes, "quotes", Offered.YES);
 			NodeId former = nodes.node(1).id();

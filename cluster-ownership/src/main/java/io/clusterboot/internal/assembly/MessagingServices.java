@@ -11,6 +11,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.load.LoadReporter;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.sharing.HistorySharing;
 import io.clusterboot.internal.sharing.ProblemSharing;
@@ -37,6 +38,10 @@ public final class MessagingServices implements AutoCloseable {
 	 */
 	public MessagingServices(Cluster cluster, Messenger messenger, ShutdownSequence shutdown) {
 		this.history = (cluster instanceof ClusterRuntime runtime) ? new HistorySharing(runtime, messenger) : null;
+		// only this messenger offers each handler, and returns the list to other members
+		if (messenger instanceof DefaultMessenger) {
+			NodeServices.of(cluster).offers().announce();
+		}
 		this.load = new LoadReporter(cluster, messenger::queueDelayMicros);
 		this.load.start();
 		this.problems = new ProblemSharing(cluster, NodeServices.of(cluster).problems(), messenger);

@@ -38,6 +38,7 @@ import io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor;
 import io.clusterboot.internal.spring.ownership.Singletons;
 import io.clusterboot.internal.spring.usage.ClusterUse;
 import io.clusterboot.internal.transport.Transport;
+import io.clusterboot.messaging.Messenger;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -214,6 +215,10 @@ public final class ClusterAutoConfiguration {
 			.map(ResolvedSettings::seedEntry)
 			.filter((entry) -> !entry.address().isLoopback())
 			.map((entry) -> new SeedNameWatch(entry, new LocalMachine()));
+		if (context.getBeanNamesForType(Messenger.class, true, false).length == 0) {
+			// it has no handler, so routers pass it
+			node.services().offers().announce();
+		}
 		return new StageLifecycle(shutdown, ShutdownStage.MEMBERSHIP, transport.end(), () -> {
 			transport.events().start();
 			ClusterRuntime.of(node.cluster()).ifPresent(ClusterRuntime::join);

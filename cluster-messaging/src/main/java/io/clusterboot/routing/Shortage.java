@@ -1,0 +1,219 @@
+package io.clusterboot.routing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.ClusterState;
+import io.clusterboot.Member;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.health.Problem;
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.offers.Offer.Kind;
+import io.clusterboot.internal.offers.OfferList;
+import io.clusterboot.internal.offers.Offered;
+import io.clusterboot.messaging.UndeliveredException;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Explains why a router has no member for its messages: to their sender, in the log, and
+ * as a problem of the node. Thread-safe.
+ */
+final class Shortage {
+
+	/** The problem ends after this time without a failure, or when there is a routee. */
+	private static final Duration MEMORY = Duration.ofMinutes(1);
+
+	private final Cluster cluster;
+
+	private final NodeServices node;
+
+	private final RouterSettings settings;
+
+	private final LongSupplier clock;
+
+	private final Supplier<Routees> routees;
+
+	private final Supplier<List<Problem>> source = this::problems;
+
+	/** The node has the {@link #source} for as long as this is set. */
+	private final AtomicReference<@Nullable Failure> last = new AtomicReference<>();
+
+	/** Whether any member has had the role of the routees. */
+	private volatile boolean roleSeen;
+
+	/** Whether any of these has had the handler. */
+	private volatile boolean handlerSeen;
+
+	/** Whether a message has timed out before any member had the role. */
+	private volatile boolean roleMissed;
+
+	/** Whether a message has timed out before any member had the handler. */
+	private volatile boolean handlerMissed;
+
+	Shortage(Cluster cluster, NodeServices node, RouterSettings settings, LongSupplier clock,
+			Supplier<Routees> routees) {
+		this.cluster = cluster;
+		this.node = node;
+		this.settings = settings;
+		this.clock = clock;
+		this.routees = routees;
+	}
+
+	/** Takes each snapshot. */
+	void onRoutees(ClusterState state, Routees present) {
+		if (this.settings.role() == null
+				|| state.members().stream().anyMatch((member) -> Routees.hasRole(member, this.settings))) {
+			this.roleSeen = true;
+		}
+		if (present.supply().handler().containsValue(Offered.YES)) {
+			this.handlerSeen = true;
+		}
+	}
+
+	/** Whether this node is in a cluster in which no member has had the role. */
+	private boolean isRoleUnknown() {
+		return !this.roleSeen && !this.cluster.state().members().isEmpty();
+	}
+
+	private boolean isHandlerUnknown() {
+		return this.routees.get().isLacking() && !this.handlerSeen;
+	}
+
+	/** Whether the role or the handler is probably misspelt, so that no message waits. */
+	boolean isLasting() {
+		return (this.roleMissed && isRoleUnknown()) || (this.handlerMissed && isHandlerUnknown());
+	}
+
+	/** A message has waited for a routee without effect. */
+	void onTimeout(Duration waited) {
+		if (isHandlerUnknown() && waited.compareTo(this.settings.awaitMembers()) >= 0) {
+			this.handlerMissed = true;
+		}
+		if (!this.roleMissed && isRoleUnknown()) {
+			this.roleMissed = true;
+			Loggers.MESSAGING.warn(
+					"No member has had the role '{}' of router '{}'. It may be misspelt. "
+							+ "Messages to it fail at once until there is such a member",
+					this.settings.role(), this.settings.name());
+		}
+	}
+
+	/** A one-way message has begun to wait for a routee. */
+	void onWaiting() {
+		if (isHandlerUnknown()) {
+			this.node.notices()
+				.log(Level.WARN, "messaging.handler-missing", this.settings.handler(),
+						"Messages wait for a member for up to " + this.settings.awaitMembers().toMillis() + " ms: "
+								+ lack(),
+						null);
+		}
+	}
+
+	/** Returns the failure of a message for which there was no routee. */
+	UndeliveredException failure(Duration waited) {
+		Routees present = this.routees.get();
+		if (present.isLacking()) {
+			return new UndeliveredException(Reason.NO_HANDLER, lack());
+		}
+		return new UndeliveredException(Reason.NO_ROUTEE, "router '" + this.settings.name() + "' found no " + wanted()
+				+ " within " + waited.toMillis() + " ms" + cause(present));
+	}
+
+	private String cause(Routees present) {
+		if (isRoleUnknown()) {
+			return ", and no member has had this role";
+		}
+		if (present.supply().form() == Supply.Form.SINGLETON) {
+			return " that has started the singleton";
+		}
+		if (present.pending()) {
+			return " that has answered which handlers it has";
+		}
+		return present.supply().handler().containsValue(Offered.NO)
+				? " that has the handler '" + this.settings.handler() + "'" : "";
+	}
+
+	String wanted() {
+		String where = switch (this.settings.locality()) {
+			case ANY -> "";
+			case LOCAL -> " at this node";
+			case REMOTE -> " at another node";
+		};
+		return "reachable UP or WEAKLY_UP member" + where + withRole();
+	}
+
+	private String withRole() {
+		return (this.settings.role() != null) ? " with role '" + this.settings.role() + "'" : "";
+	}
+
+	private String lack() {
+		return "there is no handler named '" + this.settings.handler() + "' on any member" + withRole() + ". "
+				+ remedy();
+	}
+
+	private String remedy() {
+		boolean pooled = this.settings.pool() != null;
+		for (Member member : this.cluster.state().members()) {
+			OfferList offers = Objects.requireNonNullElse(this.node.offers().of(member.id()), OfferList.EMPTY);
+			List<String> workers = offers.details(Kind.POOL, this.settings.handler());
+			if (!workers.isEmpty() && !pooled) {
+				return member.address()
+						+ " has a pool with this name. Send through a router that has the same clusterboot.routers.<name>.pool.* properties, with pool.max-total="
+						+ workers.get(0);
+			}
+			boolean listens = offers.contains(Kind.HANDLER, this.settings.handler());
+			if (listens && pooled) {
+				return member.address() + " has a listener with this name, and no pool. Remove clusterboot.routers."
+						+ this.settings.name() + ".pool.*";
+			}
+			if (listens || !workers.isEmpty()) {
+				return member.address() + " has it, with the roles " + member.roles()
+						+ ". Check the role and the locality that you send to";
+			}
+		}
+		return "Check the name, and start the application that has it";
+	}
+
+	/**
+	 * A message has failed. That is a problem of the node if there is no member for it.
+	 */
+	void onFailure(Throwable failure) {
+		Routees present = this.routees.get();
+		if (!(failure instanceof UndeliveredException undelivered) || undelivered.reason() == Reason.STOPPED
+				|| present.isServed()) {
+			return;
+		}
+		String text = "Messages to the handler '" + this.settings.handler() + "' fail for lack of a member: "
+				+ (present.isLacking() ? lack() : "there is no " + wanted() + cause(present)
+						+ ". Start one, or find out why it is unavailable");
+		this.node.notices().log(Level.WARN, "messaging.no-routee", this.settings.handler(), text, null);
+		if (this.last.getAndSet(new Failure(text, this.clock.getAsLong())) == null) {
+			this.node.problems().add(this.source);
+		}
+	}
+
+	private List<Problem> problems() {
+		Failure failure = this.last.get();
+		if (failure == null) {
+			return List.of();
+		}
+		if (this.clock.getAsLong() - failure.at() < MEMORY.toNanos() && !this.routees.get().isServed()) {
+			return List.of(new Problem(Problem.Type.NO_ROUTEE, failure.text()));
+		}
+		if (this.last.compareAndSet(failure, null)) {
+			this.node.problems().remove(this.source);
+		}
+		return List.of();
+	}
+
+	private record Failure(String text, long at) {
+	}
+
+}
