@@ -376,8 +376,9 @@ class ClusterPageTests {
 				IntStream.rangeClosed(7002, 7052)
 					.boxed()
 					.collect(Collectors.toMap(FakeCluster::id, (member) -> (member == 7002) ? "one" : "many")));
-		offers.onList(new Offers.Listed("many", new OfferList(many)));
-		offers.onList(new Offers.Listed("one", new OfferList(List.of(new Offer(Offer.Kind.POOL, "z" + markup, "4")))));
+		offers.onList(FakeCluster.id(7003), new Offers.Listed("many", new OfferList(many)));
+		offers.onList(FakeCluster.id(7002),
+				new Offers.Listed("one", new OfferList(List.of(new Offer(Offer.Kind.POOL, "z" + markup, "4")))));
 		Page page = open();
 		Locator rows = page.locator("#handlers tbody tr");
 		assertThat(rows).hasCount(100);

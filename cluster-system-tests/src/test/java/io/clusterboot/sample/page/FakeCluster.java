@@ -177,6 +177,11 @@ final class FakeCluster implements Cluster, NodeServices.Provider {
 		};
 	}
 
+	@Override
+	public Subscription observe(Consumer<? super ClusterEvent> observer) {
+		return subscribe(observer);
+	}
+
 	void record(String type, String message) {
 		this.history.add(new HistoryEntry(Instant.now(), type, "", message, id(7001).address()));
 	}
