@@ -69,6 +69,25 @@ class ChangedEventTypesTests {
 	}
 
 	@Test
+	void aTypeThatNoListenerAwaitsIsNoWarning(CapturedOutput output) {
+		try (var replica = EventNodes.join(receiver, create("spring.application.name=shop"))) {
+			List.of(new ForOthers(), new End()).forEach(replica::publishEvent);
+			assertThat(received()).isEmpty();
+		}
+		assertThat(output).containsPattern("INFO .*unknown type: 'ForOthers'");
+	}
+
+	@Test
+	void aListenerForASupertypeIsWarnedOfAnUnknownType(CapturedOutput output) {
+		try (var audit = EventNodes.join(receiver, create("spring.application.name=audit", Audit.class))) {
+			receiver.publishEvent(new Login());
+			EventNodes.await(() -> output.toString().contains("'Login'"));
+			assertThat(output).containsPattern("WARN .*unknown type: 'Login'");
+			assertThat(audit.getBean(Gaps.class).seen).isEmpty();
+		}
+	}
+
+	@Test
 	void aMemberWithoutListenersGetsNoGap() {
 		try (var other = EventNodes.join(receiver, create("spring.application.name=shop", Gaps.class))) {
 			other.publishEvent(new End());
@@ -129,6 +148,27 @@ class ChangedEventTypesTests {
 
 	@ClusterWide
 	record Unheard() {
+	}
+
+	@ClusterWide
+	record ForOthers() {
+	}
+
+	@ClusterWide
+	interface Audited {
+
+	}
+
+	record Login() implements Audited {
+	}
+
+	static class Audit extends Gaps {
+
+		@EventListener({ Audited.class, End.class })
+		void on(Object event) {
+			this.seen.add(event);
+		}
+
 	}
 
 	static class Gaps {

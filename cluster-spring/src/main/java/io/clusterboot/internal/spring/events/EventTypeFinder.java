@@ -148,7 +148,7 @@ record EventTypeFinder(ApplicationContext context, List<String> packages) {
 	}
 
 	/** Returns whether a type can have subtypes that it does not name. */
-	private static boolean isOpen(Class<?> type) {
+	static boolean isOpen(Class<?> type) {
 		return !Modifier.isFinal(type.getModifiers()) && !type.isSealed() && !type.isEnum();
 	}
 

@@ -1,10 +1,12 @@
 package io.clusterboot.internal.spring.events;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.logging.Loggers;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -120,6 +122,15 @@ record ListenerSignature(String listener, Class<?> type, boolean needsTransactio
 			return event.getGeneric().toClass();
 		}
 		return type.isAssignableFrom(ApplicationEvent.class) ? Object.class : type;
+	}
+
+	/**
+	 * Returns whether it is meant for subtypes, of which this member may not know all.
+	 */
+	boolean awaitsUnnamedTypes() {
+		return this.type == Object.class || (EventTypeFinder.isOpen(this.type)
+				&& Modifier.isAbstract(this.type.getModifiers()) && !ApplicationEvent.class.isAssignableFrom(this.type)
+				&& !ClusterEvent.class.isAssignableFrom(this.type));
 	}
 
 	boolean accepts(Class<?> event) {

@@ -10,6 +10,7 @@ import io.clusterboot.ClusterState;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Notices;
+import org.slf4j.event.Level;
 
 /**
  * Decides whether an event of an unknown type is a gap. The replicas of one build find
@@ -52,11 +53,12 @@ final class UnknownTypes {
 		String application = headers.get(HEADER);
 		boolean loss = ((application != null) ? application.equals(this.own.get(HEADER)) : mayBeReplica(publisher))
 				&& this.signatures.stream().anyMatch((each) -> this.declared.stream().anyMatch(each::accepts));
-		this.notices.warnOnce("messaging.event-of-unknown-type", loss + type,
+		boolean wanted = loss || this.signatures.stream().anyMatch(ListenerSignature::awaitsUnnamedTypes);
+		this.notices.logOnce(wanted ? Level.WARN : Level.INFO, "messaging.event-of-unknown-type", loss + type,
 				"Skipped a @ClusterWide event of an unknown type: '" + type + "' from " + publisher.address() + ". "
 						+ (loss ? "The publisher seems to run another version of this application, so such events cause gaps"
-								: "It does not seem to be meant for this member, so it is no gap. "
-										+ "If the class has another name here, add @MessageName"));
+								: "No listener of this member names it, so it is no gap. If a listener should receive it, "
+										+ "name its class there, or add @MessageName if the class has another name here"));
 		return loss;
 	}
 
