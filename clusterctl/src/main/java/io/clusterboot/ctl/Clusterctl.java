@@ -119,6 +119,8 @@ public final class Clusterctl {
 		status.add("jobProblems", array(jobProblems.stream().map(JsonPrimitive::new).toList()));
 		Set<String> voterProblems = Report.voterProblems(clusters);
 		status.add("voterProblems", array(voterProblems.stream().map(JsonPrimitive::new).toList()));
+		List<String> nameConflicts = Report.nameConflicts(clusters);
+		status.add("nameConflicts", array(nameConflicts.stream().map(JsonPrimitive::new).toList()));
 		List<String> delays = clusters.stream()
 			.map((cluster) -> Report.text(cluster, "keysDelay"))
 			.filter((delay) -> !delay.equals("-"))
@@ -129,7 +131,9 @@ public final class Clusterctl {
 				paragraphs(
 						Report.table(rows, "address", "status", "name", "clusterId", "leader", "members", "up",
 								"agreed", "standby"),
-						Stream.of(problems, delays, voterProblems, jobProblems).flatMap(Collection::stream).toList()));
+						Stream.of(problems, delays, voterProblems, jobProblems, nameConflicts)
+							.flatMap(Collection::stream)
+							.toList()));
 		return problems.isEmpty() ? 0 : CommandException.FAILED;
 	}
 

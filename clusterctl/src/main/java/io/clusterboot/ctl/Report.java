@@ -113,7 +113,8 @@ final class Report {
 				problems.add("The group of " + self + " has no leader" + reasons);
 			}
 			if (cluster.has("problems")) {
-				list(cluster, "problems")
+				list(cluster, "problems").stream()
+					.filter((problem) -> !isNameConflict(problem))
 					.forEach((problem) -> problems.add(text(problem, "member") + ": " + text(problem, "message")));
 			}
 			keysWaitReason(cluster)
@@ -134,6 +135,21 @@ final class Report {
 			problems.add("These nodes have " + distinct(clusters, "leader") + " leaders");
 		}
 		return problems;
+	}
+
+	/** They do not fail the status, as a script must be able to deploy their remedy. */
+	static List<String> nameConflicts(List<JsonObject> clusters) {
+		return clusters.stream()
+			.filter((cluster) -> cluster.has("problems"))
+			.flatMap((cluster) -> list(cluster, "problems").stream())
+			.filter(Report::isNameConflict)
+			.map((problem) -> text(problem, "message"))
+			.distinct()
+			.toList();
+	}
+
+	private static boolean isNameConflict(JsonObject problem) {
+		return text(problem, "type").equals("name-conflict");
 	}
 
 	/**

@@ -162,6 +162,14 @@ class ClusterctlTests {
 	}
 
 	@Test
+	void statusNamesAConflictOfNamesWithoutFailing() {
+		this.answers.addFirst(CLUSTER.replace("\"agreed\"", """
+				"problems": [ { "type": "name-conflict", "member": "a:1", "message": "two jobs" } ], "agreed"\s"""));
+		assertThat(run("status")).isZero();
+		assertThat(this.out.toString()).contains("two jobs");
+	}
+
+	@Test
 	void statusSaysWhenAWaitEndsWithoutFailing() {
 		this.answers.addFirst(CLUSTER.replace("\"agreed\"", "\"keysDelay\": \"leases end in 9 s\", \"agreed\""));
 		assertThat(run("status")).isZero();

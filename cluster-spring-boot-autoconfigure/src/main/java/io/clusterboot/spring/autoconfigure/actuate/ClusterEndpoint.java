@@ -158,6 +158,11 @@ public class ClusterEndpoint {
 		List<ProblemDescriptor> all = new ArrayList<>();
 		reports.forEach((member, problems) -> problems.forEach((problem) -> all
 			.add(new ProblemDescriptor(problem.state(), member.address().toString(), messageOf(problem)))));
+		NodeServices.of(this.cluster)
+			.problems()
+			.common()
+			.forEach((problem) -> all.add(new ProblemDescriptor(Finding.nameOf(problem.type()),
+					state.self().address().toString(), problem.message())));
 		return all;
 	}
 

@@ -9,11 +9,13 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.cache.CacheCheck;
 import io.clusterboot.internal.spring.cache.CacheStart;
 import io.clusterboot.internal.spring.cache.hibernate.HibernateCheck;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.ownership.JobCheck;
 import io.clusterboot.internal.spring.ownership.TaskCheck;
 import io.clusterboot.internal.spring.report.BrokerCheck;
 import io.clusterboot.internal.spring.report.EventStreamCheck;
 import io.clusterboot.internal.spring.report.LogoutCheck;
+import io.clusterboot.internal.spring.report.NameWatch;
 import io.clusterboot.internal.spring.report.QuartzCheck;
 import io.clusterboot.internal.spring.report.RateLimitCheck;
 import io.clusterboot.internal.spring.report.ReplicaReporter;
@@ -36,6 +38,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -75,6 +78,12 @@ public final class ReplicaReportAutoConfiguration {
 			Environment environment, ClusterCacheProperties caches) {
 		return new ReplicaWatch(reporter, properties.strict(), cluster,
 				environment.getProperty("spring.application.name", ""), !caches.names().isEmpty());
+	}
+
+	@Bean
+	@Lazy(false)
+	NameWatch clusterNameWatch(ConfigurableApplicationContext context) {
+		return new NameWatch(ClusterHolder.clusterIn(context));
 	}
 
 	@Bean

@@ -11,8 +11,10 @@ import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntityType;
 import io.clusterboot.internal.entities.protocol.EntityStatistics;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.offers.Offer;
 import io.clusterboot.internal.spring.beans.PlacedWork;
 import io.clusterboot.internal.spring.entities.EntityInterface.Operation;
+import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.spring.ClusterEntity;
 
 import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
@@ -58,6 +60,9 @@ public final class HostedEntities implements SmartInitializingSingleton, Applica
 			if (role.isEmpty() || node.hasRole(role)) {
 				SecuredMethods.check(entity, node.context.hasSecurity(), beans);
 				this.hosted.put(entity, type);
+				Offer offer = new Offer(Offer.Kind.ENTITY, type.name(), entity.beanClass().getName());
+				beans.getBeanProvider(ClusterHolder.class)
+					.ifAvailable((cluster) -> cluster.services().offers().add(offer));
 			}
 
 		}

@@ -5,6 +5,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.events.ListenerContexts.ReceivedEvent;
@@ -292,7 +293,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 			ListenerContexts.requireAccessToMulticasters();
 			this.unknown = new UnknownTypes(context.getEnvironment().getProperty("spring.application.name", ""),
 					engine.cluster(), signatures);
-			this.types = new EventTypes(engine.codecs(), this.unknown);
+			this.types = new EventTypes(engine.codecs(), this.unknown, NodeServices.of(engine.cluster()).offers());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
 			this.afterCommit = new AfterCommit(this.topic, context);
 			this.subscription = this.topic.subscribe(listeners);

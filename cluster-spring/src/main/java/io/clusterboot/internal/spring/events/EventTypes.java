@@ -8,9 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.messaging.Codecs;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.spring.messaging.JsonCodec;
 import io.clusterboot.internal.topics.TopicFormat;
 import io.clusterboot.messaging.MessageCodec;
+import io.clusterboot.messaging.MessageName;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.spring.ClusterWide;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,10 @@ final class EventTypes implements TopicFormat<Object> {
 
 	private final UnknownTypes unknown;
 
-	EventTypes(Codecs codecs, UnknownTypes unknown) {
+	private final Offers offers;
+
+	EventTypes(Codecs codecs, UnknownTypes unknown, Offers offers) {
+		this.offers = offers;
 		this.codecs = codecs;
 		this.unknown = unknown;
 	}
@@ -63,6 +69,11 @@ final class EventTypes implements TopicFormat<Object> {
 			throw new InvalidEventTypeException(type,
 					"has the same name on the wire as %s: '%s'".formatted(other.getName(), name),
 					"Give one of them another name with @MessageName");
+		}
+		// An explicit name states that other applications may have their own class for
+		// it.
+		if (other == null && !type.isAnnotationPresent(MessageName.class)) {
+			this.offers.add(new Offer(Offer.Kind.EVENT, name, type.getName()));
 		}
 		return other == null;
 	}

@@ -53,6 +53,7 @@ public final class SingletonLifecycle implements SmartLifecycle {
 		this.end = end;
 		this.timeout = timeout;
 		this.roles = new RoleWatch(cluster, singletons::roles);
+		singletons.offers.connect(NodeServices.of(cluster).offers(), settings.roles());
 		jobs.onMembersChanged(this::onJobsChanged);
 	}
 

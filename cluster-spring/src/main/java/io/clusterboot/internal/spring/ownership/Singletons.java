@@ -39,6 +39,8 @@ public final class Singletons implements BeanFactoryAware, JobCommandHandler, Pl
 	/** Their checkpoints must fit into one message. */
 	static final int MAX_SCHEDULES = 5000;
 
+	final JobOffers offers = new JobOffers();
+
 	private final Map<String, Singleton> byName = new LinkedHashMap<>();
 
 	/** The names that have a schedule which is disabled on this member. */

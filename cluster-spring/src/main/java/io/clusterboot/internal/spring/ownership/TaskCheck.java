@@ -73,9 +73,13 @@ public final class TaskCheck implements ReplicaCheck {
 			.stream()
 			.flatMap((name) -> Stream.ofNullable(SchedulingGuardInstaller.guardOf(name, application.beans())))
 			.flatMap((guards) -> guards.configured().stream())
-			.map((task) -> SUFFIX.matcher(String.valueOf(task.toString())).replaceFirst(""))
+			.map(TaskCheck::sourceOf)
 			.distinct()
 			.toList();
+	}
+
+	static String sourceOf(Task task) {
+		return SUFFIX.matcher(String.valueOf(task.toString())).replaceFirst("");
 	}
 
 	/** A {@code ScheduledMethodRunnable} adds the name of its method. */

@@ -146,6 +146,8 @@ public final class TaskConfigurer
 
 		private final Singleton singleton;
 
+		private final Runnable withdraw;
+
 		private GuardedTask(Singletons owner, NamedTask task) {
 			ScheduleReader.Result result = ScheduleReader.read(task.task(), task.name(), this);
 			this.scheduled = result.task();
@@ -153,6 +155,7 @@ public final class TaskConfigurer
 			this.job = new JobDefinition("run", "task", false, task.repeats(),
 					List.of(result.call().withMaxRunTime(task.maxRunTime())));
 			this.singleton = owner.addTask(task.name(), task.role(), this.job);
+			this.withdraw = owner.offers.addTask(task);
 		}
 
 		@Override
@@ -160,6 +163,7 @@ public final class TaskConfigurer
 			synchronized (TaskConfigurer.this) {
 				boolean present = TaskConfigurer.this.tasks.remove(this.singleton.name(), this.scheduled);
 				if (present) {
+					this.withdraw.run();
 					Objects.requireNonNull(TaskConfigurer.this.singletons)
 						.cancelTask(this.singleton, this.job, mayInterruptIfRunning);
 				}

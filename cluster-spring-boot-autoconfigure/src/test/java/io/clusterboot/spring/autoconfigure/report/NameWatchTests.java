@@ -1,0 +1,227 @@
+package io.clusterboot.spring.autoconfigure.report;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.messaging.MessageName;
+import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.ClusterTasks;
+import io.clusterboot.spring.ClusterWide;
+import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpoint;
+import io.clusterboot.spring.autoconfigure.actuate.ClusterEndpointAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.events.ClusterEventsAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for the report of names that two applications use for different code.
+ */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class NameWatchTests {
+
+	private static final Duration WAIT = Patience.or(Duration.ofSeconds(30));
+
+	@Test
+	void reportsEachKindOfNameUntilAnApplicationLeaves(CapturedOutput output) {
+		application("shop", Shop.class, Shop.OpenCart.class, Shop.Importer.class).run((shop) -> {
+			Cluster cluster = shop.getBean(Cluster.class);
+			application("billing", Billing.class, Billing.OpenCart.class, Billing.Importer.class)
+				.withPropertyValues("clusterboot.seed-nodes=" + cluster.self().address())
+				.run((billing) -> {
+					await().atMost(WAIT)
+						.untilAsserted(() -> assertThat(problems(shop)).hasSize(5).isEqualTo(problems(billing)));
+					assertThat(String.join("\n", problems(shop)).replace(getClass().getName() + "$", "")).contains(
+							"'purge' is Billing.purge() in 'billing', and Shop.purge() in 'shop'",
+							"'export' is Billing in", "'importer' is Billing$Importer in",
+							"entity type 'Cart' is Billing$OpenCart in", "event 'Deleted' is Billing$Deleted in");
+					assertThat(NodeServices.of(cluster).problems().current()).as("sent, and in the health").isEmpty();
+				});
+			await().atMost(WAIT).until(() -> problems(shop).isEmpty());
+		});
+		assertThat(output.toString().lines()).filteredOn((line) -> line.contains("[membership.name-conflict]"))
+			.hasSize(10);
+	}
+
+	private static List<String> problems(ApplicationContext context) {
+		return context.getBean(ClusterEndpoint.class)
+			.cluster()
+			.problems()
+			.stream()
+			.map((problem) -> problem.message())
+			.toList();
+	}
+
+	private static ApplicationContextRunner application(String name, Class<?>... beans) {
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ReplicaReportAutoConfiguration.class,
+					ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
+					ClusterOwnershipAutoConfiguration.class, ClusterTasksAutoConfiguration.class,
+					ClusterEntitiesAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
+					ClusterEventsAutoConfiguration.class, ClusterCacheAutoConfiguration.class,
+					ClusterEndpointAutoConfiguration.class))
+			.withInitializer(PatientDefaults::applyTo)
+			.withPropertyValues("spring.application.name=" + name, "clusterboot.name=shop",
+					"clusterboot.host=127.0.0.1", "clusterboot.port=0",
+					"management.endpoints.web.exposure.include=cluster")
+			.withUserConfiguration(SharedJar.class)
+			.withUserConfiguration(beans);
+	}
+
+	@ClusterWide
+	record Common() {
+	}
+
+	@EnableScheduling
+	static class SharedJar {
+
+		@Scheduled(cron = "@yearly")
+		@OnOneMember("shared")
+		void run() {
+		}
+
+	}
+
+	static class Idle implements Lifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
+	}
+
+	static class Shop implements SchedulingConfigurer {
+
+		@Scheduled(cron = "@yearly")
+		@OnOneMember("purge")
+		void purge() {
+		}
+
+		@EventListener({ Deleted.class, Copied.class, Common.class })
+		void onEvent() {
+		}
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			ClusterTasks.onOneMember("export").schedule(registrar, new CronTask(this::purge, "@yearly"));
+		}
+
+		@ClusterWide
+		record Deleted() {
+		}
+
+		@ClusterWide
+		record Copied() {
+		}
+
+		interface Cart {
+
+			int size();
+
+		}
+
+		@ClusterEntity(Cart.class)
+		static class OpenCart implements Cart {
+
+			@Override
+			public int size() {
+				return 0;
+			}
+
+		}
+
+		@OnOneMember("importer")
+		static class Importer extends Idle {
+
+		}
+
+	}
+
+	static class Billing implements SchedulingConfigurer {
+
+		@Scheduled(cron = "@yearly")
+		@OnOneMember("purge")
+		void purge() {
+		}
+
+		@EventListener({ Deleted.class, Copied.class, Common.class })
+		void onEvent() {
+		}
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			ClusterTasks.onOneMember("export").schedule(registrar, new CronTask(this::purge, "@yearly"));
+		}
+
+		@ClusterWide
+		record Deleted() {
+		}
+
+		@ClusterWide
+		@MessageName("Copied")
+		record Copied() {
+		}
+
+		interface Cart {
+
+			int size();
+
+		}
+
+		@ClusterEntity(Cart.class)
+		static class OpenCart implements Cart {
+
+			@Override
+			public int size() {
+				return 0;
+			}
+
+		}
+
+		@OnOneMember("importer")
+		static class Importer extends Idle {
+
+		}
+
+	}
+
+}

@@ -1,0 +1,97 @@
+package io.clusterboot.internal.spring.ownership;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.offers.Offers;
+import io.clusterboot.internal.spring.ownership.tasks.NamedTask;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.config.Task;
+import org.springframework.util.StringUtils;
+
+/**
+ * Tells the other members which code this one runs under the names of its singletons, so
+ * that they notice when two applications use one name. Thread-safe.
+ */
+final class JobOffers {
+
+	/**
+	 * Only the first tasks of a process are offered. Tasks may come and go in thousands,
+	 * and all members fetch the offers after each change.
+	 */
+	static final int MAX_TASKS = 100;
+
+	private static final int MAX_CODE_LENGTH = 255;
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	/** All work, with what withdraws its offer. */
+	private final Map<Work, Runnable> works = new HashMap<>();
+
+	private final AtomicInteger tasks = new AtomicInteger();
+
+	private @Nullable Offers offers;
+
+	private Set<String> roles = Set.of();
+
+	/** Offers the work for the roles of this member, from now on. */
+	synchronized void connect(Offers offers, Set<String> roles) {
+		this.offers = offers;
+		this.roles = roles;
+		this.works.replaceAll((work, none) -> offer(work));
+	}
+
+	/**
+	 * Adds annotated code. It stays, so that a refresh or a shutdown announces nothing.
+	 * @param place the default name, which no other code has
+	 */
+	void addAnnotated(Singleton singleton, String place, String code) {
+		if (!singleton.name().equals(place)) {
+			add(new Work(singleton.name(), singleton.role(), code));
+		}
+	}
+
+	/** Adds a task, and returns what removes it. */
+	Runnable addTask(NamedTask task) {
+		if (this.tasks.getAndUpdate((count) -> Math.min(count + 1, MAX_TASKS)) == MAX_TASKS) {
+			return NOTHING;
+		}
+		Work work = new Work(task.name(), task.role(), codeOf(task.task()));
+		add(work);
+		return () -> remove(work);
+	}
+
+	private static String codeOf(Task task) {
+		try {
+			return StringUtils.truncate(TaskCheck.sourceOf(task), MAX_CODE_LENGTH);
+		}
+		catch (RuntimeException ex) {
+			Loggers.OWNERSHIP.debug("The code of a task is unknown, because its toString() fails", ex);
+			return "a task";
+		}
+	}
+
+	private synchronized void add(Work work) {
+		this.works.computeIfAbsent(work, this::offer);
+	}
+
+	private synchronized void remove(Work work) {
+		this.works.getOrDefault(work, NOTHING).run();
+		this.works.remove(work);
+	}
+
+	private Runnable offer(Work work) {
+		return (this.offers != null && (work.role().isEmpty() || this.roles.contains(work.role())))
+				? this.offers.add(new Offer(Offer.Kind.JOB, work.name(), work.code())) : NOTHING;
+	}
+
+	private record Work(String name, String role, String code) {
+	}
+
+}
