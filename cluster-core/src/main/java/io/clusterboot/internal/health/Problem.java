@@ -44,6 +44,14 @@ public record Problem(Type type, String message) {
 		/** A thread that the node needs has died. */
 		DEAD_THREAD;
 
+		/**
+		 * Returns whether the health of the node is DEGRADED. It does not depend on
+		 * whether another application runs.
+		 */
+		public boolean degrades() {
+			return this != NO_ROUTEE;
+		}
+
 		/** Returns whether the process needs a restart, so that its liveness fails. */
 		public boolean fatal() {
 			return this == STUCK_WORK || this == DEAD_THREAD;

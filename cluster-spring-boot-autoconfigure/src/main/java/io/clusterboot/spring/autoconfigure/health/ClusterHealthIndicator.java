@@ -51,21 +51,17 @@ public class ClusterHealthIndicator extends AbstractHealthIndicator {
 		boolean member = status.filter(this::isMember).isPresent();
 		Optional<String> objection = this.served ? Optional.empty()
 				: ClusterRuntime.of(this.cluster).flatMap((runtime) -> runtime.splits().notReadyBecause());
-		List<String> problems = NodeServices.of(this.cluster)
-			.problems()
-			.current()
-			.stream()
-			.map(Problem::message)
-			.toList();
+		List<Problem> problems = NodeServices.of(this.cluster).problems().current();
 		List<UncallableMember> uncallable = ClusterRuntime.uncallableFrom(this.cluster);
 		if (member && objection.isEmpty()) {
 			this.served = true;
-			builder.status((problems.isEmpty() && uncallable.isEmpty() && !state.keysWait()) ? Status.UP : DEGRADED);
+			boolean sound = problems.stream().noneMatch((problem) -> problem.type().degrades());
+			builder.status((sound && uncallable.isEmpty() && !state.keysWait()) ? Status.UP : DEGRADED);
 		}
 		else {
 			builder.outOfService();
 		}
-		builder.withDetail("problems", problems);
+		builder.withDetail("problems", problems.stream().map(Problem::message).toList());
 		KeyDelay delay = ClusterRuntime.of(this.cluster).map(ClusterRuntime::keyDelay).orElse(null);
 		builder.withDetail("primary", state.isPrimary());
 		if (member && objection.isPresent()) {
