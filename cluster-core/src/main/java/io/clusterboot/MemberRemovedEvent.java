@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Published when a member has been removed. A node that joins later at the same address
- * is a new member.
+ * is a new member. It is also published for each member when the membership of this node
+ * ends: see {@link #ownMembershipEnded()}.
  *
  * @param member the member
  * @param previousStatus the status that this node saw before, or {@code null}
@@ -12,4 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberRemovedEvent(Member member, @Nullable MemberStatus previousStatus,
 		ClusterState state) implements MemberEvent {
+
+	/**
+	 * Returns whether the cause is that this node has left or was removed. Another member
+	 * may then still run, so do not clean up its shared data.
+	 * @return true for the events that follow a {@link MembershipEndedEvent}; false if
+	 * the cluster has removed the member while this node remains
+	 */
+	public boolean ownMembershipEnded() {
+		return this.state.members().isEmpty();
+	}
+
 }
