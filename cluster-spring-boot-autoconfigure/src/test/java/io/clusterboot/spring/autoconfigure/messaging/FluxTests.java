@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.spring.messaging.FluxServer;
@@ -225,6 +227,23 @@ class FluxTests {
 			TwoNodes.await("it produces", () -> !producers.isEmpty());
 		}
 		TwoNodes.await("its thread ends", () -> !producers.element().isAlive());
+	}
+
+	@Test
+	void theHooksOfAServiceDoNotRunOnTheEventThread() {
+		FakeCluster cluster = new FakeCluster();
+		CompletableFuture<Thread> cancelling = new CompletableFuture<>();
+		CompletableFuture<Long> requested = new CompletableFuture<>();
+		try (FluxServer server = new FluxServer(cluster, 1000, (task) -> new Thread(task).start())) {
+			server.open(
+					Flux.never()
+						.doOnRequest(requested::complete)
+						.doOnCancel(() -> cancelling.complete(Thread.currentThread())),
+					request("", Map.of()), (element) -> new byte[0]);
+			assertThat(requested).succeedsWithin(TIMEOUT);
+			cluster.emit(new MembershipEndedEvent(cluster.state()));
+			assertThat(cancelling).succeedsWithin(TIMEOUT).isNotSameAs(Thread.currentThread());
+		}
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import io.clusterboot.MembershipEndedEvent;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.messaging.BoundedExecutor;
 import io.clusterboot.internal.spring.messaging.FluxPage.Source;
 import io.clusterboot.messaging.IncomingMessage;
 import org.jspecify.annotations.Nullable;
@@ -76,12 +77,14 @@ public final class FluxServer implements AutoCloseable {
 		this.producers = Schedulers.fromExecutorService(new ExecutorServiceAdapter(executor::execute));
 		this.cluster = cluster;
 		this.pageBytes = pageBytes;
+		// A cancellation runs the hooks of the service, which may block.
+		Executor callbacks = BoundedExecutor.forCallbacks(executor);
 		this.subscription = NodeServices.observe(cluster, (event) -> {
 			if (event instanceof MembershipEndedEvent) {
-				cancelIf((client) -> true);
+				cancelIf((client) -> true, callbacks);
 			}
 			else if (event instanceof MemberRemovedEvent removed) {
-				cancelIf(removed.member().id()::equals);
+				cancelIf(removed.member().id()::equals, callbacks);
 			}
 		});
 	}
@@ -125,14 +128,17 @@ public final class FluxServer implements AutoCloseable {
 		};
 	}
 
-	private void cancelIf(Predicate<NodeId> condition) {
-		this.open.values().stream().filter((opened) -> condition.test(opened.client)).forEach(OpenFlux::stop);
+	private void cancelIf(Predicate<NodeId> condition, Executor executor) {
+		this.open.values()
+			.stream()
+			.filter((opened) -> condition.test(opened.client))
+			.forEach((opened) -> executor.execute(opened::stop));
 	}
 
 	@Override
 	public void close() {
 		this.subscription.close();
-		cancelIf((client) -> true);
+		cancelIf((client) -> true, Runnable::run);
 	}
 
 	/** What a client requests of its flux. */
