@@ -209,8 +209,18 @@ final class PeerRegistry {
 	CompletableFuture<Boolean> drain(BooleanSupplier idle, Duration timeout, Executor callbacks) {
 		CompletableFuture<Boolean> drained = new CompletableFuture<>();
 		this.timer.execute(() -> poll(idle, drained, callbacks));
-		// this timeout also holds after the timer was closed
-		return drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
+		// This timeout also holds after the timer and the executor were closed. The
+		// stages
+		// of the caller must not run on the one thread for all timeouts of the JVM.
+		CompletableFuture<?> unused = drained.copy()
+			.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+			.exceptionally((late) -> {
+				Thread thread = new Thread(() -> drained.complete(false), "cluster-drain");
+				thread.setDaemon(true);
+				thread.start();
+				return false;
+			});
+		return drained;
 	}
 
 	private void poll(BooleanSupplier idle, CompletableFuture<Boolean> drained, Executor callbacks) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.clusterboot.NodeId;
@@ -117,7 +118,14 @@ class LeavingTests {
 			Nodes.await("the message is received",
 					() -> nodes.node(1).messenger().traffic().stream().anyMatch((t) -> t.received() == 1));
 			leave(nodes.node(1));
-			assertThat(nodes.node(1).messenger().drain(Duration.ofMillis(500))).succeedsWithin(Patience.LIMIT)
+			// the stage needs the timeouts of the JDK, so it must not run on their thread
+			assertThat(nodes.node(1)
+				.messenger()
+				.drain(Duration.ofMillis(500))
+				.thenApply((drained) -> new CompletableFuture<Boolean>()
+					.completeOnTimeout(drained, 1, TimeUnit.MILLISECONDS)
+					.join()))
+				.succeedsWithin(Patience.LIMIT)
 				.isEqualTo(false);
 			never.countDown();
 		}
