@@ -8,6 +8,10 @@ import java.util.function.Consumer;
 /**
  * Provides access to the cluster that this node belongs to. All methods are thread-safe
  * and never block.
+ * <p>
+ * The future of a command completes after the listeners have received its events, unless
+ * they lag by half a second, or a listener has given the command. Its stages may block,
+ * and may run at the same time as listeners and as the stages of other commands.
  */
 public interface Cluster {
 
@@ -110,8 +114,9 @@ public interface Cluster {
 
 	/**
 	 * Subscribes to events. The listener receives the current state as events, and then
-	 * each change, in order and always on the same thread. A slow listener delays other
-	 * listeners, but never the cluster.
+	 * each change, in order and always on the same thread. It may block, take a lock,
+	 * call a member or wait for a command. That delays later events for all listeners,
+	 * but never the cluster.
 	 * @param listener receives the events; exceptions that it throws are logged
 	 * @return the subscription; close it to receive no more events
 	 */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
 import io.clusterboot.spring.MainClasses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.core.convert.converter.GenericConverter;
 
@@ -72,6 +74,22 @@ class ModuleTests {
 			Map.entry("StartCheck", "checks properties"), Map.entry("RunTimeBeans", "registers beans"),
 			Map.entry("SecretSetup", "binds the properties of a secret before the beans exist"),
 			Map.entry("ContactPointTableCheck", "checks properties"));
+
+	@Test
+	void noFeatureWaitsBehindTheListenersOfTheApplication() {
+		assertThat(CLASSES.stream()
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.filter((access) -> access.getName().equals("subscribe")
+					&& access.getTargetOwner().isAssignableTo(Cluster.class))
+			.map((access) -> access.getOriginOwner().getSimpleName())).as("use NodeServices.observe")
+			.containsOnly("NodeServices", "ClusterEventPublisher");
+		assertThat(CLASSES.stream()
+			.flatMap((type) -> type.getMethods().stream())
+			.filter((method) -> method.isMetaAnnotatedWith(EventListener.class))
+			.filter((method) -> new ClusterEventListenerFactory().supportsMethod(method.reflect())))
+			.as("implement MembershipObserver")
+			.isEmpty();
+	}
 
 	@Test
 	void eachModuleUsesOnlyTheModulesBelowIt() {

@@ -10,7 +10,9 @@ public interface TopicSubscription extends AutoCloseable {
 	/**
 	 * Returns the time from which no message is lost without a notification.
 	 * @return completes when this node is a member, and all reachable members that use
-	 * topics have confirmed the subscription. Fails if the subscription is closed before
+	 * topics have confirmed the subscription. Fails if the subscription is closed before.
+	 * A stage that is not asynchronous may run like a listener, and then delays the
+	 * messages of this topic
 	 */
 	CompletableFuture<Void> ready();
 

@@ -42,7 +42,8 @@ public interface EntityContext {
 	 * @param task the task
 	 * @return completes when the task has run, and fails with its exception. It fails
 	 * with an {@link io.clusterboot.messaging.UndeliveredException} if the task never
-	 * runs, because the mailbox is full or the instance has ended
+	 * runs, because the mailbox is full or the instance has ended. A stage that is not
+	 * asynchronous may run as a part of the task, and then delays this instance
 	 */
 	default CompletableFuture<Void> submit(Runnable task) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not implement submit");

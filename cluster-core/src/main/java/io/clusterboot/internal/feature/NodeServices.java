@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
+import io.clusterboot.MemberLoad;
 import io.clusterboot.internal.health.Problems;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.logging.Notices;
@@ -106,6 +107,9 @@ public final class NodeServices {
 	public interface Provider {
 
 		NodeServices services();
+
+		/** Like {@link Cluster#reportLoad}, but wakes no thread to complete a future. */
+		void sendLoad(MemberLoad load);
 
 		/** See {@link NodeServices#observe}. */
 		Cluster.Subscription observe(Consumer<? super ClusterEvent> observer);

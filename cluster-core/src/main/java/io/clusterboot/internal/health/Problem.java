@@ -35,7 +35,7 @@ public record Problem(Type type, String message) {
 		 */
 		NAME_CONFLICT,
 
-		/** A run, a hold or an entity call takes unusually long. */
+		/** A run, a hold, an entity call or a listener takes unusually long. */
 		SLOW_WORK,
 
 		/** Work was interrupted and does not end. */

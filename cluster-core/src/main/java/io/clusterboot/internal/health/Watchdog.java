@@ -42,6 +42,10 @@ public final class Watchdog implements AutoCloseable {
 
 	private final LongWork longWork = new LongWork();
 
+	private final ListenerCalls listenerCalls = new ListenerCalls();
+
+	private final Supplier<Stream<? extends WatchedWork>> runningListeners = this.listenerCalls::running;
+
 	private final Thread thread = new Thread(this::run, "cluster-watchdog");
 
 	private volatile WatchdogSettings settings = WatchdogSettings.DEFAULT;
@@ -71,6 +75,12 @@ public final class Watchdog implements AutoCloseable {
 	/** Sets what tells whether no other node could take the work of this one. */
 	public void setAlone(BooleanSupplier alone) {
 		this.longWork.setAlone(alone);
+	}
+
+	/** Returns what calls listeners of the application, and checks it from now on. */
+	public ListenerCalls listenerCalls() {
+		this.sources.add(this.runningListeners);
+		return this.listenerCalls;
 	}
 
 	/** Checks a list of work from now on. Idempotent, and cheap if it is known. */

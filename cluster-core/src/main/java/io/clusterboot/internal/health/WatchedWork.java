@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of a job, a hold of a lock or a turn of an entity, as the {@link Watchdog} sees
- * it. Objects for the same work are equal.
+ * A run of a job, a hold of a lock, a turn of an entity or a call of a listener, as the
+ * {@link Watchdog} sees it. Objects for the same work are equal.
  */
 public interface WatchedWork {
 

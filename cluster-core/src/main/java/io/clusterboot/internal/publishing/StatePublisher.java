@@ -16,6 +16,7 @@ import io.clusterboot.DowningDecision;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.history.History;
 import io.clusterboot.internal.history.HistoryEntryType;
@@ -28,9 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Publishes the state of a node and the events that lead to it. Listeners and the log run
- * in order on one thread, the event thread. A slow listener delays other listeners, but
- * not the event loop. No event is dropped.
+ * Publishes the state of a node and the events that lead to it. The observers of the
+ * features and the log run in order on one thread, the event thread, which runs no code
+ * of the application. After they have seen all events of a change, it passes these to the
+ * {@link ApplicationListeners}.
  */
 public final class StatePublisher implements Executor {
 
@@ -41,7 +43,9 @@ public final class StatePublisher implements Executor {
 
 	private final Thread thread = new Thread(this::run);
 
-	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+	private final List<Subscriber> observers = new CopyOnWriteArrayList<>();
+
+	private final ApplicationListeners listeners;
 
 	private final MembershipLog log;
 
@@ -62,19 +66,20 @@ public final class StatePublisher implements Executor {
 	};
 
 	/**
-	 * The state that the subscribers have received events for. Used by the event thread
+	 * The state that the observers have received events for. Used by the event thread
 	 * only.
 	 */
 	private ClusterState seen;
 
 	/** Creates a publisher. Events wait until {@link #start}. */
-	public StatePublisher(ClusterState initial, Logger membership, Timer timer) {
+	public StatePublisher(ClusterState initial, Logger membership, Timer timer, NodeServices node) {
+		this.listeners = new ApplicationListeners(node.watchdog().listenerCalls(), node.notices());
 		this.state = initial;
 		this.seen = initial;
 		this.thread.setDaemon(true);
 		this.log = new MembershipLog(membership, (delay, task) -> timer.after(delay.toMillis(), this, task));
-		subscribe(this.log);
-		subscribe(new HistoryRecorder(this.history));
+		observe(this.log);
+		observe(new HistoryRecorder(this.history));
 		this.monitors.add(new NodeMonitor() {
 
 			@Override
@@ -97,6 +102,10 @@ public final class StatePublisher implements Executor {
 	/** Returns the monitors of the node, to which its transport also reports. */
 	public NodeMonitors monitors() {
 		return this.monitors;
+	}
+
+	public ApplicationListeners listeners() {
+		return this.listeners;
 	}
 
 	public History history() {
@@ -123,9 +132,11 @@ public final class StatePublisher implements Executor {
 		measureAgreement(this.state, state);
 		this.state = state;
 		execute(() -> {
-			List<ClusterEvent> events = StateDifference.between(this.seen, state, lastStatuses);
+			ClusterState before = this.seen;
+			List<ClusterEvent> events = StateDifference.between(before, state, lastStatuses);
 			this.seen = state;
 			events.forEach(this::deliver);
+			this.listeners.publish(before, state, events);
 			this.log.observe(state);
 		});
 	}
@@ -158,7 +169,10 @@ public final class StatePublisher implements Executor {
 
 	/** Publishes an event that is not a difference between two states. */
 	public void publish(ClusterEvent event) {
-		execute(() -> deliver(event));
+		execute(() -> {
+			deliver(event);
+			this.listeners.publish(event);
+		});
 	}
 
 	/**
@@ -187,18 +201,32 @@ public final class StatePublisher implements Executor {
 		this.terminationListener = listener;
 	}
 
+	/** Adds an observer, which first receives the current state as events. */
+	public Cluster.Subscription observe(Consumer<? super ClusterEvent> observer) {
+		Subscriber subscriber = new Subscriber(observer);
+		execute(() -> {
+			stateAsEvents().forEach(subscriber::deliver);
+			this.observers.add(subscriber);
+		});
+		return () -> {
+			subscriber.cancel();
+			this.observers.remove(subscriber);
+		};
+	}
+
 	/** Adds a listener, which first receives the current state as events. */
 	public Cluster.Subscription subscribe(Consumer<? super ClusterEvent> listener) {
 		Subscriber subscriber = new Subscriber(listener);
-		execute(() -> {
-			ClusterState nothing = ClusterState.outside(this.seen.name(), this.seen.self(), 0, List.of());
-			StateDifference.between(nothing, this.seen).forEach(subscriber::deliver);
-			this.subscribers.add(subscriber);
-		});
+		execute(() -> this.listeners.add(subscriber, stateAsEvents()));
 		return () -> {
-			subscriber.cancelled = true;
-			this.subscribers.remove(subscriber);
+			subscriber.cancel();
+			this.listeners.remove(subscriber);
 		};
+	}
+
+	private List<ClusterEvent> stateAsEvents() {
+		return StateDifference.between(ClusterState.outside(this.seen.name(), this.seen.self(), 0, List.of()),
+				this.seen);
 	}
 
 	/** Runs a task on the event thread, after everything that was published before. */
@@ -209,8 +237,8 @@ public final class StatePublisher implements Executor {
 
 	/**
 	 * Ends the event thread after all published events, and waits for it.
-	 * @param timeoutMs the maximum time to wait, as a blocked listener must not prevent
-	 * the application from stopping
+	 * @param timeoutMs the maximum time to wait, as a blocked log must not prevent the
+	 * application from stopping
 	 */
 	public void stop(long timeoutMs) {
 		this.stopped = true;
@@ -235,7 +263,7 @@ public final class StatePublisher implements Executor {
 			Runnable task = this.tasks.take();
 			while (task != END) {
 				runSafely(task);
-				// a listener may leave the thread interrupted
+				// an appender of the log may leave the thread interrupted
 				Thread.interrupted();
 				task = this.tasks.take();
 			}
@@ -243,6 +271,9 @@ public final class StatePublisher implements Executor {
 		catch (InterruptedException ex) {
 			// Only an application that interrupts unknown threads does this.
 			Loggers.MEMBERSHIP.warn("The event thread was interrupted. Listeners receive no further cluster events");
+		}
+		finally {
+			this.listeners.end();
 		}
 	}
 
@@ -256,31 +287,7 @@ public final class StatePublisher implements Executor {
 	}
 
 	private void deliver(ClusterEvent event) {
-		this.subscribers.forEach((subscriber) -> subscriber.deliver(event));
-	}
-
-	private static final class Subscriber {
-
-		private final Consumer<? super ClusterEvent> listener;
-
-		private volatile boolean cancelled;
-
-		private Subscriber(Consumer<? super ClusterEvent> listener) {
-			this.listener = listener;
-		}
-
-		private void deliver(ClusterEvent event) {
-			if (this.cancelled) {
-				return;
-			}
-			try {
-				this.listener.accept(event);
-			}
-			catch (Throwable ex) {
-				Loggers.MEMBERSHIP.warn("A listener failed on {}", event.getClass().getSimpleName(), ex);
-			}
-		}
-
+		this.observers.forEach((observer) -> observer.deliver(event));
 	}
 
 }

@@ -61,12 +61,12 @@ import org.slf4j.Logger;
 /**
  * Runs a node of a cluster: connects the state machine
  * {@link io.clusterboot.internal.node.MembershipProtocol} with the network, the clock and
- * the listeners of the application. One thread drives the node, another one calls the
- * listeners.
+ * the listeners of the application. One thread drives the node, another one notifies its
+ * features, and a third one calls the listeners.
  */
 public final class ClusterRuntime implements Cluster, NodeServices.Provider, MemberLookup, AutoCloseable {
 
-	/** How long {@link #close} waits for listeners. */
+	/** How long {@link #close} waits for the last events, at least. */
 	private static final long LISTENERS_TIMEOUT_MS = 2000;
 
 	private static final long RELEASE_TIMEOUT_MS = 2000;
@@ -99,6 +99,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 	private final EventLoop loop;
 
 	private final PendingCommands commands;
+
+	private final CommandResults results;
 
 	private final Leases leases;
 
@@ -168,7 +170,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.logger = membership;
 		this.publisher = new StatePublisher(
 				ClusterState.outside(settings.name(), new NodeId(settings.address(), 1), 0, List.of()), membership,
-				this.timer);
+				this.timer, this.services);
 		transport.addMonitor(this.publisher.monitors());
 		transport.setToleratedPause(
 				settings.failureDetector().heartbeatInterval().plus(settings.failureDetector().acceptablePause()));
@@ -178,7 +180,8 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.publisher.monitors().add(this.callability);
 		this.authority = new Authority(new LeaseClock(this::now, System::currentTimeMillis));
 		this.loop = new EventLoop(this::now, this.publisher.monitors()::onEventLoopLag, this::onFailure);
-		this.commands = new PendingCommands(this.loop::offer, this.publisher);
+		this.results = new CommandResults(this.publisher.listeners());
+		this.commands = new PendingCommands(this.loop::offer, this.publisher, this.results);
 		this.leases = new Leases(leases, this.loop::offer);
 		ContactPointRegistry database = ContactPointLookup.database(settings, registry);
 		this.split = new SplitWatch(settings.seedNodes(), this.publisher::state, this::now, this.publisher,
@@ -188,10 +191,10 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 				this.loop::offer, this.split);
 		this.contactPoints = new ContactPointLookup(settings, database, leases, this.publisher::state,
 				this::tryToPutMetadata, this.loop::offer, this.gate, this.split, this::now);
-		this.publisher.subscribe(this.split::onEvent);
-		this.publisher.subscribe(this.contactPoints::onEvent);
+		this.publisher.observe(this.split::onEvent);
+		this.publisher.observe(this.contactPoints::onEvent);
 		this.lateWrites = new LateWrites(this, this.split, transport, this.publisher, settings.onRemoved());
-		this.publisher.subscribe(this.lateWrites::onEvent);
+		this.publisher.observe(this.lateWrites::onEvent);
 		this.services.problems().add(this.split::problems);
 		this.services.problems().add(this.gate::problems);
 		this.services.problems().add(this.watchdog::problems);
@@ -241,9 +244,11 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 					this.publisher, this.commands, this.leases, this.authority, this.services.offers(), previous);
 			this.services.offers().onChange(() -> this.loop.offer(new Input.Tick()));
 			this.publisher.start("cluster-events-" + address.port());
+			this.publisher.listeners().start("cluster-listeners-" + address.port());
 			this.loop.start("cluster-" + address.port(), node);
 			this.watchdog.watchThread("cluster-" + address.port(), () -> this.failed);
 			this.watchdog.watchThread("cluster-events-" + address.port(), this.publisher::hasDied);
+			this.watchdog.watchThread("cluster-listeners-" + address.port(), this.publisher.listeners()::hasDied);
 			this.watchdog.watchThread("cluster-net", this.transport::hasDeadThread);
 			this.contactPoints.reportTo(this.watchdog);
 			this.watchdog.start();
@@ -344,16 +349,17 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	@Override
 	public CompletableFuture<Void> leave(NodeAddress address) {
-		return recorded(submit((command) -> new Input.LeaveMember(command, address)), HistoryEntryType.COMMAND, address,
-				"was asked to leave");
+		return submit((command) -> new Input.LeaveMember(command, address),
+				() -> record(HistoryEntryType.COMMAND, address, "was asked to leave"));
 	}
 
 	@Override
 	public CompletableFuture<Void> down(NodeAddress address) {
 		Optional<Member> member = state().member(address);
-		CompletableFuture<Void> done = submit((command) -> new Input.DownMember(command, address));
-		Future<?> unused = done.thenRun(() -> member.map(Member::id).ifPresent(this.downed));
-		return recorded(done, HistoryEntryType.DOWNED, address, "was declared DOWN");
+		return submit((command) -> new Input.DownMember(command, address), () -> {
+			record(HistoryEntryType.DOWNED, address, "was declared DOWN");
+			member.map(Member::id).ifPresent(this.downed);
+		});
 	}
 
 	/** Sets the listener for the members that {@link #down} has hit. */
@@ -363,15 +369,13 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	@Override
 	public CompletableFuture<Void> takeOver() {
-		return recorded(submit(Input.TakeOver::new), HistoryEntryType.COMMAND, self().address(),
-				"was asked to take over");
+		return submit(Input.TakeOver::new,
+				() -> record(HistoryEntryType.COMMAND, self().address(), "was asked to take over"));
 	}
 
-	private CompletableFuture<Void> recorded(CompletableFuture<Void> command, HistoryEntryType type, NodeAddress node,
-			String predicate) {
-		Future<?> unused = command.thenRun(() -> this.publisher.history()
-			.recordDecision(type, node, node + " " + predicate + " by a command at " + self().address()));
-		return command;
+	private void record(HistoryEntryType type, NodeAddress node, String predicate) {
+		this.publisher.history()
+			.recordDecision(type, node, node + " " + predicate + " by a command at " + self().address());
 	}
 
 	@Override
@@ -443,8 +447,20 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		return submit((command) -> new Input.ReportLoad(command, load));
 	}
 
+	@Override
+	public void sendLoad(MemberLoad load) {
+		if (isBound()) {
+			this.commands.send((command) -> new Input.ReportLoad(command, load));
+		}
+	}
+
 	private CompletableFuture<Void> submit(LongFunction<Input> command) {
-		return isBound() ? this.commands.submit(command)
+		return submit(command, () -> {
+		});
+	}
+
+	private CompletableFuture<Void> submit(LongFunction<Input> command, Runnable onSuccess) {
+		return isBound() ? this.commands.submit(command, onSuccess)
 				: CompletableFuture.failedFuture(new NotMemberException("This node has not started"));
 	}
 
@@ -459,7 +475,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	@Override
 	public Subscription observe(Consumer<? super ClusterEvent> observer) {
-		return this.publisher.subscribe(observer);
+		return this.publisher.observe(observer);
 	}
 
 	/**
@@ -538,6 +554,7 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 			}
 			this.closed = true;
 		}
+		boolean left = this.commands.hasLeft();
 		this.watchdog.close();
 		this.contactPoints.stop();
 		this.loop.stop();
@@ -548,10 +565,23 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		}
 		this.commands.onStopped();
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
+		awaitApplication(LISTENERS_TIMEOUT_MS + (left ? this.settings.shutdownTimeout().toMillis() : 0));
 		this.timer.close();
 		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
 		this.contactPoints.awaitDeregistration();
 		this.lateWrites.close();
+	}
+
+	/** Listeners and stages may use resources that the application closes next. */
+	private void awaitApplication(long timeoutMs) {
+		long deadline = now() + timeoutMs;
+		try {
+			this.publisher.listeners().awaitEnd(timeoutMs);
+			this.results.close(deadline - now());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.clusterboot.internal.runtime;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,9 @@ import io.clusterboot.internal.protocol.Input;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of the application that the node has not completed yet. Their futures
- * complete on the event thread, as application code may depend on them.
+ * The commands of the application that the node has not completed yet. A result passes
+ * the event thread, so that the features have seen the change, and then
+ * {@link CommandResults} completes the future.
  */
 final class PendingCommands {
 
@@ -22,15 +24,21 @@ final class PendingCommands {
 
 	private final Executor eventThread;
 
-	private final Map<Long, CompletableFuture<Void>> pending = new HashMap<>();
+	private final CommandResults results;
 
-	private final CompletableFuture<Void> left = new CompletableFuture<>();
+	private final Map<Long, Pending> pending = new HashMap<>();
+
+	/** Each caller has its own future, so that its stages delay no other caller. */
+	private final List<CompletableFuture<Void>> leaving = new ArrayList<>();
+
+	private boolean left;
 
 	private long lastNumber;
 
 	private boolean stopped;
 
-	PendingCommands(Consumer<Input> node, Executor eventThread) {
+	PendingCommands(Consumer<Input> node, Executor eventThread, CommandResults results) {
+		this.results = results;
 		this.node = node;
 		this.eventThread = eventThread;
 	}
@@ -40,37 +48,68 @@ final class PendingCommands {
 	 * @param command creates the input from the id of the command
 	 * @return a future that completes when the node has completed the command
 	 */
-	synchronized CompletableFuture<Void> submit(LongFunction<? extends Input> command) {
+	CompletableFuture<Void> submit(LongFunction<? extends Input> command) {
+		return submit(command, () -> {
+		});
+	}
+
+	/** Passes a command, with an action for its success that runs on the event thread. */
+	synchronized CompletableFuture<Void> submit(LongFunction<? extends Input> command, Runnable onSuccess) {
 		if (this.stopped) {
 			return CompletableFuture.failedFuture(stopped());
 		}
-		CompletableFuture<Void> future = new CompletableFuture<>();
+		CompletableFuture<Void> future = this.results.newFuture();
 		this.lastNumber++;
-		this.pending.put(this.lastNumber, future);
+		this.pending.put(this.lastNumber, new Pending(future, onSuccess));
 		this.node.accept(command.apply(this.lastNumber));
 		return future;
 	}
 
+	/**
+	 * Passes a command whose result is of no interest, and so wakes no further thread.
+	 */
+	synchronized void send(LongFunction<? extends Input> command) {
+		if (!this.stopped) {
+			this.node.accept(command.apply(++this.lastNumber));
+		}
+	}
+
 	/** Leaves the cluster. The future completes when the membership has ended. */
 	synchronized CompletableFuture<Void> leave() {
-		if (this.stopped) {
+		if (this.stopped || this.left) {
 			return CompletableFuture.completedFuture(null);
 		}
 		this.lastNumber++;
 		this.node.accept(new Input.Leave(this.lastNumber));
-		return this.left.copy();
+		CompletableFuture<Void> future = this.results.newFuture();
+		this.leaving.add(future);
+		return future;
 	}
 
 	synchronized void onDone(long command, @Nullable RuntimeException failure) {
-		CompletableFuture<Void> future = this.pending.remove(command);
-		if (future != null) {
-			this.eventThread.execute(() -> complete(future, failure));
+		Pending done = this.pending.remove(command);
+		if (done != null) {
+			if (failure == null) {
+				this.eventThread.execute(done.onSuccess());
+			}
+			this.eventThread.execute(() -> this.results.complete(done.future(), failure));
 		}
 	}
 
 	/** The membership has ended, and the node does not rejoin. */
 	void onLeft() {
-		this.eventThread.execute(() -> this.left.complete(null));
+		this.eventThread.execute(() -> endLeaving().forEach((future) -> this.results.complete(future, null)));
+	}
+
+	private synchronized List<CompletableFuture<Void>> endLeaving() {
+		this.left = true;
+		List<CompletableFuture<Void>> futures = List.copyOf(this.leaving);
+		this.leaving.clear();
+		return futures;
+	}
+
+	synchronized boolean hasLeft() {
+		return this.left;
 	}
 
 	/** The node has stopped: pending commands fail. */
@@ -80,17 +119,11 @@ final class PendingCommands {
 		List.copyOf(this.pending.keySet()).forEach((command) -> onDone(command, stopped()));
 	}
 
-	private static void complete(CompletableFuture<Void> future, @Nullable RuntimeException failure) {
-		if (failure != null) {
-			future.completeExceptionally(failure);
-		}
-		else {
-			future.complete(null);
-		}
-	}
-
 	private static NotMemberException stopped() {
 		return new NotMemberException("This node has stopped");
+	}
+
+	private record Pending(CompletableFuture<Void> future, Runnable onSuccess) {
 	}
 
 }

@@ -261,7 +261,7 @@ class ClusterRuntimeTests {
 			.thenApply((done) -> Thread.currentThread().getName());
 		registered.countDown();
 		// the caller's thread, if the command had completed before thenApply was called
-		assertThat(thread.get(Patience.SECONDS, TimeUnit.SECONDS)).isIn("cluster-events-" + FakeTransport.PORT,
+		assertThat(thread.get(Patience.SECONDS, TimeUnit.SECONDS)).isIn("cluster-command",
 				Thread.currentThread().getName());
 	}
 
@@ -428,7 +428,8 @@ class ClusterRuntimeTests {
 		event(MemberRemovedEvent.class);
 		assertThat(event(LeaderChangedEvent.class).leader()).isNull();
 		assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
-			.doesNotContain("cluster-" + FakeTransport.PORT, "cluster-events-" + FakeTransport.PORT);
+			.doesNotContain("cluster-" + FakeTransport.PORT, "cluster-events-" + FakeTransport.PORT,
+					"cluster-listeners-" + FakeTransport.PORT);
 		this.runtime.close();
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> this.runtime.join());
 	}

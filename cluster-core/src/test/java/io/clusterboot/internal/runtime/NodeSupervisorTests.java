@@ -25,9 +25,11 @@ class NodeSupervisorTests {
 
 	private static final NodeAddress ADDRESS = new NodeAddress("supervisor", 7946);
 
+	private final NodeServices services = new NodeServices(new Watchdog());
+
 	private final StatePublisher publisher = new StatePublisher(
 			ClusterState.outside("shop", new NodeId(ADDRESS, 1), 0, List.of()), NOPLogger.NOP_LOGGER,
-			new NodeServices(new Watchdog()).newTimer());
+			this.services.newTimer(), this.services);
 
 	private final NodeSupervisor supervisor = new NodeSupervisor(ClusterSettings.builder().address(ADDRESS).build(),
 			FakeEngine.factory(new LinkedBlockingQueue<>(), (node, input) -> {
@@ -39,8 +41,8 @@ class NodeSupervisorTests {
 				}
 			}), new FakeTransport(), (output) -> {
 			}, this.publisher, new PendingCommands((input) -> {
-			}, this.publisher), new Leases(null, (input) -> {
-			}), new Authority(new LeaseClock(() -> 0, () -> 0)), PreviousIncarnation.NONE);
+			}, this.publisher, new CommandResults(this.publisher.listeners())), new Leases(null, (input) -> {
+			}), new Authority(new LeaseClock(() -> 0, () -> 0)), this.services.offers(), PreviousIncarnation.NONE);
 
 	private long now;
 

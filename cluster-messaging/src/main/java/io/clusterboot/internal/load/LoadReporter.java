@@ -149,7 +149,12 @@ public final class LoadReporter implements AutoCloseable {
 			sampler.forget();
 		}
 		if (state.selfMember().isPresent() && sampler.shouldReport(sample, state.members().size(), now)) {
-			this.cluster.reportLoad(sample);
+			if (this.cluster instanceof NodeServices.Provider node) {
+				node.sendLoad(sample);
+			}
+			else {
+				this.cluster.reportLoad(sample);
+			}
 		}
 	}
 

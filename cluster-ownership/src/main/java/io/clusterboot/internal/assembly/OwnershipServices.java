@@ -9,6 +9,7 @@ import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.feature.ShutdownStage;
+import io.clusterboot.internal.health.ListenerCalls;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.ownership.Capacity;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
@@ -56,7 +57,9 @@ public final class OwnershipServices implements AutoCloseable {
 		this.messenger = messenger;
 		this.shutdown = shutdown;
 		this.runtime = new OwnershipRuntime(cluster, messenger, new Capacity(maxPayloadBytes));
-		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime, events);
+		ListenerCalls calls = cluster.services().watchdog().listenerCalls();
+		this.ownership = new DefaultOwnership(cluster, messenger, this.runtime,
+				(event) -> calls.run(event.getClass(), () -> events.accept(event)));
 		this.locks = new DefaultClusterLocks(this.runtime);
 		shutdown.node().onShutdown(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
 			warnNotEnded();

@@ -36,9 +36,10 @@ public final class ClusterWatchdogConfiguration {
 
 	static void configure(Watchdog watchdog, ClusterWatchdogProperties properties,
 			ConfigurableApplicationContext context) {
-		watchdog.configure(new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(),
-				properties.maxHoldTime(), properties.maxCallTime(), properties.gracePeriod()),
-				new LivenessReporter(context));
+		watchdog.configure(
+				new WatchdogSettings(properties.warnAfter(), properties.maxRunTime(), properties.maxHoldTime(),
+						properties.maxCallTime(), properties.gracePeriod()),
+				new LivenessReporter(context, watchdog.listenerCalls()));
 	}
 
 }

@@ -10,10 +10,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * {@link ConfigurationProperties Properties} for work that takes too long.
  *
- * @param warnAfter Time after which a run of a job, a hold of a lock or a call of an
- * entity is reported as slow, with a warning in the log. The work continues. Work with a
- * maximum time of its own, such as the maxRunTime of a job, is not reported before that
- * time, and a job not before twice the duration of its longest recent successful run.
+ * @param warnAfter Time after which a run of a job, a hold of a lock, a call of an entity
+ * or a listener for membership events is reported as slow, with a warning in the log. The
+ * work continues. Work with a maximum time of its own, such as the maxRunTime of a job,
+ * is not reported before that time, and a job not before twice the duration of its
+ * longest recent successful run.
  * @param maxRunTime Time after which a run of a job is interrupted. By default there is
  * no limit.
  * @param maxHoldTime Time after which the holder of a lock is interrupted. By default

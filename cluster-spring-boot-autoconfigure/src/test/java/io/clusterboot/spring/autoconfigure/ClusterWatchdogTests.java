@@ -15,6 +15,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.health.VitalTimer;
+import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobProblem;
 import io.clusterboot.internal.jobs.JobStatus;
@@ -280,7 +281,7 @@ class ClusterWatchdogTests {
 	void aLivenessThatTheApplicationHasBrokenStaysBroken() {
 		this.runner.withPropertyValues("clusterboot.enabled=false").run((context) -> {
 			AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
-			new LivenessReporter(context).accept(List.of());
+			new LivenessReporter(context, new Watchdog().listenerCalls()).accept(List.of());
 			assertThat(context.getBean(ApplicationAvailability.class).getLivenessState())
 				.isEqualTo(LivenessState.BROKEN);
 		});

@@ -1,5 +1,7 @@
 package io.clusterboot.spring.autoconfigure.discovery;
 
+import java.util.List;
+
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.spring.discovery.ClusterDiscoveryClient;
 import io.clusterboot.internal.spring.discovery.ClusterReactiveDiscoveryClient;
@@ -9,6 +11,7 @@ import io.clusterboot.internal.spring.discovery.LoadBalancerCacheEviction;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -46,8 +49,10 @@ public final class ClusterDiscoveryAutoConfiguration {
 
 	@Bean
 	DiscoveryHeartbeatPublisher clusterDiscoveryHeartbeatPublisher(ClusterServiceInstances instances,
-			ApplicationEventPublisher publisher) {
-		return new DiscoveryHeartbeatPublisher(instances, publisher);
+			ApplicationEventPublisher publisher, ObjectProvider<LoadBalancerCacheEviction> evictions) {
+		List<LoadBalancerCacheEviction> caches = evictions.stream().toList();
+		return new DiscoveryHeartbeatPublisher(instances, publisher,
+				() -> caches.forEach(LoadBalancerCacheEviction::evict));
 	}
 
 	@Configuration(proxyBeanMethods = false)

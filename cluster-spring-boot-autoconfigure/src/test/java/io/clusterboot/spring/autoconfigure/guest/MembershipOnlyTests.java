@@ -168,8 +168,8 @@ class MembershipOnlyTests {
 			assertThat(Thread.getAllStackTraces().keySet()).filteredOn((thread) -> !before.contains(thread))
 				.map((thread) -> thread.getName().replaceAll("[-0-9]+$", ""))
 				.contains("cluster")
-				.isSubsetOf("cluster", "cluster-net", "cluster-events", "cluster-timer", "cluster-watchdog",
-						"cluster-keep-alive",
+				.isSubsetOf("cluster", "cluster-net", "cluster-events", "cluster-listeners", "cluster-timer",
+						"cluster-watchdog", "cluster-keep-alive",
 						// The leases of the other members, if this one leads
 						"cluster-ownership",
 						// Those of the application and of the JDK

@@ -4,7 +4,7 @@
  * <p>
  * {@code ClusterServiceInstances} derives the instances from the members. {@code
  * ClusterDiscoveryClient} and {@code ClusterReactiveDiscoveryClient} return them. {@code
- * DiscoveryHeartbeatPublisher} announces a change, on which {@code
+ * DiscoveryHeartbeatPublisher} announces a change, before which {@code
  * LoadBalancerCacheEviction} clears the cache of the load balancer.
  */
 @NullMarked

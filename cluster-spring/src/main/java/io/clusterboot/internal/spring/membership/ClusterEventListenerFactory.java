@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 import io.clusterboot.ClusterEvent;
+import io.clusterboot.internal.health.ListenerCalls;
 import io.clusterboot.internal.logging.Loggers;
 
 import org.springframework.context.ApplicationEvent;
@@ -14,6 +15,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link EventListenerFactory} for listeners of cluster events. If an
@@ -46,22 +48,23 @@ public final class ClusterEventListenerFactory implements EventListenerFactory, 
 
 	@Override
 	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
-		if (!type.getName().startsWith("io.clusterboot.internal.")) {
-			this.hasListeners = true;
-		}
+		this.hasListeners = true;
 		return new ExceptionLoggingListener(beanName, type, method);
 	}
 
 	private static final class ExceptionLoggingListener extends ApplicationListenerMethodAdapter {
 
+		private final String name;
+
 		ExceptionLoggingListener(String beanName, Class<?> targetClass, Method method) {
 			super(beanName, targetClass, method);
+			this.name = ClassUtils.getUserClass(targetClass).getName() + "." + method.getName();
 		}
 
 		@Override
 		public void processEvent(ApplicationEvent event) {
 			try {
-				super.processEvent(event);
+				ListenerCalls.runAs(this.name, () -> super.processEvent(event));
 			}
 			catch (Exception ex) {
 				Loggers.MEMBERSHIP.error("Listener {} failed on {}", getTargetMethod(), event, ex);

@@ -7,10 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.LoadChangedEvent;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.jobs.JobReports;
 import io.clusterboot.internal.ownership.DefaultOwnership;
-import io.clusterboot.internal.publishing.OncePerState;
+import io.clusterboot.internal.spring.membership.BackgroundTask;
 import io.clusterboot.internal.spring.membership.ContextEnd;
 import io.clusterboot.settings.ClusterSettings;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,13 @@ public final class SingletonLifecycle implements SmartLifecycle {
 
 	private void watchMembers() {
 		if (!this.singletons.roles().isEmpty() || !this.singletons.disabled().isEmpty()) {
-			this.subscription = NodeServices.observe(this.cluster, new OncePerState((state) -> onMembersChanged()));
+			// it takes locks under which triggers and schedulers of the application run
+			BackgroundTask check = new BackgroundTask("cluster-singletons", this::onMembersChanged);
+			this.subscription = NodeServices.observe(this.cluster, (event) -> {
+				if (!(event instanceof LoadChangedEvent)) {
+					check.request();
+				}
+			});
 		}
 		onMembersChanged();
 	}

@@ -3,8 +3,10 @@ package io.clusterboot.internal.spring.ports;
 import java.util.Map;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.MemberEvent;
 import io.clusterboot.grpc.ClusterNameResolverProvider;
+import io.clusterboot.internal.spring.membership.MembershipObserver;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
@@ -14,7 +16,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 /**
  * Publishes the port of Spring's gRPC server to the other members.
  */
-public final class GrpcServerPortPublisher {
+public final class GrpcServerPortPublisher implements MembershipObserver {
 
 	private final ConfigurableApplicationContext context;
 
@@ -42,9 +44,11 @@ public final class GrpcServerPortPublisher {
 		}
 	}
 
-	@EventListener
-	void onMemberEvent(MemberEvent event) {
-		this.port.onMemberEvent(event);
+	@Override
+	public void onClusterEvent(ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			this.port.onMemberEvent(change);
+		}
 	}
 
 }

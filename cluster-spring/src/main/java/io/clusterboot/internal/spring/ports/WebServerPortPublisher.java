@@ -3,7 +3,9 @@ package io.clusterboot.internal.spring.ports;
 import java.util.Map;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.ClusterEvent;
 import io.clusterboot.MemberEvent;
+import io.clusterboot.internal.spring.membership.MembershipObserver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
@@ -16,7 +18,7 @@ import org.springframework.util.StringUtils;
 /**
  * Publishes the port of the web server to the other members.
  */
-public final class WebServerPortPublisher {
+public final class WebServerPortPublisher implements MembershipObserver {
 
 	private final PortPublisher port;
 
@@ -46,9 +48,11 @@ public final class WebServerPortPublisher {
 		}
 	}
 
-	@EventListener
-	void onMemberEvent(MemberEvent event) {
-		this.port.onMemberEvent(event);
+	@Override
+	public void onClusterEvent(ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			this.port.onMemberEvent(change);
+		}
 	}
 
 }
