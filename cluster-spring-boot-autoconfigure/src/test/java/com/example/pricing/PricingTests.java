@@ -78,6 +78,12 @@ class PricingTests {
 	}
 
 	@Test
+	void clientCallsTheSingleton(@Autowired Auction auction) {
+		assertThat(auction.bid(7)).isEqualTo(7);
+		assertThat(auction.bid(5)).isEqualTo(7);
+	}
+
+	@Test
 	void routerSendsByRoutingKey(@Autowired QuoteSender sender, @Qualifier("quotes") ClusterRouter router) {
 		assertThat(sender.quote("ACME")).isEqualTo(QUOTE);
 		assertThatIllegalArgumentException()
@@ -98,10 +104,10 @@ class PricingTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@ImportClusterServices(Discounts.class)
+	@ImportClusterServices({ Discounts.class, Auction.class })
 	@Import({ MemberLog.class, QuoteListener.class, QuoteClient.class, QuoteSurvey.class, QuoteSender.class,
 			DiscountService.class, LabelConfiguration.class, PriceController.class, PriceClient.class,
-			ClientConfiguration.class })
+			ClientConfiguration.class, Auctioneer.class })
 	static class Application {
 
 	}

@@ -70,4 +70,13 @@ public @interface ClusterExchange {
 	 */
 	boolean[] idempotent() default {};
 
+	/**
+	 * Whether calls go to the one started instance of a bean that has
+	 * {@link OnOneMember @OnOneMember} on its class. They then wait while it moves to
+	 * another member, and their default timeout is at least 15 s.
+	 * @return true or false. By default, calls reach the bean on each member, and one
+	 * with {@code @OnOneMember} causes a warning
+	 */
+	boolean[] singleton() default {};
+
 }

@@ -295,8 +295,8 @@ final class Handlers {
 		private void onFailure(Throwable failure) {
 			Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
 					? failure.getCause() : failure;
-			if (cause instanceof UnreadablePayloadException) {
-				this.handlers.reject(this.sender, this.message, this.origin, Reason.MALFORMED,
+			if (cause instanceof NotHandledException refusal) {
+				this.handlers.reject(this.sender, this.message, this.origin, refusal.reason(),
 						String.valueOf(cause.getMessage()));
 				return;
 			}

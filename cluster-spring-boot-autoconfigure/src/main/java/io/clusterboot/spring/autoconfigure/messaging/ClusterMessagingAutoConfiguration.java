@@ -107,7 +107,7 @@ public final class ClusterMessagingAutoConfiguration {
 	ClusterServiceExporter clusterServiceExporter(ConfigurableListableBeanFactory beans, ClusterHolder node,
 			Messenger messenger, Codecs codecs, ClusterMessagingProperties properties, MessageThreads threads) {
 		return new ClusterServiceExporter(beans, node.cluster(), messenger, codecs, properties.service().concurrency(),
-				properties.settings().maxPayloadBytes(), threads.executor());
+				properties.settings(), threads.executor());
 	}
 
 	@Bean

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.NodeId;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterListener;
@@ -37,6 +38,15 @@ class ClusterMessagingAutoConfigurationTests {
 				ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class))
 		.withInitializer(PatientDefaults::applyTo)
 		.withPropertyValues("clusterboot.port=0", "clusterboot.roles=pricing");
+
+	@Test
+	void aMemberWithoutMessagingAnnouncesThatItHasNoHandler() {
+		TwoNodes.run(TwoNodes.runner(), TwoNodes.runner().withPropertyValues("clusterboot.messaging.enabled=false"),
+				(one, two) -> assertThat(NodeServices.of(one.getBean(Cluster.class))
+					.offers()
+					.of(two.getBean(Cluster.class).self())
+					.all()).isEmpty());
+	}
 
 	@Test
 	void listenerAnswersAnAsk() {

@@ -30,6 +30,11 @@ public final class ClusterClientFactory implements DisposableBean {
 	 */
 	private static final int RETRIES = 2;
 
+	/**
+	 * The most that a router allows, so a call waits for a singleton until its timeout.
+	 */
+	private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
 	private final DefaultClusterRouterFactory routerFactory;
 
 	private final Codecs codecs;
@@ -68,7 +73,10 @@ public final class ClusterClientFactory implements DisposableBean {
 			throw new IllegalStateException("@ClusterExchange method " + method
 					+ " uses consistent hashing. Annotate the parameter that chooses the member with @RoutingKey");
 		}
-		Duration timeout = (exchange.timeout() != null) ? exchange.timeout() : this.routerFactory.askTimeout();
+		Duration timeout = exchange.timeoutOr(this.routerFactory.askTimeout());
+		if (exchange.singleton()) {
+			settings = settings.toBuilder().awaitMembers(LONGEST_WAIT).build();
+		}
 		Messenger messenger = this.routerFactory.messenger();
 		BackgroundSender background = new BackgroundSender(messenger, service.handlerName(),
 				this.routerFactory.executor());

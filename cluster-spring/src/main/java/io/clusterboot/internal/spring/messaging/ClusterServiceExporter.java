@@ -1,6 +1,7 @@
 package io.clusterboot.internal.spring.messaging;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,12 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
 import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.MessagingSettings;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.spring.ClusterExchange;
 import org.jspecify.annotations.Nullable;
@@ -42,18 +45,21 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 
 	private final int maxPayloadBytes;
 
+	private final Duration askTimeout;
+
 	private final Executor executor;
 
 	private @Nullable FluxServer fluxServer;
 
 	public ClusterServiceExporter(ConfigurableListableBeanFactory beans, Cluster cluster, Messenger messenger,
-			Codecs codecs, int concurrency, int maxPayloadBytes, Executor executor) {
+			Codecs codecs, int concurrency, MessagingSettings settings, Executor executor) {
 		this.beans = beans;
 		this.cluster = cluster;
 		this.messenger = messenger;
 		this.codecs = codecs;
 		this.concurrency = concurrency;
-		this.maxPayloadBytes = maxPayloadBytes;
+		this.maxPayloadBytes = settings.maxPayloadBytes();
+		this.askTimeout = settings.askTimeout();
 		this.executor = executor;
 	}
 
@@ -92,11 +98,13 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 		MessageReceiver receiver = MessageReceiver.keepsInstance(name, this.beans)
 				? MessageReceiver.of(this.beans.getBean(name)) : MessageReceiver.of(name, this.beans);
 		Class<?> bean = Objects.requireNonNull(typeOf(name));
+		SingletonService registry = new SingletonService(name, receiver, this.beans, NodeServices.of(this.cluster),
+				this.messenger, this.askTimeout);
 		for (Method method : ServiceMethod.methods(type)) {
 			ServiceMethod service = new ServiceMethod(type, method, this.codecs);
 			service.checkImplementation(bean);
 			Invocation invocation = (arguments) -> receiver.bind(method).invoke(arguments);
-			this.messenger.handle(registration(service, invocation).withConcurrency(this.concurrency));
+			registry.register(type, method, registration(service, invocation).withConcurrency(this.concurrency));
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.messaging;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 import io.clusterboot.routing.RoutingStrategy;
 import io.clusterboot.spring.ClusterExchange;
@@ -20,9 +21,28 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param router the name of the router that replaces role and strategy; null for none
  * @param timeout how long a call may take; null for the default
  * @param idempotent whether a call may safely run twice
+ * @param singleton whether a call goes to the started instance of a singleton
  */
 record ExchangeSettings(@Nullable String role, RoutingStrategy strategy, @Nullable String router,
-		@Nullable Duration timeout, boolean idempotent) {
+		@Nullable Duration timeout, boolean idempotent, boolean singleton) {
+
+	/** A singleton passes on within 13 s of a crash. Calls to entities wait as long. */
+	private static final Duration SINGLETON_TIMEOUT = Duration.ofSeconds(15);
+
+	Duration timeoutOr(Duration askTimeout) {
+		if (this.timeout != null) {
+			return this.timeout;
+		}
+		return (this.singleton && SINGLETON_TIMEOUT.compareTo(askTimeout) > 0) ? SINGLETON_TIMEOUT : askTimeout;
+	}
+
+	/** Returns the attribute {@code singleton}; empty if no choice was made. */
+	static Optional<Boolean> singleton(Class<?> type, Method method) {
+		return levels(type, method).stream()
+			.filter((level) -> level.singleton().length > 0)
+			.map((level) -> level.singleton()[0])
+			.findFirst();
+	}
 
 	static ClusterExchange annotationOf(Class<?> type) {
 		ClusterExchange exchange = AnnotatedElementUtils.findMergedAnnotation(type, ClusterExchange.class);
@@ -36,16 +56,18 @@ record ExchangeSettings(@Nullable String role, RoutingStrategy strategy, @Nullab
 		return AnnotatedElementUtils.findMergedAnnotation(method, ClusterExchange.class);
 	}
 
-	static ExchangeSettings of(Class<?> type, Method method) {
+	private static List<ClusterExchange> levels(Class<?> type, Method method) {
 		ClusterExchange onMethod = annotationOf(method);
-		List<ClusterExchange> levels = (onMethod != null) ? List.of(onMethod, annotationOf(type))
-				: List.of(annotationOf(type));
+		return (onMethod != null) ? List.of(onMethod, annotationOf(type)) : List.of(annotationOf(type));
+	}
+
+	static ExchangeSettings of(Class<?> type, Method method) {
 		String role = "";
 		String router = "";
 		String timeout = "";
 		RoutingStrategy strategy = null;
 		Boolean idempotent = null;
-		for (ClusterExchange level : levels) {
+		for (ClusterExchange level : levels(type, method)) {
 			role = role.isEmpty() ? level.role() : role;
 			timeout = timeout.isEmpty() ? level.timeout() : timeout;
 			if (router.isEmpty() && strategy == null) {
@@ -62,7 +84,8 @@ record ExchangeSettings(@Nullable String role, RoutingStrategy strategy, @Nullab
 		}
 		return new ExchangeSettings(role.isEmpty() ? null : role,
 				(strategy != null) ? strategy : RoutingStrategy.ROUND_ROBIN, router.isEmpty() ? null : router,
-				timeout.isEmpty() ? null : DurationStyle.detectAndParse(timeout), Boolean.TRUE.equals(idempotent));
+				timeout.isEmpty() ? null : DurationStyle.detectAndParse(timeout), Boolean.TRUE.equals(idempotent),
+				singleton(type, method).orElse(false));
 	}
 
 }

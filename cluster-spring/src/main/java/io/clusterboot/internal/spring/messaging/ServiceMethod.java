@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.messaging.Arguments;
 import io.clusterboot.internal.messaging.Codecs;
-import io.clusterboot.internal.messaging.UnreadablePayloadException;
+import io.clusterboot.internal.messaging.NotHandledException;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageCodec;
@@ -137,8 +137,8 @@ public final class ServiceMethod {
 			return decodeArguments((Arguments) message.payload());
 		}
 		catch (RuntimeException | LinkageError ex) {
-			throw new UnreadablePayloadException("the arguments of '" + message.handler() + "' are not readable: " + ex,
-					ex);
+			throw new NotHandledException(Reason.MALFORMED,
+					"the arguments of '" + message.handler() + "' are not readable: " + ex, ex);
 		}
 	}
 

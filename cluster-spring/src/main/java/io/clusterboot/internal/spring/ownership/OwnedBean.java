@@ -29,7 +29,7 @@ final class OwnedBean {
 	/** Whether the bean did not run when all beans had been created. */
 	private volatile boolean wasIdle;
 
-	private boolean started;
+	private volatile boolean started;
 
 	private boolean destroyed;
 
@@ -44,6 +44,10 @@ final class OwnedBean {
 
 	String name() {
 		return this.name;
+	}
+
+	boolean isStarted() {
+		return this.started;
 	}
 
 	int phase() {

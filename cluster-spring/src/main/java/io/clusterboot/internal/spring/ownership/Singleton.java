@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 
+import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.beans.SingletonCalls;
 import io.clusterboot.internal.spring.jobs.SingletonJobs;
 import io.clusterboot.ownership.KeyClaim;
 import io.clusterboot.ownership.KeyOwner;
@@ -29,6 +31,8 @@ final class Singleton implements KeyOwner {
 
 	private final SingletonJobs jobs;
 
+	private final SingletonCalls calls;
+
 	/**
 	 * Creates a singleton without work.
 	 * @param explicitName whether the name stays when a method is renamed
@@ -36,6 +40,7 @@ final class Singleton implements KeyOwner {
 	Singleton(String name, String role, boolean explicitName) {
 		this.name = name;
 		this.role = role;
+		this.calls = new SingletonCalls(name);
 		this.jobs = new SingletonJobs(name, role, explicitName, this.beans::isEmpty);
 	}
 
@@ -49,6 +54,10 @@ final class Singleton implements KeyOwner {
 
 	SingletonJobs jobs() {
 		return this.jobs;
+	}
+
+	SingletonCalls calls() {
+		return this.calls;
 	}
 
 	boolean hasWork() {
@@ -80,6 +89,7 @@ final class Singleton implements KeyOwner {
 		}
 		try {
 			beansByPhase().forEach(OwnedBean::start);
+			this.calls.open(() -> claim.isOwner() && hasWork() && this.beans.stream().allMatch(OwnedBean::isStarted));
 			this.jobs.start(claim);
 		}
 		catch (RuntimeException | Error ex) {
@@ -90,9 +100,9 @@ final class Singleton implements KeyOwner {
 	}
 
 	/**
-	 * Waits for the jobs, and then stops the beans in reverse order. After the end of the
-	 * lease or of the time for a shutdown, the jobs are interrupted, and nothing waits
-	 * for anything else before it stops.
+	 * Waits for the jobs and the calls, and then stops the beans in reverse order. After
+	 * the end of the lease or of the time for a shutdown, the jobs are interrupted, and
+	 * nothing waits for anything else before it stops.
 	 */
 	@Override
 	public void onRevoked(KeyClaim claim) {
@@ -101,6 +111,13 @@ final class Singleton implements KeyOwner {
 		boolean inTurn = claim.isOwner() && awaitUnlessInterrupted(ends.get(0));
 		if (!inTurn) {
 			this.jobs.interrupt(claim.isOwner() ? TIMED_OUT : LEASE_EXPIRED);
+		}
+		CompletableFuture<Void> answered = this.calls.close();
+		inTurn = inTurn && awaitUnlessInterrupted(answered);
+		if (this.calls.running() > 0) {
+			Loggers.OWNERSHIP.warn(
+					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them",
+					this.name, this.calls.running());
 		}
 		List<OwnedBean> beans = beansByPhase();
 		for (int i = beans.size() - 1; i >= 0; i--) {

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.beans.Contexts;
+import io.clusterboot.internal.spring.beans.SingletonCalls;
 import io.clusterboot.spring.OnOneMember;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,7 @@ import org.springframework.util.function.SingletonSupplier;
  * member has it, as the definition of a bean may hide its class. It cannot be replaced.
  */
 public final class SingletonBeanPostProcessor implements BeanFactoryPostProcessor, LazyInitializationExcludeFilter,
-		ApplicationContextAware, DestructionAwareBeanPostProcessor, SmartInitializingSingleton {
+		ApplicationContextAware, DestructionAwareBeanPostProcessor, SmartInitializingSingleton, SingletonCalls.Source {
 
 	private static final boolean INTEGRATION_PRESENT = ClassUtils.isPresent(
 			"org.springframework.integration.dsl.IntegrationFlow", SingletonBeanPostProcessor.class.getClassLoader());
@@ -64,6 +66,9 @@ public final class SingletonBeanPostProcessor implements BeanFactoryPostProcesso
 
 	/** The lifecycle beans by their targets. */
 	private final Map<Object, Registration> lifecycles = Collections.synchronizedMap(new IdentityHashMap<>());
+
+	/** The singleton of each bean that has the annotation as a whole. */
+	private final Map<String, Supplier<Singleton>> wholeBeans = new ConcurrentHashMap<>();
 
 	private final Set<String> seenClasses = ConcurrentHashMap.newKeySet();
 
@@ -137,6 +142,10 @@ public final class SingletonBeanPostProcessor implements BeanFactoryPostProcesso
 					"Remove this attribute");
 		}
 		this.annotated.add(beanName);
+		if (onBean != null) {
+			this.wholeBeans.put(beanName,
+					() -> beans().getBean(Singletons.class).get(onBean, type.defaultName(beans(), beanName)));
+		}
 		if (hasJobs) {
 			this.withJobs.put(beanName, type.name());
 		}
@@ -287,9 +296,20 @@ public final class SingletonBeanPostProcessor implements BeanFactoryPostProcesso
 		}
 	}
 
+	@Override
+	public @Nullable SingletonCalls callsOf(String beanName) {
+		Supplier<Singleton> singleton = this.wholeBeans.get(beanName);
+		return (singleton != null) ? singleton.get().calls() : null;
+	}
+
+	@Override
+	public boolean isRegisteredObject(String beanName) {
+		return !beans().containsBeanDefinition(beanName) || this.earlyObjects.contains(beanName);
+	}
+
 	/** A test that replaces a bean with a mock registers an object. */
 	private void onNotScheduled(String beanName, String type) {
-		if (beans().containsBeanDefinition(beanName) && !this.earlyObjects.contains(beanName)) {
+		if (!isRegisteredObject(beanName)) {
 			throw new UnguardedAnnotationException(type,
 					"has no effect, as Spring has not scheduled the bean '" + beanName + "'",
 					"Let Spring create the bean after its post-processors, and do not wrap it in an object that "

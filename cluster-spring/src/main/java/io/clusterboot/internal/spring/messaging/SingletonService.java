@@ -1,0 +1,108 @@
+package io.clusterboot.internal.spring.messaging;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.messaging.Arguments;
+import io.clusterboot.internal.messaging.NotHandledException;
+import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.internal.spring.beans.SingletonCalls;
+import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.IncomingMessage;
+import io.clusterboot.messaging.MessageHandler;
+import io.clusterboot.messaging.Messenger;
+import io.clusterboot.messaging.UndeliveredException.Reason;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Registers the methods of a service whose bean may be a singleton. A method with
+ * {@code @ClusterExchange(singleton = true)} has its handler only on the member that has
+ * started the bean. The others offer that they can take over, so that routers wait.
+ */
+final class SingletonService {
+
+	private final String bean;
+
+	private final MessageReceiver receiver;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final NodeServices node;
+
+	private final Messenger messenger;
+
+	private final Duration askTimeout;
+
+	SingletonService(String bean, MessageReceiver receiver, ConfigurableListableBeanFactory beans, NodeServices node,
+			Messenger messenger, Duration askTimeout) {
+		this.bean = MessageReceiver.targetName(bean, beans);
+		this.receiver = receiver;
+		this.beans = beans;
+		this.node = node;
+		this.messenger = messenger;
+		this.askTimeout = askTimeout;
+	}
+
+	void register(Class<?> type, Method method, HandlerRegistration handler) {
+		Optional<Boolean> choice = ExchangeSettings.singleton(type, method);
+		if (choice.orElse(false)) {
+			// a scoped bean may not exist yet
+			Objects.requireNonNull(this.receiver.target().get());
+		}
+		SingletonCalls.Source singletons = this.beans.getBeanProvider(SingletonCalls.Source.class).getIfAvailable();
+		SingletonCalls calls = (singletons != null) ? singletons.callsOf(this.bean) : null;
+		if (calls != null && choice.orElse(false)) {
+			Duration timeout = ExchangeSettings.of(type, method).timeoutOr(this.askTimeout);
+			this.node.offers().add(new Offer(Offer.Kind.SINGLETON, handler.name(), calls.name()));
+			calls.add(() -> this.messenger.handle(new HandlerRegistration(handler.name(), handler.types(),
+					handler.concurrency(), false, (message) -> call(calls, timeout, handler.handler(), message))));
+			return;
+		}
+		if (choice.orElse(false) && (singletons == null || !singletons.isRegisteredObject(this.bean))) {
+			throw new IllegalStateException(type.getName() + " has @ClusterExchange(singleton = true), but the bean '"
+					+ this.bean
+					+ "' would serve it on each member. Let the bean implement SmartLifecycle and annotate its class with @OnOneMember, or remove the attribute");
+		}
+		if (calls != null && choice.isEmpty()) {
+			this.node.notices()
+				.warnOnce("messaging.singleton-service", type.getName(), "Calls of " + type.getName()
+						+ " also reach instances of " + AopUtils.getTargetClass(this.receiver.target().get()).getName()
+						+ " that are not started, as it has @OnOneMember. Set singleton = true in its @ClusterExchange to call the one started instance, or singleton = false if each instance can answer");
+		}
+		this.messenger.handle(handler);
+	}
+
+	private static @Nullable Object call(SingletonCalls calls, Duration timeout, MessageHandler handler,
+			IncomingMessage message) throws Exception {
+		if (!(message.payload() instanceof Arguments)) {
+			// it continues a stream, or cancels a call
+			return handler.handle(message);
+		}
+		Runnable end = calls.begin(timeout);
+		if (end == null) {
+			throw new NotHandledException(Reason.NO_HANDLER,
+					"this member no longer runs the singleton '" + calls.name() + "'", null);
+		}
+		Object result = null;
+		try {
+			result = handler.handle(message);
+			return result;
+		}
+		finally {
+			if (result instanceof CompletionStage<?> stage) {
+				stage.whenComplete((value, failure) -> end.run());
+			}
+			else {
+				end.run();
+			}
+		}
+	}
+
+}
