@@ -72,22 +72,26 @@ public final class ApplicationListeners {
 	}
 
 	/** Adds the events that lead from one state to the next. */
-	synchronized void publish(ClusterState before, ClusterState after, List<ClusterEvent> events) {
-		if (events.isEmpty()) {
-			return;
+	void publish(ClusterState before, ClusterState after, List<ClusterEvent> events) {
+		if (!events.isEmpty() && addOrMerge(before, after, events)) {
+			this.notices.warn("membership.listeners-behind",
+					"Listeners are behind: at least " + MERGE_AFTER + " changes wait for " + describeCurrent()
+							+ ". Further changes of loads and metadata are merged. Move long work to another thread");
 		}
+	}
+
+	/** Returns whether the change was merged. */
+	private synchronized boolean addOrMerge(ClusterState before, ClusterState after, List<ClusterEvent> events) {
 		boolean mergeable = events.stream()
 			.allMatch((event) -> event instanceof LoadChangedEvent || event instanceof MetadataChangedEvent);
 		ClusterState base = (mergeable && this.waiting.size() >= MERGE_AFTER) ? this.waiting.getLast().base() : null;
 		if (base == null || !this.waiting.getLast().receivers().containsAll(this.subscribers)) {
 			enqueue(this.subscribers, events, mergeable ? before : null);
-			return;
+			return false;
 		}
 		this.waiting.removeLast();
 		enqueue(this.subscribers, StateDifference.between(base, after), base);
-		this.notices.warn("membership.listeners-behind",
-				"Listeners are behind: " + this.waiting.size() + " changes wait for " + describeCurrent()
-						+ ". Further changes of loads and metadata are merged. Move long work to another thread");
+		return true;
 	}
 
 	private void enqueue(List<Subscriber> receivers, List<ClusterEvent> events, @Nullable ClusterState base) {
