@@ -104,12 +104,14 @@ public final class NodeServices {
 	}
 
 	/** A membership that has services. */
-	public interface Provider {
+	public interface Provider extends Cluster {
 
 		NodeServices services();
 
-		/** Like {@link Cluster#reportLoad}, but wakes no thread to complete a future. */
-		void sendLoad(MemberLoad load);
+		/** Like {@link Cluster#reportLoad}, but need not wake a thread for a future. */
+		default void sendLoad(MemberLoad load) {
+			CompletableFuture<?> unused = reportLoad(load);
+		}
 
 		/** See {@link NodeServices#observe}. */
 		Cluster.Subscription observe(Consumer<? super ClusterEvent> observer);
