@@ -97,7 +97,8 @@ class ArchitectureTests {
 		packages.put("offers", row(API));
 		packages.put("feature", row(API, "logging", "health", "offers"));
 		packages.put("history", row(API));
-		packages.put("publishing", row(API, "logging", "state", "protocol", "transport", "feature", "history"));
+		packages.put("publishing",
+				row(API, "logging", "state", "protocol", "transport", "health", "feature", "history"));
 		packages.put("splits", row(API, "logging", "joining", "protocol", "transport", "health", "feature"));
 		packages.put("runtime", row(API, "logging", "joining", "protocol", "election", "node", "transport", "health",
 				"offers", "feature", "history", "publishing", "splits"));
