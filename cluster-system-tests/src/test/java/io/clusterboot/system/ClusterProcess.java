@@ -52,6 +52,8 @@ public final class ClusterProcess implements AutoCloseable {
 
 	private final List<String> arguments = new ArrayList<>();
 
+	private List<String> program;
+
 	private int clusterPort = Ports.free();
 
 	private boolean hasClusterArguments = true;
@@ -71,6 +73,7 @@ public final class ClusterProcess implements AutoCloseable {
 	ClusterProcess(String name, Path jar, List<String> jvmOptions) {
 		this.name = name;
 		this.jar = jar;
+		this.program = List.of("-jar", jar.toString());
 		this.jvmOptions = new ArrayList<>(jvmOptions);
 	}
 
@@ -99,6 +102,12 @@ public final class ClusterProcess implements AutoCloseable {
 	ClusterProcess withProperty(String property, String value) {
 		this.arguments.removeIf((argument) -> argument.startsWith("--" + property + "="));
 		return with("--" + property + "=" + value);
+	}
+
+	/** Lets the next starts run another application from the class path of the jar. */
+	ClusterProcess withMainClass(Class<?> application) {
+		this.program = List.of("-cp", this.jar.toString(), application.getName());
+		return this;
 	}
 
 	/** Adds JVM options for the next starts. */
@@ -168,7 +177,7 @@ public final class ClusterProcess implements AutoCloseable {
 			command.add("-XX:TieredStopAtLevel=1");
 		}
 		command.addAll(this.jvmOptions);
-		command.addAll(List.of("-jar", this.jar.toString()));
+		command.addAll(this.program);
 		command.addAll(List.of("--server.address=" + this.host, "--server.port=" + this.httpPort,
 				"--spring.main.banner-mode=off", "--management.endpoint.cluster.access=unrestricted"));
 		if (this.hasClusterArguments) {

@@ -107,6 +107,12 @@ final class ReplicaJar {
 		return create(name, "-XX:SharedArchiveFile=" + archive(), journal);
 	}
 
+	/** Creates a node of another application, which shares the class archive. */
+	ClusterProcess create(String name, Class<?> application) {
+		return new ClusterProcess(name, path(), List.of("-Xmx128m", "-XX:SharedArchiveFile=" + archive()))
+			.withMainClass(application);
+	}
+
 	private ClusterProcess create(String name, String archiveOption, Path journal) {
 		return new ClusterProcess(name, path(), List.of("-Xmx128m", archiveOption)).with("--spring.config.name=replica",
 				"--replica.name=" + name, "--replica.journal=" + journal);

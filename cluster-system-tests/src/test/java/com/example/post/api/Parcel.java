@@ -1,0 +1,4 @@
+package com.example.post.api;
+
+public record Parcel(int id) {
+}

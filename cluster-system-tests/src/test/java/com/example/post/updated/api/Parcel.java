@@ -1,0 +1,4 @@
+package com.example.post.updated.api;
+
+public record Parcel(int id, int grams) {
+}

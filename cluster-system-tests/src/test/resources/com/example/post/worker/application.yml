@@ -1,0 +1,4 @@
+spring.application.name: worker
+spring.application.version: "1.0"
+clusterboot.name: post
+clusterboot.seed-nodes: [ "localhost:7946", "localhost:7947", "localhost:7948" ]
