@@ -104,7 +104,8 @@ class MembershipOnlyTests {
 		// Only with Actuator
 		expected.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
 		// These find what the application has forgotten or misspelt
-		expected.addAll(List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch"));
+		expected.addAll(
+				List.of("clusterPropertiesCheck", "clusterReplicaReporter", "clusterReplicaWatch", "clusterNameWatch"));
 		List<String> lazy = List.of("clusterTemplate", "clusterRouterFactory", "clusterClientFactory",
 				"clusterEntities", "clusterNameResolverProvider");
 		Map<String, Class<?>> plain = typesOf(this.plain);
