@@ -42,7 +42,7 @@ public final class Problems {
 		for (Supplier<List<Problem>> source : this.sources) {
 			problems.addAll(source.get());
 		}
-		return problems.stream().distinct().toList();
+		return List.copyOf(problems);
 	}
 
 }
