@@ -204,6 +204,8 @@ class MembershipOnlyTests {
 						// Operators ask any member, which then asks the others
 						"clusterboot.problems", "clusterboot.history", "clusterboot.find.cache", "clusterboot.standby",
 						"clusterboot.drain", "clusterboot.down",
+						// Routers of other members ask which handlers it has
+						"clusterboot.offers",
 						// Any member may become the leader
 						"clusterboot.ownership", "clusterboot.delay",
 						// Each member keeps the records of jobs, so that they outlast
