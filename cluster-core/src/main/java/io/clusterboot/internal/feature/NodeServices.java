@@ -104,7 +104,10 @@ public final class NodeServices {
 	}
 
 	/** A membership that has services. */
-	public interface Provider extends Cluster {
+	public interface Provider {
+
+		/** See {@link Cluster#reportLoad}. */
+		CompletableFuture<Void> reportLoad(MemberLoad load);
 
 		NodeServices services();
 
