@@ -60,6 +60,8 @@ class ThreeNodeDemoTests {
 
 	private static final String CACHE_NAMES = "clusterboot.cache.names";
 
+	private static final String ACCEPTED = "clusterboot.replica-report.accepted";
+
 	@RegisterExtension
 	static final Chromium chromium = new Chromium();
 
@@ -81,6 +83,7 @@ class ThreeNodeDemoTests {
 		// The polls of a shared cache would count as traffic.
 		if (test.getTags().contains(WITHOUT_CACHE)) {
 			System.setProperty(CACHE_NAMES, "");
+			System.setProperty(ACCEPTED, "cache:*,sse:*");
 		}
 		this.nodes.forEach((node) -> this.contexts.add(this.demo.start(node)));
 		await().atMost(TIMEOUT).until(() -> this.contexts.stream().allMatch((context) -> isComplete(context, 3)));
@@ -89,6 +92,7 @@ class ThreeNodeDemoTests {
 	@AfterEach
 	void close() {
 		System.clearProperty(CACHE_NAMES);
+		System.clearProperty(ACCEPTED);
 		chromium.closePage();
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
@@ -121,7 +125,7 @@ class ThreeNodeDemoTests {
 	@Test
 	@Tag(WITHOUT_CACHE)
 	void showsTheTrafficOfQuotes() {
-		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1390)
+		Page page = chromium.open(new NewContextOptions().setViewportSize(1440, 1490)
 			.setDeviceScaleFactor(1)
 			.setReducedMotion(ReducedMotion.REDUCE));
 		page.navigate("http://localhost:" + this.nodes.get(0).httpPort() + "/actuator/cluster/dashboard");
@@ -145,6 +149,10 @@ class ThreeNodeDemoTests {
 		}
 		assertThat(quotes.locator("#served li")).hasCount(2);
 		assertThat(page.locator("#links .link[data-busy]")).not().hasCount(0);
+		assertThat(page.locator("#applications tbody tr > *"))
+			.containsText(new String[] { "sample", "1.0.0", "3 of 3" });
+		assertThat(page.locator("#handlers")).containsText("Pricing.quote");
+		assertThat(page.locator("#verdict")).hasText("Nothing is wrong");
 		screenshot(page);
 		quotes.getByLabel("20 quotes per second").uncheck();
 
@@ -160,6 +168,9 @@ class ThreeNodeDemoTests {
 		page.locator("#symbol").press("Enter");
 		assertThat(page.locator("#quote.bad")).containsText("No member with the role pricing answered",
 				new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT.toMillis()));
+		page.navigate(this.nodes.get(0).origin() + "/actuator/cluster/dashboard");
+		assertThat(page.locator("#verdict[data-state=failed]")).containsText("messages fail for lack of a member");
+		assertThat(page.locator("#problems")).containsText("Pricing.quote");
 		chromium.discardErrors();
 	}
 
