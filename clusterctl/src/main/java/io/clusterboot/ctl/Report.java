@@ -113,8 +113,7 @@ final class Report {
 				problems.add("The group of " + self + " has no leader" + reasons);
 			}
 			if (cluster.has("problems")) {
-				list(cluster, "problems").stream()
-					.filter((problem) -> !isNameConflict(problem))
+				list(cluster, "problems")
 					.forEach((problem) -> problems.add(text(problem, "member") + ": " + text(problem, "message")));
 			}
 			keysWaitReason(cluster)
@@ -140,16 +139,11 @@ final class Report {
 	/** They do not fail the status, as a script must be able to deploy their remedy. */
 	static List<String> nameConflicts(List<JsonObject> clusters) {
 		return clusters.stream()
-			.filter((cluster) -> cluster.has("problems"))
-			.flatMap((cluster) -> list(cluster, "problems").stream())
-			.filter(Report::isNameConflict)
-			.map((problem) -> text(problem, "message"))
+			.filter((cluster) -> cluster.has("nameConflicts"))
+			.flatMap((cluster) -> cluster.getAsJsonArray("nameConflicts").asList().stream())
+			.map((conflict) -> Printable.of(conflict.getAsString()))
 			.distinct()
 			.toList();
-	}
-
-	private static boolean isNameConflict(JsonObject problem) {
-		return text(problem, "type").equals("name-conflict");
 	}
 
 	/**

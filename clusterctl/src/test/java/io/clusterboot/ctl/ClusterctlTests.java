@@ -164,9 +164,9 @@ class ClusterctlTests {
 	@Test
 	void statusNamesAConflictOfNamesWithoutFailing() {
 		this.answers.addFirst(CLUSTER.replace("\"agreed\"", """
-				"problems": [ { "type": "name-conflict", "member": "a:1", "message": "two jobs" } ], "agreed"\s"""));
+				"nameConflicts": [ "two\\njobs" ], "agreed"\s"""));
 		assertThat(run("status")).isZero();
-		assertThat(this.out.toString()).contains("two jobs");
+		assertThat(this.out.toString()).contains("two\\njobs");
 	}
 
 	@Test

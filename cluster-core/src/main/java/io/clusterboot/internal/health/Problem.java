@@ -30,11 +30,6 @@ public record Problem(Type type, String message) {
 		/** The list of the entities that are always on cannot be read. */
 		UNREAD_IDS,
 
-		/**
-		 * Two applications use one name for different code. See {@link Problems#common}.
-		 */
-		NAME_CONFLICT,
-
 		/** A run, a hold, an entity call or a listener takes unusually long. */
 		SLOW_WORK,
 

@@ -13,7 +13,7 @@ public final class Problems {
 
 	private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
 
-	private volatile List<Problem> common = List.of();
+	private volatile List<String> nameConflicts = List.of();
 
 	/** Adds a source. Any thread calls it, and it must not block. */
 	public void add(Supplier<List<Problem>> source) {
@@ -25,16 +25,15 @@ public final class Problems {
 	}
 
 	/**
-	 * Returns the problems of the whole cluster, which each member derives itself. Only
-	 * the endpoint shows them: they are not sent, and change neither the health nor a
-	 * meter.
+	 * Describes the names that applications use for different code. That may be on
+	 * purpose, so they are not among the {@link #current} problems.
 	 */
-	public List<Problem> common() {
-		return this.common;
+	public List<String> nameConflicts() {
+		return this.nameConflicts;
 	}
 
-	public void setCommon(List<Problem> problems) {
-		this.common = List.copyOf(problems);
+	public void setNameConflicts(List<String> conflicts) {
+		this.nameConflicts = List.copyOf(conflicts);
 	}
 
 	public List<Problem> current() {

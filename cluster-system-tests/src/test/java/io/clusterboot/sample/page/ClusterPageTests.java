@@ -23,6 +23,7 @@ import io.clusterboot.Group;
 import io.clusterboot.MemberStatus;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.Voter;
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.jobs.ClusterJobs;
 import io.clusterboot.internal.jobs.JobStatus;
 import io.clusterboot.internal.offers.Offer;
@@ -216,6 +217,20 @@ class ClusterPageTests {
 		this.cluster.show(state.toBuilder().expiredVoters(List.of(absent)).build());
 		assertThat(page.locator("#keys")).isHidden();
 		assertThat(page.locator("#absent")).containsText("its vote has expired");
+	}
+
+	@Test
+	void showsAConflictOfNamesAsText() {
+		this.cluster.publish();
+		NodeServices.of(this.cluster).problems().setNameConflicts(List.of("the job '<b>cleanup</b>'"));
+		try {
+			Page page = open();
+			assertThat(page.locator("#verdict")).hasText("The cluster works, but 1 name stands for different code");
+			assertThat(page.locator("#problems")).hasText("the job '<b>cleanup</b>'");
+		}
+		finally {
+			NodeServices.of(this.cluster).problems().setNameConflicts(List.of());
+		}
 	}
 
 	@Test

@@ -68,6 +68,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param problems the problems of this node, and then those of the other members
  * @param keysDelay why free keys wait for former owners, and how long; null if they do
  * not
+ * @param nameConflicts describes the names that applications use for different code
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -77,9 +78,26 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
 		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
 		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable, List<ProblemDescriptor> problems,
-		@Nullable String keysDelay) implements OperationResponseBody {
+		@Nullable String keysDelay, List<String> nameConflicts) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
+
+	/**
+	 * Creates a description of a cluster without conflicts of names.
+	 */
+	public ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed, List<String> blockedBy,
+			SelfDescriptor self, @Nullable String leader, @Nullable String oldest, Map<String, String> roleLeaders,
+			List<MemberDescriptor> members, List<UnreachableDescriptor> unreachable,
+			List<UnreachableDescriptor> suspected, List<ForeignClusterDescriptor> foreignClusters, boolean primary,
+			List<VoterDescriptor> voters, @Nullable String witness, SettingsDescriptor settings,
+			@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
+			@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
+			@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable, List<ProblemDescriptor> problems,
+			@Nullable String keysDelay) {
+		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
+				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
+				expiredVoters, keysWait, keysWaitReason, uncallable, problems, keysDelay, List.of());
+	}
 
 	/**
 	 * Creates a description of a cluster without problems.
@@ -113,7 +131,8 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 	}
 
 	static ClusterDescriptor of(ClusterState state, @Nullable List<OwnedKey> owners, List<UncallableMember> uncallable,
-			List<ProblemDescriptor> problems, @Nullable KeyDelay delay, BinaryOperator<String> sanitizer) {
+			List<ProblemDescriptor> problems, @Nullable KeyDelay delay, List<String> nameConflicts,
+			BinaryOperator<String> sanitizer) {
 		Map<String, String> roleLeaders = new TreeMap<>();
 		state.roleLeaders().forEach((role, leader) -> roleLeaders.put(role, leader.address().toString()));
 		return new ClusterDescriptor(state.name(), (state.clusterId() != null) ? state.clusterId().toString() : null,
@@ -130,7 +149,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
 				state.keysWait() ? KeyWait.describe(state) : null,
 				uncallable.stream().map(UncallableDescriptor::of).toList(), problems,
-				(delay != null) ? delay.describe() : null);
+				(delay != null) ? delay.describe() : null, nameConflicts);
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {

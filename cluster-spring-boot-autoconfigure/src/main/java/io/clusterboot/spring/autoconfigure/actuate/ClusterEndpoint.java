@@ -144,7 +144,8 @@ public class ClusterEndpoint {
 	@ReadOperation
 	public ClusterDescriptor cluster() {
 		return ClusterDescriptor.of(this.cluster.state(), owners(), ClusterRuntime.uncallableFrom(this.cluster),
-				problems(), ClusterRuntime.of(this.cluster).map(ClusterRuntime::keyDelay).orElse(null), this::sanitize);
+				problems(), ClusterRuntime.of(this.cluster).map(ClusterRuntime::keyDelay).orElse(null),
+				NodeServices.of(this.cluster).problems().nameConflicts(), this::sanitize);
 	}
 
 	private List<ProblemDescriptor> problems() {
@@ -158,11 +159,6 @@ public class ClusterEndpoint {
 		List<ProblemDescriptor> all = new ArrayList<>();
 		reports.forEach((member, problems) -> problems.forEach((problem) -> all
 			.add(new ProblemDescriptor(problem.state(), member.address().toString(), messageOf(problem)))));
-		NodeServices.of(this.cluster)
-			.problems()
-			.common()
-			.forEach((problem) -> all.add(new ProblemDescriptor(Finding.nameOf(problem.type()),
-					state.self().address().toString(), problem.message())));
 		return all;
 	}
 

@@ -2,7 +2,6 @@ package io.clusterboot.spring.autoconfigure.metrics;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +65,7 @@ final class ClusterRuntimeMetrics implements MeterBinder {
 			.builder("clusterboot.uncallable", this.cluster, (cluster) -> ClusterRuntime.uncallableFrom(cluster).size())
 			.description("Reachable members to which this node cannot connect for messages")
 			.register(registry);
-		for (Problem.Type type : EnumSet.complementOf(EnumSet.of(Problem.Type.NAME_CONFLICT))) {
+		for (Problem.Type type : Problem.Type.values()) {
 			Gauge
 				.builder("clusterboot.problems", NodeServices.of(this.cluster).problems(),
 						(all) -> all.current().stream().filter((problem) -> problem.type() == type).count())

@@ -13,11 +13,11 @@ const count = (number, one, many) => (number > 0) && `${number} ${(number === 1)
 /** @param cluster null if the node does not answer */
 export function drawVerdict(cluster, jobs, failingIds) {
 	const [state, text] = cluster ? judge(cluster, jobs, failingIds) : ["open", "Unknown: this node does not answer"];
-	const problems = cluster?.problems ?? [];
+	const problems = [...cluster?.problems ?? [], ...(cluster?.nameConflicts ?? []).map((message) => ({ message }))];
 	byId("verdict").dataset.state = state;
 	drawItems(byId("verdict"), [text], () => element("span", "", text));
 	byId("problems").hidden = problems.length === 0;
-	drawItems(byId("problems"), problems, ({ member, message }) => element("li", "", code(member), ` ${message}`));
+	drawItems(byId("problems"), problems, ({ member, message }) => element("li", "", member ? code(member) : "", ` ${message}`));
 }
 
 function judge(cluster, jobs, failingIds) {
@@ -30,6 +30,7 @@ function judge(cluster, jobs, failingIds) {
 		count(cluster.foreignClusters.length, "other cluster of this name", "other clusters of this name"),
 		count(jobs.troubled, "job needs attention", "jobs need attention")].filter(Boolean);
 	const doubts = [count(absentVoters(cluster).length, "seed node is missing", "seed nodes are missing"),
+		count(cluster.nameConflicts?.length, "name stands for different code", "names stand for different code"),
 		count(failingIds, "entity keeps failing", "entities keep failing"),
 		cluster.members.length > 1 && count(openItems(), "item is local to each replica", "items are local to each replica"),
 		!jobs.known && "the state of the jobs is unknown"].filter(Boolean);

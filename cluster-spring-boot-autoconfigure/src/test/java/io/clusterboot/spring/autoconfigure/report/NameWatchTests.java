@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 
 import io.clusterboot.Cluster;
-import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.messaging.MessageName;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterTasks;
@@ -60,26 +59,22 @@ class NameWatchTests {
 				.withPropertyValues("clusterboot.seed-nodes=" + cluster.self().address())
 				.run((billing) -> {
 					await().atMost(WAIT)
-						.untilAsserted(() -> assertThat(problems(shop)).hasSize(5).isEqualTo(problems(billing)));
-					assertThat(String.join("\n", problems(shop)).replace(getClass().getName() + "$", "")).contains(
+						.untilAsserted(() -> assertThat(conflicts(shop)).hasSize(5).isEqualTo(conflicts(billing)));
+					assertThat(String.join("\n", conflicts(shop)).replace(getClass().getName() + "$", "")).contains(
 							"'purge' is Billing.purge() in 'billing', and Shop.purge() in 'shop'",
 							"'export' is Billing in", "'importer' is Billing$Importer in",
 							"entity type 'Cart' is Billing$OpenCart in", "event 'Deleted' is Billing$Deleted in");
-					assertThat(NodeServices.of(cluster).problems().current()).as("sent, and in the health").isEmpty();
+					assertThat(shop.getBean(ClusterEndpoint.class).cluster().problems()).as("what fails a script")
+						.isEmpty();
 				});
-			await().atMost(WAIT).until(() -> problems(shop).isEmpty());
+			await().atMost(WAIT).until(() -> conflicts(shop).isEmpty());
 		});
 		assertThat(output.toString().lines()).filteredOn((line) -> line.contains("[membership.name-conflict]"))
 			.hasSize(10);
 	}
 
-	private static List<String> problems(ApplicationContext context) {
-		return context.getBean(ClusterEndpoint.class)
-			.cluster()
-			.problems()
-			.stream()
-			.map((problem) -> problem.message())
-			.toList();
+	private static List<String> conflicts(ApplicationContext context) {
+		return context.getBean(ClusterEndpoint.class).cluster().nameConflicts();
 	}
 
 	private static ApplicationContextRunner application(String name, Class<?>... beans) {

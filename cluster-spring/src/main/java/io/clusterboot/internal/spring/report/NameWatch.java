@@ -14,20 +14,19 @@ import io.clusterboot.MemberEvent;
 import io.clusterboot.internal.feature.Alarm;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
-import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.offers.OfferList;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for a {@link NameConflict} when the members or their offers change. Each member
- * shows it as a problem, and those of the affected applications log it once.
+ * shows it in its endpoint, and those of the affected applications log it once.
  */
 public final class NameWatch implements AutoCloseable {
 
 	/** Lets one check cover a burst of changes. */
 	private static final long DELAY_MS = 500;
 
-	private static final int MAX_PROBLEMS = 10;
+	private static final int MAX_SHOWN = 10;
 
 	private final Cluster cluster;
 
@@ -76,11 +75,7 @@ public final class NameWatch implements AutoCloseable {
 				this.node.notices().warnOnce("membership.name-conflict", conflict.subject(), conflict.describe());
 			}
 		}
-		this.node.problems()
-			.setCommon(conflicts.stream()
-				.limit(MAX_PROBLEMS)
-				.map((conflict) -> new Problem(Problem.Type.NAME_CONFLICT, conflict.describe()))
-				.toList());
+		this.node.problems().setNameConflicts(conflicts.stream().limit(MAX_SHOWN).map(NameConflict::describe).toList());
 	}
 
 	private static String applicationOf(Member member, ClusterState state) {
