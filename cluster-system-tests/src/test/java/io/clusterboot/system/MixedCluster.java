@@ -47,6 +47,19 @@ final class MixedCluster {
 			checkRateLimits();
 			awaitLookUps();
 		}
+		if (Build.releaseIsAtLeastM4()) {
+			awaitShelves();
+		}
+	}
+
+	/** The entities that are always on have moved without a call. */
+	private void awaitShelves() {
+		awaitAtEachNode("/actuator/cluster/entities", "twelve active shelves",
+				(json) -> json.path("hosts")
+					.valueStream()
+					.filter((host) -> host.path("type").asString().equals("Shelf"))
+					.mapToInt((host) -> host.path("instances").asInt(0))
+					.sum() == 12);
 	}
 
 	/** The listeners have received each member that came, and each one that went. */

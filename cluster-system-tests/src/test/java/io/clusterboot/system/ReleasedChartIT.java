@@ -39,6 +39,12 @@ class ReleasedChartIT {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "replicas=1", "prometheusOperator.enabled=true,prometheusOperator.labels.release=stack" })
+	void valuesSinceM4GiveTheSameResources(String values, @TempDir Path copy) throws IOException {
+		assertSameResources("0.1.0-M4", values, copy);
+	}
+
 	private static void assertSameResources(String release, String values, Path copy) throws IOException {
 		Path defaults = Build.RELEASED.file("charts/" + release + "/values.yaml");
 		List<JsonNode> released = new Chart(defaults.getParent()).render("--set=" + values);

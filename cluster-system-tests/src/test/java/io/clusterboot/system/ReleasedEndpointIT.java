@@ -158,8 +158,9 @@ class ReleasedEndpointIT {
 				Fleet.until(() -> Shop.send(this.seed, "POST", deposit, "").statusCode() == 200, TIMEOUT,
 						() -> deposit);
 			}
+			int types = Build.releaseIsAtLeastM4() ? 2 : 1;
 			this.endpoint.addAll(JsonFields.of("entities",
-					await(CLUSTER + "/entities", (json) -> json.findValues("shards").size() == 2)));
+					await(CLUSTER + "/entities", (json) -> json.findValues("shards").size() == 2 * types)));
 			JsonNode topics = await(CLUSTER + "/topics",
 					(json) -> json.findValues("received").stream().allMatch((received) -> received.asInt() > 0));
 			this.endpoint.addAll(JsonFields.of("topics", topics));
