@@ -48,7 +48,7 @@ public class MicrometerMessageObserver implements MessageObserver {
 
 	@Override
 	public Sending sending(OutgoingMessage message) {
-		ClusterSendContext context = new ClusterSendContext(message);
+		ClusterSendContext context = new SortedKeyValues.SendContext(message);
 		Observation observation = message.ask()
 				? ClusterMessageObservation.ASK.start(this.sendConvention, DEFAULT_ASK_CONVENTION, () -> context,
 						this.registry)
@@ -60,7 +60,7 @@ public class MicrometerMessageObserver implements MessageObserver {
 	@Override
 	public @Nullable Object handling(IncomingMessage message, MessageHandler handler) throws Exception {
 		Observation observation = ClusterMessageObservation.HANDLE.start(this.handleConvention,
-				DEFAULT_HANDLE_CONVENTION, () -> new ClusterHandleContext(message), this.registry);
+				DEFAULT_HANDLE_CONVENTION, () -> new SortedKeyValues.HandleContext(message), this.registry);
 		Object result;
 		try (Observation.Scope scope = observation.openScope()) {
 			result = handler.handle(message);

@@ -185,7 +185,10 @@ final class ListenerMethod implements MessageHandler {
 
 	@Override
 	public @Nullable Object handle(IncomingMessage message) throws Exception {
-		Object[] values = this.arguments.stream().map((argument) -> argument.apply(message)).toArray();
+		@Nullable Object[] values = new Object[this.arguments.size()];
+		for (int i = 0; i < values.length; i++) {
+			values[i] = this.arguments.get(i).apply(message);
+		}
 		Invocation invocation = this.bean.bind(this.method);
 		Object answer = this.signature.returnType()
 			.toAnswer(this.signature.isSuspending() ? Coroutines.runBlocking(invocation, values)
