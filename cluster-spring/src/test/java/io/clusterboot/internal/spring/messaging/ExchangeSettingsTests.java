@@ -24,16 +24,16 @@ class ExchangeSettingsTests {
 
 	@Test
 	void methodInheritsTheSettingsOfItsInterface() {
-		assertThat(of("find"))
-			.isEqualTo(new ExchangeSettings("orders", RoutingStrategy.RANDOM, null, Duration.ofSeconds(2), true));
+		assertThat(of("find")).isEqualTo(
+				new ExchangeSettings("orders", RoutingStrategy.RANDOM, null, Duration.ofSeconds(2), true, false));
 	}
 
 	@Test
 	void attributesOfAMethodOverrideThoseOfTheInterface() {
-		assertThat(of("order"))
-			.isEqualTo(new ExchangeSettings("orders", RoutingStrategy.RANDOM, null, Duration.ofSeconds(9), false));
-		assertThat(of("count"))
-			.isEqualTo(new ExchangeSettings("archive", RoutingStrategy.ADAPTIVE, null, Duration.ofSeconds(2), true));
+		assertThat(of("order")).isEqualTo(
+				new ExchangeSettings("orders", RoutingStrategy.RANDOM, null, Duration.ofSeconds(9), false, false));
+		assertThat(of("count")).isEqualTo(
+				new ExchangeSettings("archive", RoutingStrategy.ADAPTIVE, null, Duration.ofSeconds(2), true, false));
 		assertThat(of("routed").router()).isEqualTo("archive");
 	}
 
