@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests a client whose interface and classes differ from those of the service.
  */
+@SuppressWarnings("SameNameButDifferent") // classes travel by their simple names
 class ChangedServiceTests {
 
 	@Test

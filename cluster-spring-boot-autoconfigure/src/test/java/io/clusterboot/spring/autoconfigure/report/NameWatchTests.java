@@ -47,6 +47,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("SameNameButDifferent") // classes travel by their simple names
 class NameWatchTests {
 
 	private static final Duration WAIT = Patience.or(Duration.ofSeconds(30));

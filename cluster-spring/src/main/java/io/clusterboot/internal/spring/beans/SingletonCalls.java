@@ -3,7 +3,7 @@ package io.clusterboot.internal.spring.beans;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +26,7 @@ public final class SingletonCalls {
 
 	private final List<Runnable> removals = new ArrayList<>();
 
-	/** The running calls, each with the end of its timeout in monotonic ns. */
-	private final Map<CompletableFuture<Void>, Long> running = new ConcurrentHashMap<>();
+	private final Set<Call> running = ConcurrentHashMap.newKeySet();
 
 	/** Whether the singleton still runs here; null while it is closed. */
 	private @Nullable BooleanSupplier started;
@@ -57,12 +56,12 @@ public final class SingletonCalls {
 
 	/** Begins a call, and returns what ends it; null if it is not admitted. */
 	public @Nullable Runnable begin(Duration timeout) {
-		CompletableFuture<Void> call = new CompletableFuture<>();
+		Call call = new Call(new CompletableFuture<>(), System.nanoTime() + timeout.toNanos());
 		// added first, so that close() finds each call that is admitted
-		this.running.put(call, System.nanoTime() + timeout.toNanos());
+		this.running.add(call);
 		Runnable end = () -> {
 			this.running.remove(call);
-			call.complete(null);
+			call.ended().complete(null);
 		};
 		BooleanSupplier started = started();
 		if (started != null && started.getAsBoolean()) {
@@ -85,16 +84,18 @@ public final class SingletonCalls {
 		this.started = null;
 		this.removals.forEach(Runnable::run);
 		this.removals.clear();
-		return CompletableFuture.allOf(this.running.entrySet()
-			.stream()
-			.map((call) -> call.getKey()
-				.completeOnTimeout(null, call.getValue() - System.nanoTime(), TimeUnit.NANOSECONDS))
+		return CompletableFuture.allOf(this.running.stream()
+			.map((call) -> call.ended()
+				.completeOnTimeout(null, call.deadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS))
 			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/** Returns the number of calls that have not ended. */
 	public int running() {
 		return this.running.size();
+	}
+
+	private record Call(CompletableFuture<Void> ended, long deadlineNanos) {
 	}
 
 	/** Knows which beans belong to singletons. Each member has this bean. */

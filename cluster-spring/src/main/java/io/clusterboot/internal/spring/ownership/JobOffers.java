@@ -28,9 +28,6 @@ final class JobOffers {
 
 	private static final int MAX_CODE_LENGTH = 255;
 
-	private static final Runnable NOTHING = () -> {
-	};
-
 	/** All work, with what withdraws its offer. */
 	private final Map<Work, Runnable> works = new HashMap<>();
 
@@ -60,7 +57,7 @@ final class JobOffers {
 	/** Adds a task, and returns what removes it. */
 	Runnable addTask(NamedTask task) {
 		if (this.tasks.getAndUpdate((count) -> Math.min(count + 1, MAX_TASKS)) == MAX_TASKS) {
-			return NOTHING;
+			return JobOffers::withdrawNothing;
 		}
 		Work work = new Work(task.name(), task.role(), codeOf(task.task()));
 		add(work);
@@ -82,13 +79,16 @@ final class JobOffers {
 	}
 
 	private synchronized void remove(Work work) {
-		this.works.getOrDefault(work, NOTHING).run();
+		this.works.getOrDefault(work, JobOffers::withdrawNothing).run();
 		this.works.remove(work);
 	}
 
 	private Runnable offer(Work work) {
 		return (this.offers != null && (work.role().isEmpty() || this.roles.contains(work.role())))
-				? this.offers.add(new Offer(Offer.Kind.JOB, work.name(), work.code())) : NOTHING;
+				? this.offers.add(new Offer(Offer.Kind.JOB, work.name(), work.code())) : JobOffers::withdrawNothing;
+	}
+
+	private static void withdrawNothing() {
 	}
 
 	private record Work(String name, String role, String code) {
