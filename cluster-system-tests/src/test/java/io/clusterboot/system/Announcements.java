@@ -34,6 +34,8 @@ final class Announcements {
 	/** The number of messages that each publisher has published. */
 	private final Map<Party, Long> published = new HashMap<>();
 
+	private final List<ClusterProcess> bystanders = new ArrayList<>();
+
 	private final Set<Party> ready = new HashSet<>();
 
 	private final Set<Long> refused = new HashSet<>();
@@ -67,6 +69,14 @@ final class Announcements {
 	String[] arguments() {
 		return new String[] { "--" + Announcer.FILE + "=" + this.file,
 				"--" + EventAnnouncer.ENABLED + "=" + this.topics.contains(EventAnnouncer.TOPIC) };
+	}
+
+	/**
+	 * Lets gaps name a member that never publishes, as a subscriber that was cut off
+	 * cannot know that. They count as gaps, and excuse no loss.
+	 */
+	void addBystander(ClusterProcess node) {
+		this.bystanders.add(node);
 	}
 
 	/** Expects the process of a node to receive nothing further. */
@@ -180,7 +190,11 @@ final class Announcements {
 	}
 
 	private void onGap(Party subscriber, String node, String line) {
-		Long publisher = this.processOfNode.get(node);
+		Long publisher = this.bystanders.stream()
+			.filter((bystander) -> node.startsWith(bystander.address() + "#"))
+			.map(ClusterProcess::pid)
+			.findFirst()
+			.orElse(this.processOfNode.get(node));
 		if (publisher == null) {
 			this.violations.add(line + " names no publisher");
 			return;

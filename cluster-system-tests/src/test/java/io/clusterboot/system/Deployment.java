@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.stores.jdbc.PostgresServer;
 import io.clusterboot.system.History.Freeze;
@@ -53,6 +54,8 @@ final class Deployment implements AutoCloseable {
 
 	private final Fleet fleet;
 
+	private final List<ClusterProcess> replicas;
+
 	private final List<Freeze> freezes = new CopyOnWriteArrayList<>();
 
 	private @Nullable PostgresServer database;
@@ -62,6 +65,11 @@ final class Deployment implements AutoCloseable {
 	 * @param name the name of the logs, and of the directory with the journal
 	 */
 	Deployment(String name, Topology topology, int replicas) throws IOException, InterruptedException {
+		this(name, topology, replicas, 0);
+	}
+
+	/** The same with further members, each of which is a {@link Bystander}. */
+	Deployment(String name, Topology topology, int replicas, int bystanders) throws IOException, InterruptedException {
 		Firewall.assumeInstalled();
 		this.name = name + "-" + topology.name().toLowerCase(Locale.ROOT);
 		this.directory = Path.of("target", "deployments", this.name).toAbsolutePath();
@@ -69,23 +77,26 @@ final class Deployment implements AutoCloseable {
 		Path file = Files.createFile(Files.createDirectories(this.directory).resolve("journal"));
 		this.journal = new Journal(file);
 		this.jar = ReplicaJar.prepare();
-		this.network = Network.create(replicas);
-		this.fleet = new Fleet(IntStream.range(0, replicas)
+		this.network = Network.create(replicas + bystanders);
+		this.replicas = IntStream.range(0, replicas)
 			.mapToObj((i) -> this.jar.create(this.name + "-" + i, file).on(this.network.host(i)))
-			.toList());
+			.toList();
+		Stream<ClusterProcess> others = IntStream.range(replicas, replicas + bystanders)
+			.mapToObj((i) -> Bystander.create(this.jar, this.name + "-bystander-" + i).on(this.network.host(i)));
+		this.fleet = new Fleet(Stream.concat(this.replicas.stream(), others).toList());
 		if (topology == Topology.SEEDS) {
-			nodes().forEach((node) -> node.withSeeds(nodes().subList(0, 3)));
+			members().forEach((node) -> node.withSeeds(nodes().subList(0, 3)));
 		}
 		else if (topology == Topology.DATABASE) {
 			provideDatabase();
 			String secret = UUID.randomUUID().toString();
-			nodes().forEach((node) -> node.withoutClusterArguments(DEFAULT_PORT)
+			members().forEach((node) -> node.withoutClusterArguments(DEFAULT_PORT)
 				.with("--clusterboot.contact-points.jdbc=true", "--clusterboot.security.secret=" + secret));
 		}
 		else {
 			provideDatabase();
 			String addresses = String.join(",", nodes().stream().map(ClusterProcess::address).toList());
-			nodes().forEach(
+			members().forEach(
 					(node) -> node.with("--clusterboot.quorum.mode=witness", "--replica.contact-points=" + addresses));
 		}
 	}
@@ -95,16 +106,30 @@ final class Deployment implements AutoCloseable {
 		if (this.database == null) {
 			this.database = PostgresServer.start(this.network.machine().address())
 				.orElseGet(() -> Assumptions.abort("PostgreSQL is not installed"));
-			nodes().forEach((node) -> node.with("--replica.database=" + database().url()));
+			members().forEach((node) -> node.with("--replica.database=" + database().url()));
 		}
 		return database().url();
 	}
 
+	/** Returns the replicas. */
 	List<ClusterProcess> nodes() {
+		return this.replicas;
+	}
+
+	List<ClusterProcess> bystanders() {
+		return members().subList(nodes().size(), members().size());
+	}
+
+	/** Returns the replicas and the bystanders. */
+	List<ClusterProcess> members() {
 		return this.fleet.nodes();
 	}
 
 	List<ClusterProcess> without(ClusterProcess node) {
+		return nodes().stream().filter((other) -> !other.equals(node)).toList();
+	}
+
+	List<ClusterProcess> membersWithout(ClusterProcess node) {
 		return this.fleet.without(node);
 	}
 
@@ -139,9 +164,9 @@ final class Deployment implements AutoCloseable {
 	 */
 	void recover() {
 		try {
-			nodes().stream().filter((node) -> !node.isAlive()).toList().forEach(ClusterProcess::start);
+			members().stream().filter((node) -> !node.isAlive()).toList().forEach(ClusterProcess::start);
 			Fleet.untilAnswered(this::isOneCluster, TIMEOUT, () -> "one cluster with a leader: "
-					+ nodes().stream().map((node) -> node.report().map(ClusterReport::json)).toList());
+					+ members().stream().map((node) -> node.report().map(ClusterReport::json)).toList());
 			Instant now = Instant.now();
 			List<String> keys = List.of(Workload.TILL, Workload.REPORT);
 			await(keys + " make progress", (history) -> history.idleSince(now, keys).isEmpty());
@@ -154,14 +179,14 @@ final class Deployment implements AutoCloseable {
 	}
 
 	private boolean isOneCluster() {
-		assertThat(nodes()).as("replicas that have ended").filteredOn((node) -> !node.isAlive()).isEmpty();
+		assertThat(members()).as("members that have ended").filteredOn((node) -> !node.isAlive()).isEmpty();
 		// Requests would take processor time from the replicas that start.
-		if (!nodes().stream().allMatch(ClusterProcess::isListening)) {
+		if (!members().stream().allMatch(ClusterProcess::isListening)) {
 			return false;
 		}
-		List<String> leaders = nodes().stream()
+		List<String> leaders = members().stream()
 			.map((node) -> node.report()
-				.filter((report) -> report.isComplete(nodes().size()))
+				.filter((report) -> report.isComplete(members().size()))
 				.map(ClusterReport::leader)
 				.orElse(""))
 			.distinct()
@@ -211,10 +236,27 @@ final class Deployment implements AutoCloseable {
 
 	ClusterProcess leader() {
 		List<ClusterProcess> leaders = new ArrayList<>();
-		Fleet.until(() -> leaders.addAll(nodes().stream()
+		Fleet.until(() -> leaders.addAll(members().stream()
 			.filter((node) -> node.report().filter((report) -> report.leader().equals(node.address())).isPresent())
 			.toList()), TIMEOUT, () -> "a leader in " + this.name);
 		return leaders.get(0);
+	}
+
+	/**
+	 * Returns the leader, for a fault that needs one with work. A bystander that leads is
+	 * restarted, so that a replica takes over.
+	 */
+	ClusterProcess leadingReplica() {
+		ClusterProcess leader = leader();
+		if (nodes().contains(leader)) {
+			return leader;
+		}
+		System.out.printf("%s %s: %s leads, and restarts%n", Instant.now(), this, leader);
+		leader.signal("TERM");
+		assertThat(leader.awaitExit(TIMEOUT)).as("exit code of %s", leader).contains(143);
+		ClusterProcess successor = leadingReplica();
+		recover();
+		return successor;
 	}
 
 	/** Returns a replica that is not the leader. */
@@ -271,7 +313,7 @@ final class Deployment implements AutoCloseable {
 
 	/** Kills a replica with its machine, which then answers nothing. */
 	Fault loseMachine(ClusterProcess node) {
-		return Fault.all(List.of(Firewall.DROP.isolate(node, without(node)), kill(node)));
+		return Fault.all(List.of(Firewall.DROP.isolate(node, membersWithout(node)), kill(node)));
 	}
 
 	Fault freeze(ClusterProcess node) {
@@ -285,7 +327,7 @@ final class Deployment implements AutoCloseable {
 
 	/** Closes the cluster port between a replica and all others. The database answers. */
 	Fault closePort(ClusterProcess node) {
-		return Firewall.RESET.isolate(node, without(node));
+		return Firewall.RESET.isolate(node, membersWithout(node));
 	}
 
 	/** Begins a {@link Deadlock}, which only a kill ends. */

@@ -174,7 +174,7 @@ final class FixedFaults {
 		this.announcements.forgetGaps();
 		Instant start = Instant.now();
 		this.partitions.growAtNextStarts();
-		try (Alarms ignored = new Alarms(this.deployment.nodes())) {
+		try (Alarms ignored = new Alarms(this.deployment.members())) {
 			for (ClusterProcess node : this.deployment.nodes()) {
 				announce(node + " restarts");
 				this.announcements.onStopping(node);
@@ -238,7 +238,7 @@ final class FixedFaults {
 	}
 
 	private Fault isolate(Firewall firewall, ClusterProcess victim) {
-		return firewall.isolate(victim, this.deployment.without(victim));
+		return firewall.isolate(victim, this.deployment.membersWithout(victim));
 	}
 
 	private static void endAfter(Duration time, Fault fault) {

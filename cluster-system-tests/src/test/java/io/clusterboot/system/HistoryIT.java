@@ -15,7 +15,8 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Checks the {@link Promises} of all features under faults, with seed nodes and with only
- * a database. CONTRIBUTING.md lists the system properties.
+ * a database. One member is a {@link Bystander}, and each has a {@link BlockedListener}.
+ * CONTRIBUTING.md lists the system properties.
  */
 @Tag("network")
 class HistoryIT {
@@ -25,13 +26,15 @@ class HistoryIT {
 	void eachPromiseHoldsUnderEachFault() {
 		inEachTopology("history", (deployment, promises) -> {
 			FixedFaults faults = new FixedFaults(deployment, promises);
-			faults.cut(deployment.leader());
+			faults.cut(deployment.leadingReplica());
 			faults.freeze(deployment.owner(Workload.REMINDERS));
-			faults.deadlockAndKill(deployment.leader());
+			faults.deadlockAndKill(deployment.leadingReplica());
 			faults.closePort(deployment.follower());
 			faults.stopDatabase();
 			faults.overload();
 			faults.disturb(deployment.follower());
+			// A stuck listener is a problem, and the restart must show none.
+			BlockedListener.releaseWhenReported(deployment);
 			promises.quotas().assertEmptyAfter(faults::restartAll, deployment.nodes());
 			faults.assertPartitionsRanThroughout();
 		});
@@ -64,9 +67,10 @@ class HistoryIT {
 		Assertions.assertAll(Stream.of(System.getProperty("history.topology", "seeds,database").split(","))
 			.map((topology) -> Topology.valueOf(topology.toUpperCase(Locale.ROOT)))
 			.<Executable>map((topology) -> () -> {
-				try (Deployment deployment = new Deployment(name, topology,
-						Integer.getInteger("history.replicas", 3))) {
+				try (Deployment deployment = new Deployment(name, topology, Integer.getInteger("history.replicas", 3),
+						1)) {
 					deployment.nodes().forEach(ClusterProcess::withUsualCompilers);
+					BlockedListener.prepare(deployment.members());
 					Promises promises = new Promises(deployment);
 					faults.accept(deployment, promises);
 					promises.audit();

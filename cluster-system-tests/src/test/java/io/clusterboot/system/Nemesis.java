@@ -52,7 +52,7 @@ final class Nemesis {
 
 	/** Applies the faults of one round, and returns when all have ended. */
 	void playRound() {
-		List<ClusterProcess> roles = List.of(this.deployment.leader(), this.deployment.owner(Workload.LEDGER),
+		List<ClusterProcess> roles = List.of(this.deployment.leadingReplica(), this.deployment.owner(Workload.LEDGER),
 				this.deployment.owner(Workload.REPORT));
 		Instant now = Instant.now();
 		List<Step> steps = new ArrayList<>();
@@ -117,7 +117,7 @@ final class Nemesis {
 	private Plan cut(ClusterProcess victim) {
 		Firewall firewall = pick(
 				List.of(Firewall.DROP, Firewall.DROP, Firewall.RESET, Firewall.RESET, Firewall.UNREACHABLE));
-		List<ClusterProcess> all = this.deployment.without(victim);
+		List<ClusterProcess> all = this.deployment.membersWithout(victim);
 		List<ClusterProcess> others = (this.random.nextInt(4) == 0) ? List.of(pick(all)) : all;
 		String direction = pick(List.of("to", "from", "to and from", "to and from"));
 		String text = "CUT %s %s %s %s".formatted(firewall, victim, direction, others);

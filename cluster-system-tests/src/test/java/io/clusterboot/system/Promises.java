@@ -61,6 +61,7 @@ final class Promises {
 		this.bank = new Bank(name, nodes(), this.database.url(), DEPOSITS_PER_SECOND, ACCOUNTS);
 		this.partitions = new PartitionRuns(deployment);
 		this.announcements = new Announcements(name, TopicAnnouncer.TOPIC, EventAnnouncer.TOPIC);
+		deployment.bystanders().forEach(this.announcements::addBystander);
 		this.catalog = new CatalogJournal(name);
 		this.quotas = new QuotaJournal(name, nodes());
 		this.catalog.prepare(this.database, nodes());
@@ -71,6 +72,8 @@ final class Promises {
 			.with("--accounts.delay-millis=200", "--accounts.rollback-percent=5"));
 		nodes().forEach((node) -> node.with("--clusterboot.watchdog.max-run-time=" + MAX_RUN_TIME,
 				"--clusterboot.watchdog.grace-period=" + GRACE_PERIOD));
+		// A bystander starts faster, and would always be the first leader.
+		deployment.start(nodes());
 		deployment.recover();
 		this.bank.open(nodes());
 		recover();
@@ -111,7 +114,9 @@ final class Promises {
 		Sales.check(this.database);
 		Offers.check(this.database, healed);
 		Splits.awaitEnd(nodes());
-		assertThat(nodes()).as("replicas that fail liveness").filteredOn(ClusterProcess::failsLiveness).isEmpty();
+		assertThat(this.deployment.members()).as("members that fail liveness")
+			.filteredOn(ClusterProcess::failsLiveness)
+			.isEmpty();
 		System.out.printf("%s %s: all features work again after %d ms%n", Instant.now(), this.deployment,
 				Duration.between(healed, Instant.now()).toMillis());
 	}
