@@ -125,12 +125,16 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 		return this.router.environment.clock().getAsLong() - this.begin;
 	}
 
+	private boolean isForSingleton() {
+		return this.router.present().supply().form() == Supply.Form.SINGLETON;
+	}
+
 	private Failover failover() {
 		if (this.router.settings().strategy() == RoutingStrategy.BROADCAST) {
 			// all routees are asked, so none of them can replace another one
 			return Failover.NONE;
 		}
-		boolean mayRepeat = this.retriesLeft.get() > 0 && this.router.present().size() > 1;
+		boolean mayRepeat = this.retriesLeft.get() > 0 && (this.router.present().size() > 1 || isForSingleton());
 		return mayRepeat ? Failover.ALWAYS : Failover.UNTIL_SENT;
 	}
 
@@ -158,7 +162,7 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 	 */
 	private boolean askLater(Throwable failure) {
 		RouterSettings settings = this.router.settings();
-		boolean moving = settings.pool() != null || this.router.present().supply().form() == Supply.Form.SINGLETON;
+		boolean moving = settings.pool() != null || isForSingleton();
 		boolean misnamed = !moving && RetryDecision.isWithoutHandler(failure);
 		long limit = Math.min(settings.awaitMembers().toNanos(), this.request.timeout().toNanos());
 		Duration pause = Duration.ofMillis(this.backoff.next(LONGEST_PAUSE_MS));

@@ -28,7 +28,7 @@ record Supply(long version, Map<NodeId, Offered> handler, Form form) {
 		String name = (settings.pool() != null) ? Routee.workerName(settings.handler(), 0) : settings.handler();
 		Map<NodeId, Offered> handler = new HashMap<>();
 		members.forEach((member) -> handler.put(member.id(), offers.offered(member.id(), Kind.HANDLER, name)));
-		if (members.stream().anyMatch((member) -> offers.offered(member.id(), Kind.SINGLETON, name) == Offered.YES)) {
+		if (offers.isSingleton(name, List.copyOf(handler.keySet()))) {
 			return new Supply(version, handler, Form.SINGLETON);
 		}
 		boolean lacking = !members.isEmpty() && handler.values().stream().allMatch(Offered.NO::equals);

@@ -99,6 +99,17 @@ class FailoverTests {
 	}
 
 	@Test
+	void aRepeatableAskLeavesTheUnreachableMemberOfASingleton() {
+		this.members.services().offers().expectSingleton("quote");
+		this.members.remove(2);
+		this.peers.set(1, Behaviour.ACCEPTS_WITHOUT_ANSWERS);
+		CompletableFuture<byte[]> answer = ask("one", true);
+		Nodes.await("it was sent", () -> this.peers.payloads(1).size() == 1);
+		this.members.reachable(1, false).up(2);
+		assertThat(answer).succeedsWithin(MAX_FAILOVER_TIME);
+	}
+
+	@Test
 	void anAskThatIsNotRepeatableStaysWithItsUnreachableMember() {
 		this.peers.set(1, Behaviour.ACCEPTS_WITHOUT_ANSWERS);
 		List<CompletableFuture<byte[]>> answers = List.of(ask("one"), ask("two"));

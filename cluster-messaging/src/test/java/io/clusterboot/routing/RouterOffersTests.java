@@ -211,6 +211,20 @@ class RouterOffersTests {
 		assertThat(held).isCompletedWithValue("of 2");
 	}
 
+	@Test
+	void aCallerThatExpectsASingletonWaitsBeforeAnyMemberOffersIt() {
+		offers().expectSingleton("quote");
+		announce(1);
+		this.at.sender.answer("quote");
+		this.at.sender.breakDown(1, Reason.NO_HANDLER);
+		CompletableFuture<String> answer = this.at.ask();
+		list(1);
+		pass(3000);
+		up(2, QUOTE);
+		pass(500);
+		assertThat(answer).isCompletedWithValue("of 2");
+	}
+
 	private static Offer handler(String name) {
 		return new Offer(Kind.HANDLER, name, "");
 	}

@@ -41,6 +41,8 @@ public final class Offers {
 	/** The members for whose lists messages no longer wait. */
 	private final Set<NodeId> overdue = new HashSet<>();
 
+	private final Set<String> singletons = new HashSet<>();
+
 	private Map<NodeId, String> announced = Map.of();
 
 	private @Nullable NodeId self;
@@ -130,6 +132,19 @@ public final class Offers {
 			return this.overdue.contains(member) ? Offered.OVERDUE : Offered.AWAITED;
 		}
 		return (offers != null) ? Offered.NO : Offered.UNKNOWN;
+	}
+
+	/**
+	 * States that a handler moves with a singleton, before a router for it is created.
+	 */
+	public synchronized void expectSingleton(String handler) {
+		this.singletons.add(handler);
+	}
+
+	/** Returns whether a caller on this node, or another member, has stated that. */
+	public synchronized boolean isSingleton(String handler, List<NodeId> members) {
+		return this.singletons.contains(handler)
+				|| members.stream().anyMatch((member) -> offered(member, Kind.SINGLETON, handler) == Offered.YES);
 	}
 
 	private boolean isMissing(NodeId member) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.messaging.ClusterClientInterceptor.Route;
 import io.clusterboot.internal.spring.messaging.ReactorReturnTypeAdapters.FluxAdapter;
@@ -75,6 +76,7 @@ public final class ClusterClientFactory implements DisposableBean {
 		}
 		Duration timeout = exchange.timeoutOr(this.routerFactory.askTimeout());
 		if (exchange.singleton()) {
+			NodeServices.of(this.routerFactory.cluster()).offers().expectSingleton(service.handlerName());
 			settings = settings.toBuilder().awaitMembers(LONGEST_WAIT).build();
 		}
 		Messenger messenger = this.routerFactory.messenger();
