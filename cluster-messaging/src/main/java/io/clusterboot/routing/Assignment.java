@@ -47,6 +47,11 @@ final class Assignment {
 		return (this.members.equals(present) && this.settings.equals(pool)) ? this : new Assignment(present, pool);
 	}
 
+	/** Whether a member was among the hosts, or there have been none. */
+	boolean admits(NodeId member) {
+		return this.members.isEmpty() || this.members.contains(member);
+	}
+
 	/** Returns the member that runs a worker; null if there is no room for it. */
 	@Nullable NodeId host(int worker) {
 		int place = this.places[worker];

@@ -82,16 +82,22 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 
 	private Assignment assignment(ClusterState next, Supply supply, RouterSettings settings) {
 		PoolSettings pool = settings.pool();
-		return (pool != null) ? this.assignment.next(hosts(next, supply, settings), pool) : Assignment.NONE;
+		return (pool != null) ? this.assignment.next(hosts(next, supply, settings, this.assignment), pool)
+				: Assignment.NONE;
 	}
 
 	/** The members that run workers, whether this node reaches them or not. */
-	static List<NodeId> hosts(ClusterState state, Offers offers, RouterSettings settings) {
-		return hosts(state, supply(state, offers, settings), settings);
+	static List<NodeId> hosts(ClusterState state, Offers offers, RouterSettings settings, Assignment before) {
+		return hosts(state, supply(state, offers, settings), settings, before);
 	}
 
-	private static List<NodeId> hosts(ClusterState state, Supply supply, RouterSettings settings) {
-		return serving(state, supply, settings, (member) -> true).stream().map(Member::id).toList();
+	/** No worker moves to a member whose list has not arrived. */
+	private static List<NodeId> hosts(ClusterState state, Supply supply, RouterSettings settings, Assignment before) {
+		return serving(state, supply, settings,
+				(member) -> !supply.isPending(member.id()) || before.admits(member.id()))
+			.stream()
+			.map(Member::id)
+			.toList();
 	}
 
 	private static List<Member> serving(ClusterState state, Supply supply, RouterSettings settings,

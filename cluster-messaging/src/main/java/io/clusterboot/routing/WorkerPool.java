@@ -59,7 +59,7 @@ public final class WorkerPool implements AutoCloseable {
 
 	private final Cluster.Subscription subscription;
 
-	private Assignment assignment = Assignment.NONE;
+	private volatile Assignment assignment = Assignment.NONE;
 
 	private volatile DelayedTasks.Handle nextSettling = DelayedTasks.Handle.NONE;
 
@@ -142,7 +142,8 @@ public final class WorkerPool implements AutoCloseable {
 	 */
 	public List<Integer> workers() {
 		ClusterState state = this.cluster.state();
-		Assignment places = new Assignment(Routees.hosts(state, this.offers, this.settings), this.pool);
+		Assignment places = new Assignment(Routees.hosts(state, this.offers, this.settings, this.assignment),
+				this.pool);
 		return IntStream.range(0, this.pool.maxTotal())
 			.filter((number) -> state.self().equals(places.host(number)))
 			.boxed()
@@ -153,7 +154,8 @@ public final class WorkerPool implements AutoCloseable {
 	private void settle() {
 		ClusterState state = this.cluster.state();
 		NodeId self = state.self();
-		this.assignment = this.assignment.next(Routees.hosts(state, this.offers, this.settings), this.pool);
+		this.assignment = this.assignment.next(Routees.hosts(state, this.offers, this.settings, this.assignment),
+				this.pool);
 		boolean again = false;
 		for (int number = 0; number < this.workers.size(); number++) {
 			boolean here = self.equals(this.assignment.host(number));

@@ -225,6 +225,16 @@ class RouterOffersTests {
 		assertThat(answer).isCompletedWithValue("of 2");
 	}
 
+	@Test
+	void noWorkerMovesToAMemberWhoseListHasNotArrived() {
+		this.at = new RouterFixture(this.at.router.settings().toBuilder().pool(new PoolSettings(2, 2)).build());
+		up(1, handler("quote#0"), handler("quote#1"));
+		announce(2);
+		assertThat(this.at.router.routees()).hasSize(1);
+		list(2, handler("quote#0"), handler("quote#1"));
+		assertThat(this.at.router.routees()).hasSize(2);
+	}
+
 	private static Offer handler(String name) {
 		return new Offer(Kind.HANDLER, name, "");
 	}
