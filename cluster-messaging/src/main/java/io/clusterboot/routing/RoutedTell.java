@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.messaging.OptionalMessage;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -93,18 +94,22 @@ final class RoutedTell extends PendingSend<Void> {
 	}
 
 	/**
-	 * A member whose handlers are overdue gets the message too, as no other one can take
-	 * it. If no member has the handler, all get it, and report the loss.
+	 * A member whose list has not arrived gets the message too, as no other one can take
+	 * it. Unless some member is known to have the handler, those without it report the
+	 * loss.
 	 */
 	private boolean sendToAll(Routees present) {
-		if (present.pending() && present.list().stream().anyMatch(present::isAwaited)) {
+		boolean served = !present.forOneWay(false).isEmpty();
+		if (!served && present.list().stream().anyMatch(present::isAwaited)) {
 			return false;
 		}
 		List<UndeliveredException> failures = new ArrayList<>();
 		int reached = 0;
 		for (Routee routee : present.list()) {
 			try {
-				this.router.sender.tell(routee.id(), routee.handler(), this.payload, this.headers);
+				boolean optional = served && present.supply().isPending(routee.id());
+				this.router.sender.tell(routee.id(), routee.handler(), this.payload,
+						optional ? OptionalMessage.mark(this.headers) : this.headers);
 				reached++;
 			}
 			catch (UndeliveredException ex) {

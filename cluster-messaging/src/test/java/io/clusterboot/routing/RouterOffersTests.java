@@ -17,7 +17,6 @@ import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,16 +70,15 @@ class RouterOffersTests {
 		assertThat(this.at.sender.payloads(1)).containsExactly("message 0", "message 1");
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "CONSISTENT_HASH, 0", "BROADCAST, 20" })
-	void aMessageForAParticularMemberWaitsUntilItsListIsOverdue(RoutingStrategy strategy, int atLateMember) {
-		this.at = new RouterFixture(strategy);
+	@Test
+	void aMessageForAParticularMemberWaitsUntilItsListIsOverdue() {
+		this.at = new RouterFixture(RoutingStrategy.CONSISTENT_HASH);
 		up(1, QUOTE);
 		announce(2);
 		assertThat(this.at.tell(20).get(19)).isNotDone();
 		offers().onOverdue(FakeMembers.id(2));
 		assertThat(this.at.sender.count(1)).isEqualTo(20);
-		assertThat(this.at.sender.count(2)).isEqualTo(atLateMember);
+		assertThat(this.at.sender.count(2)).isZero();
 	}
 
 	@Test
@@ -233,6 +231,16 @@ class RouterOffersTests {
 		assertThat(this.at.router.routees()).hasSize(1);
 		list(2, handler("quote#0"), handler("quote#1"));
 		assertThat(this.at.router.routees()).hasSize(2);
+	}
+
+	@Test
+	void aBroadcastIncludesAMemberWhoseListHasNotArrived() {
+		this.at = new RouterFixture(RoutingStrategy.BROADCAST);
+		announce(1);
+		announce(2);
+		assertThat(this.at.tell("news")).isNotDone();
+		list(1, QUOTE);
+		assertThat(this.at.sender.receivers()).containsExactly(1, 2);
 	}
 
 	private static Offer handler(String name) {

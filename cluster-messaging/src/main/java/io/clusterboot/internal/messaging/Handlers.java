@@ -164,7 +164,7 @@ final class Handlers {
 			}
 			origin.reply(failure(message, reason.name(), detail));
 		}
-		else {
+		else if (reason != Reason.NO_HANDLER || !OptionalMessage.isMarked(message)) {
 			this.deadLetters.onNotHandled(sender, message, reason, shorten(detail));
 		}
 		origin.onDone(message);
@@ -242,7 +242,7 @@ final class Handlers {
 			try {
 				onResult(this.registration.handler()
 					.handle(new IncomingMessage(payload, this.message.type(), this.sender, this.registration.name(),
-							this.message.headers())));
+							OptionalMessage.headersOf(this.message))));
 			}
 			catch (Throwable ex) {
 				onFailure(ex);

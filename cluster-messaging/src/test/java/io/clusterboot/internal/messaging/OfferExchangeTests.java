@@ -3,6 +3,7 @@ package io.clusterboot.internal.messaging;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.clusterboot.NodeId;
@@ -13,6 +14,7 @@ import io.clusterboot.internal.offers.Offered;
 import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.offers.Offers.Listed;
 import io.clusterboot.messaging.HandlerRegistration;
+import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +82,22 @@ class OfferExchangeTests {
 			.orElseThrow();
 		assertThat(read.digest()).isEqualTo("present2");
 		assertThat(read.offers().all()).containsExactly(handler);
+	}
+
+	@Test
+	void anOptionalMessageIsNoLossAndItsHandlerSeesNoMark() {
+		try (Nodes nodes = new Nodes(2)) {
+			CompletableFuture<Map<String, String>> headers = new CompletableFuture<>();
+			nodes.node(1)
+				.messenger()
+				.handle(HandlerRegistration.of("news", (message) -> headers.complete(message.headers()), String.class));
+			List.of("absent", "news")
+				.forEach((handler) -> nodes.node(0)
+					.messenger()
+					.tell(nodes.node(1).id(), handler, "", OptionalMessage.mark(Map.of("a", "b"))));
+			assertThat(headers).succeedsWithin(Patience.LIMIT).isEqualTo(Map.of("a", "b"));
+			assertThat(nodes.node(1).messenger().undeliveredCount(Reason.NO_HANDLER)).isZero();
+		}
 	}
 
 	private static Runnable handle(Nodes.Node node, String name) {
