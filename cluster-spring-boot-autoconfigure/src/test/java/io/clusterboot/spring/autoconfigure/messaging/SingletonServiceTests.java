@@ -11,6 +11,7 @@ import io.clusterboot.Cluster;
 import io.clusterboot.Member;
 import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.offers.Offer;
+import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ImportClusterServices;
 import io.clusterboot.spring.OnOneMember;
@@ -18,6 +19,7 @@ import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfigu
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Flux;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -48,6 +50,8 @@ class SingletonServiceTests {
 			assertThat(List.of(desk.isOpen(), desk.isOpen())).containsExactlyInAnyOrder(true, false);
 			ApplicationContext owner = one.getBean(Clerk.class).isRunning() ? one : two;
 			Clerk first = owner.getBean(Clerk.class);
+			CompletableFuture<Void> news = desk.news().then().toFuture();
+			TwoNodes.await("the stream is open", () -> first.streaming);
 			List<CompletableFuture<Boolean>> calls = new ArrayList<>(List.of(desk.serve(true)));
 			TwoNodes.await("the call runs", () -> first.calls.get() == 5);
 			calls.add(desk.serve(false));
@@ -58,6 +62,10 @@ class SingletonServiceTests {
 			calls.add(desk.serve(false));
 			first.release.complete(null);
 			assertThat(calls).allSatisfy((call) -> assertThat(call).succeedsWithin(Patience.LIMIT).isEqualTo(true));
+			assertThat(first.streaming).isFalse();
+			assertThat(news).failsWithin(Patience.LIMIT)
+				.withThrowableThat()
+				.withCauseInstanceOf(UndeliveredException.class);
 			assertThat(first.calls).hasValue(5);
 			assertThat(one.getBean(Clerk.class).calls.get() + two.getBean(Clerk.class).calls.get()).isEqualTo(7);
 			assertThat(output).doesNotContain("[messaging.", "Calls still run");
@@ -87,6 +95,8 @@ class SingletonServiceTests {
 
 		@ClusterExchange(singleton = false)
 		boolean isOpen();
+
+		Flux<String> news();
 
 	}
 
@@ -132,6 +142,15 @@ class SingletonServiceTests {
 		final AtomicInteger calls = new AtomicInteger();
 
 		final CompletableFuture<Void> release = new CompletableFuture<>();
+
+		volatile boolean streaming;
+
+		@Override
+		public Flux<String> news() {
+			return Flux.<String>never()
+				.doOnSubscribe((subscription) -> this.streaming = true)
+				.doOnCancel(() -> this.streaming = false);
+		}
 
 		@Override
 		public CompletableFuture<Boolean> serve(boolean slowly) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -26,6 +27,8 @@ public final class SingletonCalls {
 
 	private final List<Runnable> removals = new ArrayList<>();
 
+	private final List<Runnable> streams = new CopyOnWriteArrayList<>();
+
 	private final Set<Call> running = ConcurrentHashMap.newKeySet();
 
 	/** Whether the singleton still runs here; null while it is closed. */
@@ -41,8 +44,9 @@ public final class SingletonCalls {
 	}
 
 	/** Adds a handler that exists while the singleton runs. Call it before the start. */
-	public synchronized void add(Supplier<Runnable> handler) {
+	public synchronized void add(Supplier<Runnable> handler, Runnable cancelStreams) {
 		this.handlers.add(handler);
+		this.streams.add(cancelStreams);
 	}
 
 	/**
@@ -88,6 +92,11 @@ public final class SingletonCalls {
 			.map((call) -> call.ended()
 				.completeOnTimeout(null, call.deadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS))
 			.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/** Cancels the streams that calls have opened, which may be endless. */
+	public void cancelStreams() {
+		this.streams.forEach(Runnable::run);
 	}
 
 	/** Returns the number of calls that have not ended. */

@@ -104,7 +104,14 @@ public final class ClusterServiceExporter implements SmartInitializingSingleton,
 			ServiceMethod service = new ServiceMethod(type, method, this.codecs);
 			service.checkImplementation(bean);
 			Invocation invocation = (arguments) -> receiver.bind(method).invoke(arguments);
-			registry.register(type, method, registration(service, invocation).withConcurrency(this.concurrency));
+			registry.register(type, method, registration(service, invocation).withConcurrency(this.concurrency),
+					() -> cancelStreams(service));
+		}
+	}
+
+	private void cancelStreams(ServiceMethod service) {
+		if (this.fluxServer != null) {
+			this.fluxServer.cancelAll(service.handlerName());
 		}
 	}
 

@@ -98,7 +98,7 @@ public final class FluxServer implements AutoCloseable {
 	 */
 	public Arguments open(@Nullable Object flux, IncomingMessage message, Function<Object, byte[]> encoder) {
 		long number = this.lastNumber.incrementAndGet();
-		OpenFlux opened = new OpenFlux(number, message.sender(), encoder);
+		OpenFlux opened = new OpenFlux(number, message.sender(), message.handler(), encoder);
 		this.open.put(number, opened);
 		opened.renew();
 		// The service may block while it produces elements.
@@ -126,6 +126,11 @@ public final class FluxServer implements AutoCloseable {
 				yield null;
 			}
 		};
+	}
+
+	/** Cancels each flux that a handler has opened. */
+	void cancelAll(String handler) {
+		this.open.values().stream().filter((opened) -> opened.handler.equals(handler)).forEach(OpenFlux::stop);
 	}
 
 	private void cancelIf(Predicate<NodeId> condition, Executor executor) {
@@ -165,6 +170,8 @@ public final class FluxServer implements AutoCloseable {
 
 		private final NodeId client;
 
+		private final String handler;
+
 		private final Function<Object, byte[]> encoder;
 
 		private final Deque<byte[]> elements = new ArrayDeque<>();
@@ -181,9 +188,10 @@ public final class FluxServer implements AutoCloseable {
 
 		private @Nullable Disposable timer;
 
-		private OpenFlux(long number, NodeId client, Function<Object, byte[]> encoder) {
+		private OpenFlux(long number, NodeId client, String handler, Function<Object, byte[]> encoder) {
 			this.number = number;
 			this.client = client;
+			this.handler = handler;
 			this.encoder = encoder;
 		}
 

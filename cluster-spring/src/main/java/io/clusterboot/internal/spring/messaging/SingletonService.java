@@ -50,7 +50,7 @@ final class SingletonService {
 		this.askTimeout = askTimeout;
 	}
 
-	void register(Class<?> type, Method method, HandlerRegistration handler) {
+	void register(Class<?> type, Method method, HandlerRegistration handler, Runnable cancelStreams) {
 		Optional<Boolean> choice = ExchangeSettings.singleton(type, method);
 		if (choice.orElse(false)) {
 			// a scoped bean may not exist yet
@@ -62,7 +62,8 @@ final class SingletonService {
 			Duration timeout = ExchangeSettings.of(type, method).timeoutOr(this.askTimeout);
 			this.node.offers().add(new Offer(Offer.Kind.SINGLETON, handler.name(), calls.name()));
 			calls.add(() -> this.messenger.handle(new HandlerRegistration(handler.name(), handler.types(),
-					handler.concurrency(), false, (message) -> call(calls, timeout, handler.handler(), message))));
+					handler.concurrency(), false, (message) -> call(calls, timeout, handler.handler(), message))),
+					cancelStreams);
 			return;
 		}
 		if (choice.orElse(false) && (singletons == null || !singletons.isRegisteredObject(this.bean))) {

@@ -114,6 +114,7 @@ final class Singleton implements KeyOwner {
 		}
 		CompletableFuture<Void> answered = this.calls.close();
 		inTurn = inTurn && awaitUnlessInterrupted(answered);
+		this.calls.cancelStreams();
 		if (this.calls.running() > 0) {
 			Loggers.OWNERSHIP.warn(
 					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them",
