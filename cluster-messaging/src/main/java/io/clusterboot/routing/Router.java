@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.messaging.DefaultMessenger;
 import io.clusterboot.internal.messaging.LossLog;
 import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.serving.ServingMembers;
@@ -176,7 +178,14 @@ public final class Router implements AutoCloseable {
 				throw this.waitingRoom.stopped();
 			}
 			if (!this.waitingRoom.isEmpty() || !send.send()) {
-				this.waitingRoom.enter(send, this.sender.weight(payload, headers), shorter(most, longestWait()));
+				Duration timeout = shorter(most, this.settings.awaitMembers());
+				// a list takes as long as a connection, which no setting of a router
+				// limits
+				this.waitingRoom.enter(send, this.sender.weight(payload, headers), timeout,
+						shorter(most.minus(timeout), MessagingSettings.DEFAULT.connectTimeout()));
+				if (this.sender instanceof DefaultMessenger messenger) {
+					messenger.heldMessages().add(this.waitingRoom.flushing);
+				}
 				this.shortage.onWaiting();
 				// the first routee may have appeared in the meantime
 				openIfAny();
@@ -186,16 +195,6 @@ public final class Router implements AutoCloseable {
 			send.fail(ex);
 		}
 		return send.result;
-	}
-
-	/**
-	 * If there is a routee, a message waits only for the list of its handlers. That is a
-	 * wait for a connection, which the settings of a router do not shorten.
-	 */
-	private Duration longestWait() {
-		Duration members = this.settings.awaitMembers();
-		Duration connection = MessagingSettings.DEFAULT.connectTimeout();
-		return (present().isServed() && connection.compareTo(members) > 0) ? connection : members;
 	}
 
 	private static Duration shorter(Duration one, Duration other) {
@@ -237,15 +236,21 @@ public final class Router implements AutoCloseable {
 	}
 
 	/**
-	 * Stops sending. Messages that wait for a routee fail. Asks that were already sent
-	 * still receive their answers.
+	 * Stops sending. Messages that wait for a routee fail, unless there is one whose
+	 * handlers are about to be known. Asks that were already sent still receive their
+	 * answers.
 	 */
 	@Override
 	public void close() {
 		this.closed = true;
-		this.subscription.close();
-		this.offerSubscription.run();
-		this.waitingRoom.close();
+		Future<?> unused = this.waitingRoom.flushing.get().thenRun(() -> {
+			this.subscription.close();
+			this.offerSubscription.run();
+			this.waitingRoom.close();
+			if (this.sender instanceof DefaultMessenger messenger) {
+				messenger.heldMessages().remove(this.waitingRoom.flushing);
+			}
+		});
 	}
 
 	/**

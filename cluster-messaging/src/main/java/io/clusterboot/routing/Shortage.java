@@ -82,6 +82,11 @@ final class Shortage {
 		return !this.roleSeen && !this.cluster.state().members().isEmpty();
 	}
 
+	/** Whether there is a routee, so that messages wait only for its list. */
+	boolean isAboutToEnd() {
+		return this.routees.get().isServed();
+	}
+
 	private boolean isHandlerUnknown() {
 		return this.routees.get().isLacking() && !this.handlerSeen;
 	}

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -22,6 +24,9 @@ final class WaitingRoom {
 
 	/** The maximum number of bytes that they take, encoded. */
 	static final long MAX_BYTES = 8 * 1024 * 1024;
+
+	/** Returns what completes when no message waits that already has a routee. */
+	final Supplier<CompletableFuture<Void>> flushing = this::flush;
 
 	private final RouterSettings settings;
 
@@ -54,11 +59,12 @@ final class WaitingRoom {
 	 * Adds a message.
 	 * @param send sends it
 	 * @param weight the bytes that it takes
-	 * @param timeout the time to wait
+	 * @param timeout the time to wait for a routee
+	 * @param extension the further time to wait for the list of its handlers
 	 * @throws UndeliveredException if there is no room, or the router does not wait
 	 */
-	void enter(PendingSend<?> send, int weight, Duration timeout) {
-		if (timeout.isZero() || this.shortage.isLasting()) {
+	void enter(PendingSend<?> send, int weight, Duration timeout, Duration extension) {
+		if ((timeout.isZero() && !this.shortage.isAboutToEnd()) || this.shortage.isLasting()) {
 			throw this.shortage.failure(Duration.ZERO);
 		}
 		Waiting added = new Waiting(send, weight, timeout);
@@ -74,7 +80,24 @@ final class WaitingRoom {
 			this.bytes += weight;
 			this.empty = false;
 		}
-		added.timeoutTask = this.delayedTasks.after(timeout, () -> onTimeout(added));
+		added.timeoutTask = this.delayedTasks.after(timeout, () -> {
+			if (!extension.isZero() && this.shortage.isAboutToEnd()) {
+				added.timeoutTask = this.delayedTasks.after(extension, () -> onTimeout(added));
+			}
+			else {
+				onTimeout(added);
+			}
+		});
+	}
+
+	private CompletableFuture<Void> flush() {
+		boolean served = !this.empty && this.shortage.isAboutToEnd();
+		synchronized (this) {
+			return CompletableFuture.allOf(this.queue.stream()
+				.filter((waiting) -> served)
+				.map((waiting) -> waiting.send.result.handle((value, failure) -> true))
+				.toArray(CompletableFuture<?>[]::new));
+		}
 	}
 
 	/** Sends the messages that wait, now that there are routees. */

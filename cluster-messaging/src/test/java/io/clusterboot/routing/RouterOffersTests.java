@@ -243,6 +243,18 @@ class RouterOffersTests {
 		assertThat(this.at.sender.receivers()).containsExactly(1, 2);
 	}
 
+	@Test
+	void aMessageThatWaitsOnlyForAListOutlastsItsTimeoutAndItsRouter() {
+		CompletableFuture<Void> sent = this.at.tell("early");
+		pass(4900);
+		announce(1);
+		pass(1000);
+		this.at.router.close();
+		list(1, QUOTE);
+		assertThat(sent).isCompleted();
+		assertThat(this.at.members.subscribers()).isZero();
+	}
+
 	private static Offer handler(String name) {
 		return new Offer(Kind.HANDLER, name, "");
 	}

@@ -18,7 +18,7 @@ public enum ShutdownStage {
 	/** The last locks are released, so that the next leader need not wait for them. */
 	LOCKS,
 
-	/** The subscribers receive the last messages that this node has published. */
+	/** The last messages that this node has published, or given to a router, go out. */
 	TOPICS,
 
 	/** The node leaves the cluster. */

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.NodeId;
@@ -61,6 +63,8 @@ public final class DefaultMessenger implements Messenger {
 	private final PeerRegistry peers;
 
 	private final OfferExchange offers;
+
+	private final Set<Supplier<CompletableFuture<Void>>> held = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates the messaging of a node without an observer, before its transport is bound.
@@ -122,6 +126,14 @@ public final class DefaultMessenger implements Messenger {
 		NodeId self = this.cluster.self();
 		this.deadLetters
 			.add(new MessageUndeliveredEvent(self, self, handler, Codecs.nameOf(payload), Reason.NO_HANDLER, detail));
+	}
+
+	/**
+	 * Returns the routers that have held messages back. Each supplies what a shutdown
+	 * awaits before the node leaves.
+	 */
+	public Set<Supplier<CompletableFuture<Void>>> heldMessages() {
+		return this.held;
 	}
 
 	@Override

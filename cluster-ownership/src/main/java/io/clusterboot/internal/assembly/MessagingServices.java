@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberLoad;
@@ -39,8 +40,11 @@ public final class MessagingServices implements AutoCloseable {
 	public MessagingServices(Cluster cluster, Messenger messenger, ShutdownSequence shutdown) {
 		this.history = (cluster instanceof ClusterRuntime runtime) ? new HistorySharing(runtime, messenger) : null;
 		// only this messenger offers each handler, and returns the list to other members
-		if (messenger instanceof DefaultMessenger) {
+		if (messenger instanceof DefaultMessenger own) {
 			NodeServices.of(cluster).offers().announce();
+			shutdown.node()
+				.onShutdown(ShutdownStage.TOPICS, () -> CompletableFuture
+					.allOf(own.heldMessages().stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new)));
 		}
 		this.load = new LoadReporter(cluster, messenger::queueDelayMicros);
 		this.load.start();
