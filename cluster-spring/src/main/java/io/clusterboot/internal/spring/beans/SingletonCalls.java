@@ -32,7 +32,7 @@ public final class SingletonCalls {
 	private final Set<Call> running = ConcurrentHashMap.newKeySet();
 
 	/** Whether the singleton still runs here; null while it is closed. */
-	private @Nullable BooleanSupplier started;
+	private volatile @Nullable BooleanSupplier started;
 
 	public SingletonCalls(String name) {
 		this.name = name;
@@ -60,23 +60,20 @@ public final class SingletonCalls {
 
 	/** Begins a call, and returns what ends it; null if it is not admitted. */
 	public @Nullable Runnable begin(Duration timeout) {
+		// asked without the lock, as it takes those of the singleton
+		BooleanSupplier started = this.started;
 		Call call = new Call(new CompletableFuture<>(), System.nanoTime() + timeout.toNanos());
-		// added first, so that close() finds each call that is admitted
-		this.running.add(call);
-		Runnable end = () -> {
+		if (started == null || !started.getAsBoolean() || !addUnlessClosed(call)) {
+			return null;
+		}
+		return () -> {
 			this.running.remove(call);
 			call.ended().complete(null);
 		};
-		BooleanSupplier started = started();
-		if (started != null && started.getAsBoolean()) {
-			return end;
-		}
-		end.run();
-		return null;
 	}
 
-	private synchronized @Nullable BooleanSupplier started() {
-		return this.started;
+	private synchronized boolean addUnlessClosed(Call call) {
+		return this.started != null && this.running.add(call);
 	}
 
 	/**

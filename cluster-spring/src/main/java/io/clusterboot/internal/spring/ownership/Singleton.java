@@ -115,10 +115,11 @@ final class Singleton implements KeyOwner {
 		CompletableFuture<Void> answered = this.calls.close();
 		inTurn = inTurn && awaitUnlessInterrupted(answered);
 		this.calls.cancelStreams();
-		if (this.calls.running() > 0) {
+		int running = this.calls.running();
+		if (running > 0) {
 			Loggers.OWNERSHIP.warn(
 					"Calls still run while their singleton stops: '{}', {} calls. They may overlap the next instance, unless stop() ends them",
-					this.name, this.calls.running());
+					this.name, running);
 		}
 		List<OwnedBean> beans = beansByPhase();
 		for (int i = beans.size() - 1; i >= 0; i--) {
