@@ -3,6 +3,7 @@ package io.clusterboot.routing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.clusterboot.Member;
 import io.clusterboot.NodeId;
@@ -29,6 +30,11 @@ record Supply(long version, Map<NodeId, Offered> handler, Form form) {
 		Map<NodeId, Offered> handler = new HashMap<>();
 		members.forEach((member) -> handler.put(member.id(), offers.offered(member.id(), Kind.HANDLER, name)));
 		if (offers.isSingleton(name, List.copyOf(handler.keySet()))) {
+			// a version without the attribute would serve an instance that is not started
+			Predicate<NodeId> guards = (member) -> offers.offered(member, Kind.SINGLETON, name) == Offered.YES;
+			if (handler.keySet().stream().filter(guards).anyMatch((member) -> handler.get(member) == Offered.YES)) {
+				handler.replaceAll((member, offered) -> guards.test(member) ? offered : Offered.NO);
+			}
 			return new Supply(version, handler, Form.SINGLETON);
 		}
 		boolean lacking = !members.isEmpty() && handler.values().stream().allMatch(Offered.NO::equals);

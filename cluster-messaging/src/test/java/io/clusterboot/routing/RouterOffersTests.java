@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.offers.Offer;
@@ -253,6 +254,14 @@ class RouterOffersTests {
 		list(1, QUOTE);
 		assertThat(sent).isCompleted();
 		assertThat(this.at.members.subscribers()).isZero();
+	}
+
+	@Test
+	void aStartedSingletonIsPreferredToMembersOfEarlierVersions() {
+		up(1, QUOTE, new Offer(Kind.SINGLETON, "quote", "master"));
+		up(2, QUOTE);
+		this.at.members.up(3);
+		assertThat(this.at.router.routees()).extracting(Member::id).containsExactly(FakeMembers.id(1));
 	}
 
 	private static Offer handler(String name) {
