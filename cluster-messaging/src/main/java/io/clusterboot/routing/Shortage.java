@@ -132,6 +132,9 @@ final class Shortage {
 	}
 
 	private String cause(Routees present) {
+		if (this.cluster.state().clusterId() == null) {
+			return ", as this node is in no cluster";
+		}
 		if (isRoleUnknown()) {
 			return ", and no member has had this role";
 		}
@@ -187,12 +190,13 @@ final class Shortage {
 	}
 
 	/**
-	 * A message has failed. That is a problem of the node if there is no member for it.
+	 * A message has failed. That is a problem of the node if its cluster has no member
+	 * for it.
 	 */
 	void onFailure(Throwable failure) {
 		Routees present = this.routees.get();
 		if (!(failure instanceof UndeliveredException undelivered) || undelivered.reason() == Reason.STOPPED
-				|| present.isServed()) {
+				|| present.isServed() || this.cluster.state().clusterId() == null) {
 			return;
 		}
 		String text = "Messages to the handler '" + this.settings.handler() + "' fail for lack of a member: "
