@@ -27,8 +27,9 @@ public record LossLog(Notices notices) {
 	/** The features of this library repeat their messages, or report what is missing. */
 	private void write(String handler, Reason reason, String place, String detail) {
 		this.notices.log(InternalHandlers.contains(handler) ? Level.DEBUG : Level.WARN, "messaging.message-lost",
-				reason + handler,
-				"A message is lost: handler '" + handler + "', " + place + ". " + reason + ": " + detail, null);
+				reason + handler, "A message is lost: handler '" + handler + "', " + place + ". " + reason + ": "
+						+ detail + ". Further losses like this are counted in a later line",
+				null);
 	}
 
 }
