@@ -89,6 +89,7 @@ class RouterOffersTests {
 		announce(2);
 		this.at.members.remove(1);
 		assertThat(this.at.sender.sent.get(0).reroute(Reason.MEMBER_GONE)).isTrue();
+		assertThat(this.at.sender.receivers()).containsExactly(1);
 		list(2, QUOTE);
 		assertThat(this.at.sender.receivers()).containsExactly(1, 2);
 	}
@@ -198,12 +199,14 @@ class RouterOffersTests {
 		Offer singleton = new Offer(Kind.SINGLETON, "quote", "master");
 		up(1, singleton, QUOTE);
 		up(2, singleton);
+		this.at.sender.breakDown(2, Reason.NO_HANDLER);
 		this.at.sender.answer("quote");
 		this.at.sender.breakDown(1, Reason.NO_HANDLER);
 		CompletableFuture<String> refused = this.at.ask();
 		up(1, singleton);
 		CompletableFuture<String> held = this.at.ask();
 		pass(3000);
+		this.at.sender.repair(2);
 		up(2, singleton, QUOTE);
 		pass(500);
 		assertThat(refused).isCompletedWithValue("of 2");
@@ -251,6 +254,7 @@ class RouterOffersTests {
 		announce(1);
 		pass(1000);
 		this.at.router.close();
+		assertThat(sent).isNotDone();
 		list(1, QUOTE);
 		assertThat(sent).isCompleted();
 		assertThat(this.at.members.subscribers()).isZero();
