@@ -25,10 +25,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages that each package may use, in addition to the common ones. */
-	private static final Map<String, List<String>> USES = Map.ofEntries(Map.entry("entities", List.of()),
-			Map.entry("internal.assembly",
-					List.of("internal.entities", "internal.history", "internal.load", "internal.ownership",
-							"internal.publishing", "internal.runtime", "internal.sharing", "messaging")),
+	private static final Map<String, List<String>> USES = Map.ofEntries(Map.entry("entities", List.of()), Map.entry(
+			"internal.assembly",
+			List.of("internal.entities", "internal.history", "internal.load", "internal.messaging", "internal.offers",
+					"internal.ownership", "internal.publishing", "internal.runtime", "internal.sharing", "messaging")),
 			Map.entry("internal.entities",
 					List.of("entities", "internal.entities.protocol", "internal.entities.v1", "internal.messaging",
 							"internal.ownership", "internal.runtime", "internal.sharing", "messaging", "ownership")),
