@@ -139,7 +139,7 @@ final class Report {
 	/** They do not fail the status, as a script must be able to deploy their remedy. */
 	static List<String> nameConflicts(List<JsonObject> clusters) {
 		return clusters.stream()
-			.filter((cluster) -> cluster.has("nameConflicts"))
+			.filter((cluster) -> cluster.get("nameConflicts") instanceof JsonArray)
 			.flatMap((cluster) -> cluster.getAsJsonArray("nameConflicts").asList().stream())
 			.map((conflict) -> Printable.of(conflict.getAsString()))
 			.distinct()

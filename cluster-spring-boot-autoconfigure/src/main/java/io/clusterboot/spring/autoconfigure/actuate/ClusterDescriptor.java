@@ -68,7 +68,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param problems the problems of this node, and then those of the other members
  * @param keysDelay why free keys wait for former owners, and how long; null if they do
  * not
- * @param nameConflicts describes the names that applications use for different code
+ * @param nameConflicts describes the names that applications use for different code; null
+ * if there are none
  */
 public record ClusterDescriptor(String name, @Nullable String clusterId, long view, boolean agreed,
 		List<String> blockedBy, SelfDescriptor self, @Nullable String leader, @Nullable String oldest,
@@ -78,7 +79,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 		@Nullable List<OwnerDescriptor> singletons, @Nullable List<OwnerDescriptor> locks,
 		@Nullable DecisionDescriptor lastDecision, List<VoterDescriptor> expiredVoters, boolean keysWait,
 		@Nullable String keysWaitReason, List<UncallableDescriptor> uncallable, List<ProblemDescriptor> problems,
-		@Nullable String keysDelay, List<String> nameConflicts) implements OperationResponseBody {
+		@Nullable String keysDelay, @Nullable List<String> nameConflicts) implements OperationResponseBody {
 
 	private static final int MAX_LOCKS = 100;
 
@@ -96,7 +97,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 			@Nullable String keysDelay) {
 		this(name, clusterId, view, agreed, blockedBy, self, leader, oldest, roleLeaders, members, unreachable,
 				suspected, foreignClusters, primary, voters, witness, settings, singletons, locks, lastDecision,
-				expiredVoters, keysWait, keysWaitReason, uncallable, problems, keysDelay, List.of());
+				expiredVoters, keysWait, keysWaitReason, uncallable, problems, keysDelay, null);
 	}
 
 	/**
@@ -149,7 +150,7 @@ public record ClusterDescriptor(String name, @Nullable String clusterId, long vi
 				state.expiredVoters().stream().map(VoterDescriptor::of).toList(), state.keysWait(),
 				state.keysWait() ? KeyWait.describe(state) : null,
 				uncallable.stream().map(UncallableDescriptor::of).toList(), problems,
-				(delay != null) ? delay.describe() : null, nameConflicts);
+				(delay != null) ? delay.describe() : null, nameConflicts.isEmpty() ? null : nameConflicts);
 	}
 
 	private static @Nullable List<OwnerDescriptor> singletons(@Nullable List<OwnedKey> owners) {

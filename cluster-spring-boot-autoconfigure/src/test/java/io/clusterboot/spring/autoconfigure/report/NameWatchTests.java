@@ -68,7 +68,7 @@ class NameWatchTests {
 					assertThat(shop.getBean(ClusterEndpoint.class).cluster().problems()).as("what fails a script")
 						.isEmpty();
 				});
-			await().atMost(WAIT).until(() -> conflicts(shop).isEmpty());
+			await().atMost(WAIT).until(() -> conflicts(shop) == null);
 		});
 		assertThat(output.toString().lines()).filteredOn((line) -> line.contains("[membership.name-conflict]"))
 			.hasSize(10);
