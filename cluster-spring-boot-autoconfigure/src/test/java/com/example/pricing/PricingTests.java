@@ -9,8 +9,11 @@ import io.clusterboot.spring.ClusterRouter;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.ImportClusterServices;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -35,6 +38,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @DirtiesContext
+@TestMethodOrder(OrderAnnotation.class)
 @ExtendWith(OutputCaptureExtension.class)
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "spring.config.location=classpath:com/example/pricing/application.yml",
@@ -49,7 +53,11 @@ class PricingTests {
 		await().until(() -> !cluster.state().upMembers("pricing").isEmpty());
 	}
 
+	/**
+	 * It runs first, because a test does not see what was logged during an earlier one.
+	 */
 	@Test
+	@Order(1)
 	void listenerLogsTheMember(@Autowired Cluster cluster, CapturedOutput output) {
 		await()
 			.untilAsserted(() -> assertThat(output).contains(cluster.self().address() + " is UP. Pricing members: 1"));
