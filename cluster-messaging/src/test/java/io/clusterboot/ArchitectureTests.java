@@ -38,7 +38,7 @@ class ArchitectureTests {
 			Map.entry("internal.topics",
 					List.of("internal.messaging", "internal.runtime", "internal.topics.protocol", "messaging",
 							"topics")),
-			Map.entry("internal.topics.protocol", List.of()), Map.entry("messaging", List.of()),
+			Map.entry("internal.topics.protocol", List.of("internal.serving")), Map.entry("messaging", List.of()),
 			Map.entry("routing", List.of("internal.messaging", "internal.serving", "messaging")),
 			Map.entry("topics", List.of("messaging")));
 

@@ -48,7 +48,7 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 		long elapsed = this.router.environment.clock().getAsLong() - this.begin;
 		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsed));
 		List<CompletableFuture<?>> replies = new ArrayList<>();
-		present.list().forEach((routee) -> replies.add(ask(routee, left)));
+		present.withReplicas().list().forEach((routee) -> replies.add(ask(routee, left)));
 		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(() -> finish(present));
 		return true;
 	}
@@ -81,13 +81,13 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 	}
 
 	/**
-	 * A member whose handlers were not known yet is no routee if it lacks the handler,
-	 * unless all lack it.
+	 * A member that was not known to have the handler is no routee if it lacks it, unless
+	 * all lack it.
 	 */
 	private synchronized GatheredAnswers<T> all(Supply supply) {
 		if (!this.answers.isEmpty() || !this.failures.values().stream().allMatch(RetryDecision::isWithoutHandler)) {
 			this.failures.entrySet()
-				.removeIf((failure) -> supply.isPending(failure.getKey())
+				.removeIf((failure) -> supply.isOptional(failure.getKey())
 						&& RetryDecision.isWithoutHandler(failure.getValue()));
 		}
 		return new GatheredAnswers<>(this.answers, this.failures);

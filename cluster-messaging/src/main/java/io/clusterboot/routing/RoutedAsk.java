@@ -53,7 +53,18 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 
 	@Override
 	boolean send() {
-		Routees present = this.router.present().without(this.lost);
+		Routees present = this.router.present();
+		return sendAmong(
+				(this.router.settings().strategy() == RoutingStrategy.BROADCAST) ? present.withReplicas() : present);
+	}
+
+	/** A handler that the routees no longer have may have moved to a replica. */
+	private boolean sendAgain(Throwable failure) {
+		return send() || (RetryDecision.isWithoutHandler(failure) && sendAmong(this.router.present().withReplicas()));
+	}
+
+	private boolean sendAmong(Routees routees) {
+		Routees present = routees.without(this.lost);
 		if (present.isEmpty()) {
 			return false;
 		}
@@ -142,7 +153,7 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 		RetryDecision decision = RetryDecision.of(failure);
 		boolean again = decision == RetryDecision.RETRY || decision == RetryDecision.RETRY_ELSEWHERE
 				|| (decision == RetryDecision.RETRY_IF_IDEMPOTENT && this.retriesLeft.getAndDecrement() > 0);
-		if (!again || (!send() && !askLater(failure))) {
+		if (!again || (!sendAgain(failure) && !askLater(failure))) {
 			end(null, explain(failure));
 		}
 	}
@@ -250,7 +261,8 @@ final class RoutedAsk<T> extends PendingSend<@Nullable T> {
 		/** Counts a failure; returns the one to report if all have failed. */
 		private synchronized @Nullable Throwable add(Throwable failed) {
 			this.failures++;
-			if (this.failure == null || RetryDecision.of(failed).compareTo(RetryDecision.of(this.failure)) > 0) {
+			if (this.failure == null || RetryDecision.isWithoutHandler(this.failure)
+					|| RetryDecision.of(failed).compareTo(RetryDecision.of(this.failure)) > 0) {
 				this.failure = failed;
 			}
 			return (this.failures == this.routees.size()) ? this.failure : null;

@@ -94,7 +94,7 @@ final class RoutedTell extends PendingSend<Void> {
 	}
 
 	/**
-	 * A member whose list has not arrived gets the message too, as no other one can take
+	 * A member that may have the handler gets the message too, as no other one can take
 	 * it. Unless some member is known to have the handler, those without it report the
 	 * loss.
 	 */
@@ -105,9 +105,9 @@ final class RoutedTell extends PendingSend<Void> {
 		}
 		List<UndeliveredException> failures = new ArrayList<>();
 		int reached = 0;
-		for (Routee routee : present.list()) {
+		for (Routee routee : present.withReplicas().list()) {
 			try {
-				boolean optional = served && present.supply().isPending(routee.id());
+				boolean optional = served && present.supply().isOptional(routee.id());
 				this.router.sender.tell(routee.id(), routee.handler(), this.payload,
 						optional ? OptionalMessage.mark(this.headers) : this.headers);
 				reached++;

@@ -2,10 +2,14 @@ package io.clusterboot.routing;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.clusterboot.ClusterState;
 import io.clusterboot.Member;
@@ -13,6 +17,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.offers.Offer.Kind;
 import io.clusterboot.internal.offers.Offered;
 import io.clusterboot.internal.offers.Offers;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.serving.ServingMembers;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param assignment which member runs which worker of the pool
  * @param supply which members have the handler
  * @param pending whether the handlers of a reachable routee are not known yet
+ * @param replicas the reachable replicas of the routees that have not announced the
+ * handler
  */
 record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, Routee> away, Assignment assignment,
-		Supply supply, boolean pending) {
+		Supply supply, boolean pending, List<Routee> replicas) {
 
-	static final Routees NONE = new Routees(null, List.of(), Map.of(), Assignment.NONE, Supply.UNKNOWN, false);
+	static final Routees NONE = new Routees(null, List.of(), Map.of(), Assignment.NONE, Supply.UNKNOWN, false,
+			List.of());
 
 	/** The routees in the next snapshot. They keep their counters and slow starts. */
 	Routees next(ClusterState next, Offers offers, RouterSettings settings, long now) {
@@ -57,7 +65,20 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 			}
 		}
 		return new Routees(next, List.copyOf(present), Map.copyOf(missing), places, supply,
-				present.stream().anyMatch((routee) -> supply.isPending(routee.id())));
+				present.stream().anyMatch((routee) -> supply.isPending(routee.id())),
+				replicas(present, next, supply, settings));
+	}
+
+	private static List<Routee> replicas(List<Routee> routees, ClusterState state, Supply supply,
+			RouterSettings settings) {
+		if (settings.pool() != null || supply.form() != Supply.Form.ANY_MEMBER) {
+			return List.of();
+		}
+		Set<MemberKind> kinds = routees.stream().map(Routee::member).map(MemberKind::of).collect(Collectors.toSet());
+		return serving(state, Supply.UNKNOWN, settings, (member) -> kinds.contains(MemberKind.of(member))).stream()
+			.filter((member) -> member.reachable() && supply.at(member.id()) == Offered.NO)
+			.map((member) -> Routee.of(member, settings.handler()))
+			.toList();
 	}
 
 	/** The workers of a pool are assigned alike on all members, whatever the locality. */
@@ -136,6 +157,12 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 		return candidates;
 	}
 
+	/** Includes the replicas, as one may have registered the handler a moment ago. */
+	Routees withReplicas() {
+		return this.replicas.isEmpty() ? this : of(
+				Stream.concat(this.list.stream(), this.replicas.stream()).sorted(Comparator.comparing(Routee::id)));
+	}
+
 	Routees without(Collection<Routee.Key> excluded) {
 		return excluded.isEmpty() ? this : only((routee) -> !excluded.contains(routee.key()));
 	}
@@ -154,8 +181,12 @@ record Routees(@Nullable ClusterState state, List<Routee> list, Map<Routee.Key, 
 	}
 
 	private Routees only(Predicate<Routee> wanted) {
-		return new Routees(this.state, this.list.stream().filter(wanted).toList(), this.away, this.assignment,
-				this.supply, this.pending);
+		return of(this.list.stream().filter(wanted));
+	}
+
+	private Routees of(Stream<Routee> routees) {
+		return new Routees(this.state, routees.toList(), this.away, this.assignment, this.supply, this.pending,
+				List.of());
 	}
 
 	boolean isAwaited(Routee routee) {

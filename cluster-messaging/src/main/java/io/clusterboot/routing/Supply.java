@@ -50,6 +50,11 @@ record Supply(long version, Map<NodeId, Offered> handler, Form form) {
 		return at(member) == Offered.AWAITED || at(member) == Offered.OVERDUE;
 	}
 
+	/** Whether a member announces its handlers, and is not known to have this one. */
+	boolean isOptional(NodeId member) {
+		return at(member) == Offered.NO || isPending(member);
+	}
+
 	/** How the members with the role have a handler. */
 	enum Form {
 

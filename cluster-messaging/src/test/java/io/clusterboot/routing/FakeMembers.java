@@ -89,6 +89,10 @@ final class FakeMembers implements Cluster, NodeServices.Provider {
 			.forEach((listener) -> listener.accept(new MetadataChangedEvent(after, before.metadata(), this.state)));
 	}
 
+	FakeMembers metadata(int number, Map<String, String> metadata) {
+		return change(number, (member) -> member.toBuilder().metadata(metadata).build());
+	}
+
 	FakeMembers load(int number, MemberLoad load) {
 		return change(number, (member) -> member.toBuilder().load(load).build());
 	}

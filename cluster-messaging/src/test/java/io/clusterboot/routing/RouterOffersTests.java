@@ -14,6 +14,7 @@ import io.clusterboot.internal.offers.Offer.Kind;
 import io.clusterboot.internal.offers.OfferList;
 import io.clusterboot.internal.offers.Offers;
 import io.clusterboot.internal.offers.Offers.Listed;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class RouterOffersTests {
 		this.at = new RouterFixture(strategy);
 		up(1, QUOTE);
 		up(2, handler("other"));
+		this.at.members.metadata(2, Map.of("clusterboot.application", "other"));
 		this.at.members.up(3);
 		this.at.tell(50);
 		assertThat(this.at.ask()).isNotDone();
@@ -102,9 +104,7 @@ class RouterOffersTests {
 		this.at.members.reachable(2, false);
 		this.at.sender.answer("quote");
 		this.at.sender.breakDown(3, Reason.NO_HANDLER);
-		GatheredAnswers<Object> all = this.at.router
-			.gather(new Router.AskRequest<>("x", Map.of(), null, String.class, RouterFixture.TIMEOUT, false))
-			.join();
+		GatheredAnswers<Object> all = gather();
 		assertThat(all.answers()).containsOnlyKeys(FakeMembers.id(1));
 		assertThat(all.failures()).isEmpty();
 	}
@@ -266,6 +266,65 @@ class RouterOffersTests {
 		up(2, QUOTE);
 		this.at.members.up(3);
 		assertThat(this.at.router.routees()).extracting(Member::id).containsExactly(FakeMembers.id(1));
+	}
+
+	@Test
+	void aBroadcastIncludesTheReplicasOfARouteeAndNoOtherMemberWithoutTheHandler() {
+		this.at = new RouterFixture(RoutingStrategy.BROADCAST);
+		up(1, QUOTE);
+		List.of(2, 3, 4, 5, 6).forEach(this::up);
+		this.at.members.upWith(3, FakeMembers.ROLE, "lighthouse")
+			.metadata(4, Map.of("clusterboot.application", "other"))
+			.metadata(5, MemberKind.PASSIVE)
+			.reachable(6, false);
+		assertThat(this.at.tell("news")).isCompleted();
+		assertThat(this.at.ask()).isNotDone();
+		assertThat(this.at.sender.receivers()).containsExactly(1, 2, 1, 2);
+		assertThat(this.at.router.routees()).hasSize(1);
+	}
+
+	@Test
+	void aGatherFindsAHandlerThatAReplicaHasNotAnnouncedYet() {
+		up(1, QUOTE);
+		up(2);
+		up(3);
+		this.at.sender.answer("quote");
+		this.at.sender.breakDown(3, Reason.NO_HANDLER);
+		GatheredAnswers<Object> all = gather();
+		assertThat(all.answers()).containsOnlyKeys(FakeMembers.id(1), FakeMembers.id(2));
+		assertThat(all.failures()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void anAskFindsAHandlerThatHasJustMovedToAReplica(RoutingStrategy strategy) {
+		this.at = new RouterFixture(strategy);
+		up(2, QUOTE);
+		up(1);
+		this.at.sender.answer("quote");
+		this.at.sender.breakDown(2, Reason.NO_HANDLER);
+		assertThat(this.at.ask()).isCompletedWithValue("of 1");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void aReplicaWithoutTheHandlerDoesNotEndTheWaitForAConnection(RoutingStrategy strategy) {
+		this.at = new RouterFixture(strategy);
+		up(2, QUOTE);
+		up(1);
+		this.at.sender.answer("quote");
+		this.at.sender.breakDown(1, Reason.NO_HANDLER);
+		this.at.sender.breakDown(2, Reason.NOT_CONNECTED);
+		CompletableFuture<String> answer = this.at.ask();
+		this.at.sender.repair(2);
+		pass(500);
+		assertThat(answer).isCompletedWithValue("of 2");
+	}
+
+	private GatheredAnswers<Object> gather() {
+		return this.at.router
+			.gather(new Router.AskRequest<>("x", Map.of(), null, String.class, RouterFixture.TIMEOUT, false))
+			.join();
 	}
 
 	private static Offer handler(String name) {

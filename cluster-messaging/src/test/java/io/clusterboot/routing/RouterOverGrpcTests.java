@@ -150,6 +150,32 @@ class RouterOverGrpcTests {
 	}
 
 	@Test
+	void aBroadcastReachesAHandlerAsSoonAsItIsRegistered() {
+		Set<String> handled = ConcurrentHashMap.newKeySet();
+		try (Nodes nodes = new Nodes(3).announcing()) {
+			Nodes.await("the offers are known",
+					() -> nodes.node(0).runtime().services().offers().of(nodes.node(2).id()) != null);
+			for (int room = 0; room < 20; room++) {
+				String name = "room-" + room;
+				try (Router router = router(nodes,
+						RouterSettings.builder(name, RoutingStrategy.BROADCAST, name).build())) {
+					for (Nodes.Node node : List.of(nodes.node(0), nodes.node(1))) {
+
+						node.messenger()
+							.handle(HandlerRegistration.of(name,
+									(message) -> String.valueOf(handled.add(name + node.id())), String.class));
+					}
+					assertThat(router.tell("hello", Map.of(), null)).succeedsWithin(SOON);
+					Nodes.await("both have the message", () -> handled.size() == 2);
+					assertThat(router.gather(request("who")).join().failures()).isEmpty();
+					handled.clear();
+				}
+			}
+			assertThat(nodes.node(2).messenger().undeliveredCount(Reason.NO_HANDLER)).isZero();
+		}
+	}
+
+	@Test
 	void aMessageForWhichNoMemberHasTheHandlerIsCountedAndLogged() {
 		RouterSettings settings = RouterSettings.builder("typo", RoutingStrategy.ROUND_ROBIN, "typo")
 			.awaitMembers(Duration.ZERO)

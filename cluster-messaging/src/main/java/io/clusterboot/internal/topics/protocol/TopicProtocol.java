@@ -26,6 +26,7 @@ import io.clusterboot.NodeId;
 import io.clusterboot.internal.ExponentialBackoff;
 import io.clusterboot.internal.Limits;
 import io.clusterboot.internal.Validity;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Cancel;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finished;
 import io.clusterboot.internal.topics.protocol.TopicFrame.Finishing;
@@ -58,7 +59,7 @@ public final class TopicProtocol {
 	 * The metadata of a process that has no means to publish. To 0.1.0-M4 and earlier
 	 * releases, it is the same as no flag.
 	 */
-	public static final Map<String, String> UNUSED = Map.of(FLAG, "none");
+	public static final Map<String, String> UNUSED = MemberKind.PASSIVE;
 
 	/** The metadata that replaces the end marks of a process that has never published. */
 	private static final Map.Entry<String, String> ENDS_EMPTY = Map.entry("clusterboot.topics.end", "0");
@@ -480,7 +481,7 @@ public final class TopicProtocol {
 	}
 
 	private void noteCrash(Member other) {
-		if (isReachable(other) || !other.metadata().entrySet().containsAll(UNUSED.entrySet())) {
+		if (isReachable(other) || !MemberKind.of(other).passive()) {
 			this.crashedUnused.remove(other.id());
 		}
 		else if (this.state.unreachable()

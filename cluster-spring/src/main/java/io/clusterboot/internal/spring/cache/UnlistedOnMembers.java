@@ -17,8 +17,8 @@ import io.clusterboot.Member;
 import io.clusterboot.NodeId;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.logging.Printable;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.sharing.Question;
-import io.clusterboot.internal.spring.report.ReplicaWatch;
 import io.clusterboot.messaging.Messenger;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
@@ -64,15 +64,13 @@ final class UnlistedOnMembers {
 
 	/** Members with the same roles and application are of one kind. */
 	static List<Member> nextOfEachKind(List<Member> members, NodeId self) {
-		Map<List<Object>, Integer> taken = new HashMap<>();
+		Map<MemberKind, Integer> taken = new HashMap<>();
 		List<Member> next = new ArrayList<>();
 		for (Member member : members.stream()
 			.filter((other) -> other.reachable() && !other.id().equals(self))
 			.sorted(Comparator.comparing((Member other) -> other.id().compareTo(self) < 0).thenComparing(Member::id))
 			.toList()) {
-			List<Object> kind = List.of(member.roles(),
-					member.metadata().getOrDefault(ReplicaWatch.APPLICATION_KEY, ""));
-			if (taken.merge(kind, 1, Integer::sum) <= ASKED_OF_KIND) {
+			if (taken.merge(MemberKind.of(member), 1, Integer::sum) <= ASKED_OF_KIND) {
 				next.add(member);
 			}
 		}

@@ -17,8 +17,10 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.runtime.ClusterRuntime;
+import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.spring.report.ReplicaReport.Group;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscription;
 
 import org.springframework.context.SmartLifecycle;
 
@@ -31,7 +33,7 @@ import org.springframework.context.SmartLifecycle;
 public final class ReplicaWatch implements SmartLifecycle {
 
 	/** The metadata that names the application of a member. */
-	public static final String APPLICATION_KEY = "clusterboot.application";
+	public static final String APPLICATION_KEY = MemberKind.APPLICATION_KEY;
 
 	private static final String LIGHTHOUSE = "lighthouse";
 

@@ -1,0 +1,29 @@
+package io.clusterboot.internal.serving;
+
+import java.util.Map;
+import java.util.Set;
+
+import io.clusterboot.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the replicas of an application have in common, whatever their versions.
+ *
+ * @param application its name; null if it is that of the cluster
+ * @param roles the roles of the members
+ * @param passive whether they are lighthouses or have no messaging
+ */
+public record MemberKind(@Nullable String application, Set<String> roles, boolean passive) {
+
+	/** The metadata that names the application of a member. */
+	public static final String APPLICATION_KEY = "clusterboot.application";
+
+	/** The metadata of a passive member. */
+	public static final Map<String, String> PASSIVE = Map.of("clusterboot.topics", "none");
+
+	public static MemberKind of(Member member) {
+		return new MemberKind(member.metadata().get(APPLICATION_KEY), member.roles(),
+				member.metadata().entrySet().containsAll(PASSIVE.entrySet()));
+	}
+
+}
