@@ -37,6 +37,10 @@ record Supply(long version, Map<NodeId, Offered> handler, Form form) {
 			}
 			return new Supply(version, handler, Form.SINGLETON);
 		}
+		if (offers.shareFirstList(handler.keySet())) {
+			// all have the handler or none, so the list would not change the choice
+			return new Supply(version, Map.of(), Form.ANY_MEMBER);
+		}
 		boolean lacking = !members.isEmpty() && handler.values().stream().allMatch(Offered.NO::equals);
 		return lacking ? new Supply(version, Map.of(), Form.LACKING) : new Supply(version, handler, Form.ANY_MEMBER);
 	}

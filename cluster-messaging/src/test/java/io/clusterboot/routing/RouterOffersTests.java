@@ -62,8 +62,20 @@ class RouterOffersTests {
 	}
 
 	@Test
+	void noMessageWaitsForAListThatAllMembersShare() {
+		List.of(1, 2).forEach((member) -> this.digests.put(FakeMembers.id(member), "same"));
+		offers().onAnnounced(FakeMembers.id(0), this.digests);
+		this.at.members.up(1, 2);
+		assertThat(this.at.tell(2 * WaitingRoom.MAX_MESSAGES)).allMatch(CompletableFuture::isDone);
+		assertThat(List.of(1, 2)).map(this.at.sender::count).allMatch((count) -> count == WaitingRoom.MAX_MESSAGES);
+		announce(3);
+		assertThat(this.at.tell("for one of two versions")).isNotDone();
+	}
+
+	@Test
 	void theOnlyMemberIsAwaitedEvenByARouterThatAwaitsNoMembers() {
 		this.at = new RouterFixture(this.at.router.settings().toBuilder().awaitMembers(Duration.ZERO).build());
+		up(9);
 		announce(1);
 		List<CompletableFuture<Void>> sent = this.at.tell(2);
 		offers().onOverdue(FakeMembers.id(1));
@@ -86,6 +98,7 @@ class RouterOffersTests {
 
 	@Test
 	void aMessageThatComesBackWaitsForTheListOfTheSuccessor() {
+		up(9);
 		up(1, QUOTE);
 		this.at.tell(1);
 		announce(2);
@@ -140,8 +153,9 @@ class RouterOffersTests {
 	void aOneWayMessageWaitsForTheHandlerUnlessThatIsProbablyMisspelt() {
 		up(1);
 		CompletableFuture<Void> first = this.at.tell("first");
+		pass(500);
 		assertThat(notices("messaging.handler-missing")).isOne();
-		pass(5000);
+		pass(4500);
 		assertThat(RouterFixture.reason(first)).isEqualTo(Reason.NO_HANDLER);
 		assertThat(RouterFixture.reason(this.at.tell("second"))).isEqualTo(Reason.NO_HANDLER);
 		assertThat(notices("messaging.message-lost")).isEqualTo(2);
@@ -249,6 +263,7 @@ class RouterOffersTests {
 
 	@Test
 	void aMessageThatWaitsOnlyForAListOutlastsItsTimeoutAndItsRouter() {
+		up(9);
 		CompletableFuture<Void> sent = this.at.tell("early");
 		pass(4900);
 		announce(1);

@@ -147,6 +147,14 @@ public final class Offers {
 				|| members.stream().anyMatch((member) -> offered(member, Kind.SINGLETON, handler) == Offered.YES);
 	}
 
+	/**
+	 * Returns whether members all announce one digest, and no list of them has arrived.
+	 */
+	public synchronized boolean shareFirstList(Set<NodeId> members) {
+		return members.stream().allMatch((member) -> isMissing(member) && !this.lists.containsKey(member))
+				&& members.stream().map(this.announced::get).distinct().count() == 1;
+	}
+
 	private boolean isMissing(NodeId member) {
 		String digest = this.announced.get(member);
 		Listed known = this.lists.get(member);
