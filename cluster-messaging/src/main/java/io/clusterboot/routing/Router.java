@@ -86,7 +86,7 @@ public final class Router implements AutoCloseable {
 		NodeServices node = NodeServices.of(cluster);
 		this.offers = node.offers();
 		this.losses = new LossLog(node.notices());
-		this.shortage = new Shortage(cluster, node, settings, environment.clock(), this::present);
+		this.shortage = new Shortage(cluster, node, settings, environment, this::present);
 		this.waitingRoom = new WaitingRoom(settings, environment, this.shortage);
 		this.offerSubscription = this.offers.onChange(this.waitingRoom::open);
 		this.subscription = NodeServices.observe(cluster, (event) -> openIfAny());
@@ -186,7 +186,7 @@ public final class Router implements AutoCloseable {
 				if (this.sender instanceof DefaultMessenger messenger) {
 					messenger.heldMessages().add(this.waitingRoom.flushing);
 				}
-				this.shortage.onWaiting();
+				this.shortage.onWaiting(send.result);
 				// the first routee may have appeared in the meantime
 				openIfAny();
 			}

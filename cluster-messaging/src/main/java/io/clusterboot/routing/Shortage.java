@@ -3,6 +3,7 @@ package io.clusterboot.routing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.offers.Offer.Kind;
 import io.clusterboot.internal.offers.OfferList;
 import io.clusterboot.internal.offers.Offered;
+import io.clusterboot.internal.serving.ServingMembers;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ final class Shortage {
 
 	private final LongSupplier clock;
 
+	private final DelayedTasks delayedTasks;
+
 	private final Supplier<Routees> routees;
 
 	private final Supplier<List<Problem>> source = this::problems;
@@ -57,12 +61,13 @@ final class Shortage {
 	/** Whether a message has timed out before any member had the handler. */
 	private volatile boolean handlerMissed;
 
-	Shortage(Cluster cluster, NodeServices node, RouterSettings settings, LongSupplier clock,
+	Shortage(Cluster cluster, NodeServices node, RouterSettings settings, RouterEnvironment environment,
 			Supplier<Routees> routees) {
 		this.cluster = cluster;
 		this.node = node;
 		this.settings = settings;
-		this.clock = clock;
+		this.clock = environment.clock();
+		this.delayedTasks = environment.delayedTasks();
 		this.routees = routees;
 	}
 
@@ -110,9 +115,18 @@ final class Shortage {
 		}
 	}
 
-	/** A one-way message has begun to wait for a routee. */
-	void onWaiting() {
+	/**
+	 * A message has begun to wait for a routee. The news of its handler may be on its
+	 * way.
+	 */
+	void onWaiting(Future<?> result) {
 		if (isHandlerUnknown()) {
+			this.delayedTasks.after(Duration.ofMillis(ServingMembers.REPLACEABLE_WAIT_MS), () -> warnIfWaiting(result));
+		}
+	}
+
+	private void warnIfWaiting(Future<?> result) {
+		if (!result.isDone() && isHandlerUnknown()) {
 			this.node.notices()
 				.log(Level.WARN, "messaging.handler-missing", this.settings.handler(),
 						"Messages wait for a member for up to " + this.settings.awaitMembers().toMillis() + " ms: "

@@ -73,6 +73,17 @@ class RouterOffersTests {
 	}
 
 	@Test
+	void aShortWaitForANewHandlerIsNoWarning() {
+		up(1);
+		CompletableFuture<Void> sent = this.at.tell("early");
+		pass(20);
+		up(1, QUOTE);
+		pass(5000);
+		assertThat(sent).isCompleted();
+		assertThat(notices("messaging.handler-missing")).isZero();
+	}
+
+	@Test
 	void theOnlyMemberIsAwaitedEvenByARouterThatAwaitsNoMembers() {
 		this.at = new RouterFixture(this.at.router.settings().toBuilder().awaitMembers(Duration.ZERO).build());
 		up(9);
