@@ -118,14 +118,30 @@ public final class ApplicationListeners {
 	 */
 	public synchronized void awaitHandled(long nanoTime, long maxLagNanos) throws InterruptedException {
 		while (!this.awaitsNode) {
-			Delivery oldest = (this.current != null) ? this.current : this.waiting.peek();
-			long left = (oldest != null && oldest.addedAt() - nanoTime <= 0)
-					? oldest.addedAt() + maxLagNanos - System.nanoTime() : 0;
+			Delivery oldest = oldestUpTo(nanoTime);
+			long left = (oldest != null) ? oldest.addedAt() + maxLagNanos - System.nanoTime() : 0;
 			if (left <= 0) {
 				return;
 			}
 			TimeUnit.NANOSECONDS.timedWait(this, left);
 		}
+	}
+
+	/** Waits until the listeners have handled the events so far, unless one calls it. */
+	public synchronized void awaitPresentEvents(long timeoutMs) throws InterruptedException {
+		long begin = System.nanoTime();
+		while (Thread.currentThread() != this.thread && oldestUpTo(begin) != null) {
+			long left = TimeUnit.MILLISECONDS.toNanos(timeoutMs) - (System.nanoTime() - begin);
+			if (left <= 0) {
+				return;
+			}
+			TimeUnit.NANOSECONDS.timedWait(this, left);
+		}
+	}
+
+	private @Nullable Delivery oldestUpTo(long nanoTime) {
+		Delivery oldest = (this.current != null) ? this.current : this.waiting.peek();
+		return (oldest != null && oldest.addedAt() - nanoTime <= 0) ? oldest : null;
 	}
 
 	/** Ends the thread after the events that wait. */

@@ -102,6 +102,9 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 
 	private final CommandResults results;
 
+	/** How long the shutdown has waited for listeners before the leave. */
+	private volatile long listenersAwaitedMs;
+
 	private final Leases leases;
 
 	private final ContactPointLookup contactPoints;
@@ -565,11 +568,27 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		}
 		this.commands.onStopped();
 		this.publisher.stop(LISTENERS_TIMEOUT_MS);
-		awaitApplication(LISTENERS_TIMEOUT_MS + (left ? this.settings.shutdownTimeout().toMillis() : 0));
+		awaitApplication(LISTENERS_TIMEOUT_MS + (left ? timeForListenersMs() : 0));
 		this.timer.close();
 		this.leases.awaitRelease(RELEASE_TIMEOUT_MS);
 		this.contactPoints.awaitDeregistration();
 		this.lateWrites.close();
+	}
+
+	/** Lets busy listeners finish at a shutdown, while they can still use the cluster. */
+	public void awaitListeners() {
+		long begin = now();
+		try {
+			this.publisher.listeners().awaitPresentEvents(timeForListenersMs());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		this.listenersAwaitedMs = now() - begin;
+	}
+
+	private long timeForListenersMs() {
+		return Math.max(0, this.settings.shutdownTimeout().toMillis() - this.listenersAwaitedMs);
 	}
 
 	/** Listeners and stages may use resources that the application closes next. */

@@ -16,6 +16,7 @@ import io.clusterboot.internal.feature.NodeServices;
 import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.feature.ShutdownStep;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 
 /**
  * The steps with which a node goes out of service, by {@link ShutdownStage}. A shutdown,
@@ -87,7 +88,8 @@ public final class ShutdownSequence {
 	}
 
 	/**
-	 * Runs one stage, after it has waited for WORK. With a timeout of 0, it runs nothing.
+	 * Runs one stage, after it has waited for WORK. LOCKS also waits for busy listeners.
+	 * With a timeout of 0, it runs nothing.
 	 * @return completes normally when each step has ended, failed or timed out
 	 */
 	public CompletableFuture<Void> stop(ShutdownStage stage) {
@@ -95,6 +97,9 @@ public final class ShutdownSequence {
 			return CompletableFuture.completedFuture(null);
 		}
 		long workBegan = this.work.join();
+		if (stage == ShutdownStage.LOCKS) {
+			ClusterRuntime.of(this.cluster).ifPresent(ClusterRuntime::awaitListeners);
+		}
 		long now = System.nanoTime();
 		long limitMs = switch (stage) {
 			case WORK -> workTimeout().toMillis();

@@ -1,9 +1,11 @@
 package io.clusterboot.spring.autoconfigure;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
@@ -116,6 +118,44 @@ class StuckListenerTests {
 			});
 			assertThat(this.open).succeedsWithin(Patience.LIMIT);
 			assertThat(output).doesNotContain("Could not leave", "without its listeners");
+		});
+	}
+
+	@Test
+	void aListenerThatIsBusyAtAShutdownCanStillUseTheCluster() {
+		runWith(new Object(), (context) -> {
+			Cluster cluster = context.getBean(Cluster.class);
+			ClusterLocks locks = context.getBean(ClusterLocks.class);
+			await(cluster::isLeader);
+			Thread closer = new Thread(context::close);
+			FutureTask<Boolean> wasMember = new FutureTask<>(() -> {
+				locks.acquire("order", Patience.LIMIT).close();
+				return cluster.isLeader();
+			});
+			cluster.subscribe((event) -> {
+				if (event instanceof MemberUpEvent) {
+					cluster.putMetadata(Map.of("busy", "true")).join();
+					closer.start();
+					await(() -> Arrays.toString(closer.getStackTrace()).contains("ApplicationListeners"));
+					wasMember.run();
+				}
+			});
+			assertThat(wasMember).succeedsWithin(Patience.LIMIT).isEqualTo(true);
+			closer.join();
+		});
+	}
+
+	@Test
+	void aNodeLeavesWithoutAListenerThatOutlastsTheTimeout() {
+		this.runner.withPropertyValues("clusterboot.shutdown-timeout=500ms").run((context) -> {
+			Cluster cluster = context.getBean(Cluster.class);
+			await(cluster::isLeader);
+			cluster.subscribe(this::onEvent);
+			awaitReport(context, "StuckListenerTests.onEvent'");
+			CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+			await(() -> cluster.state().members().isEmpty());
+			this.open.complete(null);
+			assertThat(closed).succeedsWithin(Patience.LIMIT);
 		});
 	}
 
