@@ -88,6 +88,23 @@ class SingletonServiceTests {
 			.run((context) -> assertThat(context.getBean(Desk.class).serve(false).join()).isTrue());
 	}
 
+	@Test
+	void aBeanThatGetsTheLocalInstanceInsteadOfAClientIsNamed(CapturedOutput output) {
+		this.runner.withBean(Clerk.class)
+			.withBean("visitor", Visitor.class)
+			.run((context) -> assertThat(context.getBean(Visitor.class).desk()).isNotInstanceOf(Clerk.class));
+		assertThat(output).doesNotContain("[messaging.singleton-not-imported]");
+		TwoNodes.runner()
+			.withConfiguration(AutoConfigurations.of(ClusterOwnershipAutoConfiguration.class))
+			.withBean(Clerk.class)
+			.withBean("visitor", Visitor.class)
+			.run((context) -> assertThat(output).containsOnlyOnce("[messaging.singleton-not-imported]")
+				.contains("'visitor'", "@ImportClusterServices(Desk.class)"));
+	}
+
+	record Visitor(Desk desk) {
+	}
+
 	@ClusterExchange(singleton = true)
 	interface Desk {
 

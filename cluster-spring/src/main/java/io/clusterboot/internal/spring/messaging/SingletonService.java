@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Registers the methods of a service whose bean may be a singleton. A method with
@@ -59,6 +60,7 @@ final class SingletonService {
 		SingletonCalls.Source singletons = this.beans.getBeanProvider(SingletonCalls.Source.class).getIfAvailable();
 		SingletonCalls calls = (singletons != null) ? singletons.callsOf(this.bean) : null;
 		if (calls != null && choice.orElse(false)) {
+			warnOfLocalCallers(type);
 			Duration timeout = ExchangeSettings.of(type, method).timeoutOr(this.askTimeout);
 			this.node.offers().add(new Offer(Offer.Kind.SINGLETON, handler.name(), calls.name()));
 			calls.add(() -> this.messenger.handle(new HandlerRegistration(handler.name(), handler.types(),
@@ -78,6 +80,20 @@ final class SingletonService {
 						+ " that are not started, as it has @OnOneMember. Set singleton = true in its @ClusterExchange to call the one started instance, or singleton = false if each instance can answer");
 		}
 		this.messenger.handle(handler);
+	}
+
+	/** Without a client, Spring injects the instance of this member for the interface. */
+	private void warnOfLocalCallers(Class<?> type) {
+		for (String dependent : this.beans.getDependentBeans(this.bean)) {
+			Class<?> caller = this.beans.containsBean(dependent) ? this.beans.getType(dependent, false) : null;
+			if (caller != null && ReflectionUtils.findField(caller, null, type) != null) {
+				this.node.notices()
+					.warnOnce("messaging.singleton-not-imported", type.getName(),
+							"A bean calls the instance of a singleton on this member, which may not be started: '"
+									+ dependent + "'. Add @ImportClusterServices(" + type.getSimpleName()
+									+ ".class) to reach the started one, or inject its class if you mean this one");
+			}
+		}
 	}
 
 	private static @Nullable Object call(SingletonCalls calls, Duration timeout, MessageHandler handler,
