@@ -95,7 +95,8 @@ final class FluxClient {
 					throw (failure instanceof CompletionException known) ? known : new CompletionException(failure);
 				}
 				if (page == null) {
-					throw new UndeliveredException(Reason.MEMBER_GONE, "The member left before the flux ended");
+					throw new UndeliveredException(Reason.MEMBER_GONE,
+							"The member left before the flux ended, or has handed over its singleton");
 				}
 				renewWhileOpen();
 				return page;
