@@ -20,7 +20,10 @@ import io.clusterboot.messaging.IncomingMessage;
 import io.clusterboot.messaging.MessageCodec;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.routing.WorkerPool;
 import io.clusterboot.spring.ClusterListener;
+import io.clusterboot.spring.ClusterRouter;
+import io.clusterboot.spring.ClusterRouterFactory;
 import io.clusterboot.spring.ClusterTemplate;
 import io.clusterboot.spring.MemberTarget;
 import io.clusterboot.testsupport.Patience;
@@ -38,6 +41,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
@@ -210,6 +214,21 @@ class ClusterListenerTests {
 					context.getBean(ClusterTemplate.class).anyMember("shop").ask("later", "x", String.class))
 				.succeedsWithin(TIMEOUT)
 				.isEqualTo("later x"));
+	}
+
+	@Test
+	void aPoolExistsDespiteLazyInitialization() {
+		this.node
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.withInitializer((context) -> ((GenericApplicationContext) context).registerBean(WorkerPool.class,
+					() -> context.getBean(ClusterRouterFactory.class)
+						.createPool("labels", (number) -> (message) -> "printed", String.class)))
+			.withPropertyValues("clusterboot.routers.labels.pool.max-total=1",
+					"clusterboot.routers.labels.pool.max-per-node=1")
+			.run((context) -> assertThat(context.getBean(ClusterRouter.class).ask("x", String.class))
+				.succeedsWithin(TIMEOUT)
+				.isEqualTo("printed"));
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import io.clusterboot.messaging.HandlerRegistration;
 import io.clusterboot.messaging.MessageHandler;
 import io.clusterboot.messaging.MessageNames;
 import io.clusterboot.messaging.Messenger;
+import io.clusterboot.routing.WorkerPool;
 import io.clusterboot.spring.ClusterListener;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,7 @@ public final class ClusterListenerAnnotationBeanPostProcessor implements BeanPos
 	/** Messages can arrive before anything else uses the bean of a listener. */
 	@Override
 	public boolean isExcluded(String name, BeanDefinition definition, Class<?> type) {
-		return !listenersOf(type).isEmpty();
+		return type == WorkerPool.class || !listenersOf(type).isEmpty();
 	}
 
 	@Override
