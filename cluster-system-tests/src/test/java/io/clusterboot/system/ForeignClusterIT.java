@@ -65,12 +65,14 @@ class ForeignClusterIT {
 		assertThat(health.path("status").asString()).isEqualTo("UP");
 		assertThat(health.path("details").path("foreignClusters").valueStream().map(JsonNode::asString))
 			.containsExactly(foreign.clusterId() + " at " + contact.address());
+		Fleet.until(() -> hasLogged(node, "met the foreign cluster") && hasLogged(node, "Found another cluster"),
+				TIMEOUT, () -> "the other cluster is logged");
 		assertThat(node.log())
 			.anyMatch((line) -> line.endsWith(
 					node.address() + " met the foreign cluster " + foreign.clusterId() + " at " + contact.address()))
 			.anyMatch((line) -> line.contains(
 					"Found another cluster named 'processes' at " + contact.address() + ": id " + foreign.clusterId())
-					&& line.endsWith("Check clusterboot.seed-nodes"));
+					&& line.endsWith("Check clusterboot.seed-nodes [membership.foreign-cluster]"));
 	}
 
 	private static String entry(ClusterReport cluster, ClusterProcess contact) {
