@@ -118,8 +118,9 @@ public final class ApplicationListeners {
 	 */
 	public synchronized void awaitHandled(long nanoTime, long maxLagNanos) throws InterruptedException {
 		while (!this.awaitsNode) {
-			Delivery oldest = oldestUpTo(nanoTime);
-			long left = (oldest != null) ? oldest.addedAt() + maxLagNanos - System.nanoTime() : 0;
+			Delivery oldest = (this.current != null) ? this.current : this.waiting.peek();
+			long left = (oldest != null && oldest.addedAt() - nanoTime <= 0)
+					? oldest.addedAt() + maxLagNanos - System.nanoTime() : 0;
 			if (left <= 0) {
 				return;
 			}
@@ -127,21 +128,13 @@ public final class ApplicationListeners {
 		}
 	}
 
-	/** Waits until the listeners have handled the events so far, unless one calls it. */
-	public synchronized void awaitPresentEvents(long timeoutMs) throws InterruptedException {
-		long begin = System.nanoTime();
-		while (Thread.currentThread() != this.thread && oldestUpTo(begin) != null) {
-			long left = TimeUnit.MILLISECONDS.toNanos(timeoutMs) - (System.nanoTime() - begin);
-			if (left <= 0) {
-				return;
-			}
-			TimeUnit.NANOSECONDS.timedWait(this, left);
+	/** Waits until no event is left, unless a listener calls it. */
+	public synchronized void awaitIdle(long timeoutMs) throws InterruptedException {
+		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+		while (Thread.currentThread() != this.thread && (this.current != null || !this.waiting.isEmpty())
+				&& deadline - System.nanoTime() > 0) {
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 		}
-	}
-
-	private @Nullable Delivery oldestUpTo(long nanoTime) {
-		Delivery oldest = (this.current != null) ? this.current : this.waiting.peek();
-		return (oldest != null && oldest.addedAt() - nanoTime <= 0) ? oldest : null;
 	}
 
 	/** Ends the thread after the events that wait. */
@@ -156,8 +149,8 @@ public final class ApplicationListeners {
 			this.thread.join(timeoutMs);
 			if (this.thread.isAlive()) {
 				this.notices.warn("membership.listener-abandoned",
-						"The node stops without its listeners: " + describeCurrent() + " is still busy after "
-								+ timeoutMs + " ms. Listeners may miss the last events");
+						"The node stops without its listeners: " + describeCurrent()
+								+ " is still busy at the end of the shutdown. Listeners may miss the last events");
 			}
 		}
 	}

@@ -575,11 +575,11 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		this.lateWrites.close();
 	}
 
-	/** Lets busy listeners finish at a shutdown, while they can still use the cluster. */
+	/** Lets busy listeners finish at a shutdown, while they can still send messages. */
 	public void awaitListeners() {
 		long begin = now();
 		try {
-			this.publisher.listeners().awaitPresentEvents(timeForListenersMs());
+			this.publisher.listeners().awaitIdle(timeForListenersMs());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

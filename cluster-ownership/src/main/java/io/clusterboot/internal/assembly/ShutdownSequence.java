@@ -88,7 +88,7 @@ public final class ShutdownSequence {
 	}
 
 	/**
-	 * Runs one stage, after it has waited for WORK. LOCKS also waits for busy listeners.
+	 * Runs one stage, after it has waited for WORK. TOPICS also waits for busy listeners.
 	 * With a timeout of 0, it runs nothing.
 	 * @return completes normally when each step has ended, failed or timed out
 	 */
@@ -97,7 +97,7 @@ public final class ShutdownSequence {
 			return CompletableFuture.completedFuture(null);
 		}
 		long workBegan = this.work.join();
-		if (stage == ShutdownStage.LOCKS) {
+		if (stage == ShutdownStage.TOPICS) {
 			ClusterRuntime.of(this.cluster).ifPresent(ClusterRuntime::awaitListeners);
 		}
 		long now = System.nanoTime();

@@ -44,6 +44,7 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests that each kind of listener may be stuck, and is then reported by its name. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -122,14 +123,15 @@ class StuckListenerTests {
 	}
 
 	@Test
-	void aListenerThatIsBusyAtAShutdownCanStillUseTheCluster() {
+	void aListenerThatIsBusyAtAShutdownWaitsForNoLockAndIsStillOnAMember() {
 		runWith(new Object(), (context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
 			ClusterLocks locks = context.getBean(ClusterLocks.class);
 			await(cluster::isLeader);
 			Thread closer = new Thread(context::close);
 			FutureTask<Boolean> wasMember = new FutureTask<>(() -> {
-				locks.acquire("order", Patience.LIMIT).close();
+				assertThatException().isThrownBy(() -> locks.acquire("order", Patience.LIMIT));
+				cluster.putMetadata(Map.of("busy", "again")).join();
 				return cluster.isLeader();
 			});
 			cluster.subscribe((event) -> {
