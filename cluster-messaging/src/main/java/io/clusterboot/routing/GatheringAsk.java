@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.clusterboot.NodeId;
+import io.clusterboot.messaging.Failover;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
 import io.clusterboot.routing.Router.AskRequest;
@@ -48,15 +49,16 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 		long elapsed = this.router.environment.clock().getAsLong() - this.begin;
 		Duration left = Duration.ofNanos(Math.max(0, this.request.timeout().toNanos() - elapsed));
 		List<CompletableFuture<?>> replies = new ArrayList<>();
-		present.withReplicas().list().forEach((routee) -> replies.add(ask(routee, left)));
+		present.list().forEach((routee) -> replies.add(ask(routee, left, Failover.NONE)));
+		present.replicas().forEach((replica) -> replies.add(ask(replica, left, Failover.ALWAYS)));
 		CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0])).thenRun(() -> finish(present));
 		return true;
 	}
 
 	/** Completes when the routee answered or failed. */
-	private CompletableFuture<?> ask(Routee routee, Duration timeout) {
+	private CompletableFuture<?> ask(Routee routee, Duration timeout, Failover failover) {
 		CompletableFuture<@Nullable T> reply = this.router.sender.ask(routee.id(), routee.handler(),
-				this.request.payload(), this.request.headers(), this.request.reply(), timeout);
+				this.request.payload(), this.request.headers(), this.request.reply(), timeout, failover);
 		return reply.handle((value, failure) -> {
 			add(routee.id(), value, failure);
 			return routee;
@@ -73,7 +75,7 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 	}
 
 	private void finish(Routees asked) {
-		GatheredAnswers<T> all = all(asked.supply());
+		GatheredAnswers<T> all = all(asked);
 		if (all.answers().isEmpty()) {
 			all.failures().values().stream().findAny().ifPresent(this::report);
 		}
@@ -84,10 +86,14 @@ final class GatheringAsk<T> extends PendingSend<GatheredAnswers<T>> {
 	 * A member that was not known to have the handler is no routee if it lacks it, unless
 	 * all lack it.
 	 */
-	private synchronized GatheredAnswers<T> all(Supply supply) {
+	private synchronized GatheredAnswers<T> all(Routees asked) {
+		this.failures.entrySet()
+			.removeIf((failure) -> failure.getValue() instanceof UndeliveredException
+					&& RetryDecision.of(failure.getValue()) != RetryDecision.RETRY_ELSEWHERE
+					&& isDispensable(failure.getKey(), asked));
 		if (!this.answers.isEmpty() || !this.failures.values().stream().allMatch(RetryDecision::isWithoutHandler)) {
 			this.failures.entrySet()
-				.removeIf((failure) -> supply.isOptional(failure.getKey())
+				.removeIf((failure) -> asked.supply().isOptional(failure.getKey())
 						&& RetryDecision.isWithoutHandler(failure.getValue()));
 		}
 		return new GatheredAnswers<>(this.answers, this.failures);

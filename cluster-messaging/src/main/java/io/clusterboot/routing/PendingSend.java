@@ -3,6 +3,8 @@ package io.clusterboot.routing;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import io.clusterboot.NodeId;
+import io.clusterboot.internal.offers.Offered;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,14 @@ abstract class PendingSend<R extends @Nullable Object> {
 			report(failure);
 			this.result.completeExceptionally(failure);
 		}
+	}
+
+	/**
+	 * Whether a replica was tried in case it has the handler, and has not announced it
+	 * since.
+	 */
+	final boolean isDispensable(NodeId member, Routees tried) {
+		return tried.supply().at(member) == Offered.NO && this.router.present().supply().at(member) != Offered.YES;
 	}
 
 	void report(Throwable failure) {

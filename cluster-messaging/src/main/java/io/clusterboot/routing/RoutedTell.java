@@ -109,11 +109,12 @@ final class RoutedTell extends PendingSend<Void> {
 			try {
 				boolean optional = served && present.supply().isOptional(routee.id());
 				this.router.sender.tell(routee.id(), routee.handler(), this.payload,
-						optional ? OptionalMessage.mark(this.headers) : this.headers);
+						optional ? OptionalMessage.mark(this.headers) : this.headers, false,
+						optional ? (failure) -> isDispensable(routee.id(), present) : null);
 				reached++;
 			}
 			catch (UndeliveredException ex) {
-				if (!RetryDecision.isGone(ex)) {
+				if (!RetryDecision.isGone(ex) && !isDispensable(routee.id(), present)) {
 					failures.add(ex);
 				}
 			}

@@ -310,6 +310,22 @@ class RouterOffersTests {
 	}
 
 	@Test
+	void theFailureOfAReplicaCountsOnlyOnceItHasAnnouncedTheHandler() {
+		this.at = new RouterFixture(RoutingStrategy.BROADCAST);
+		up(1, QUOTE);
+		up(2);
+		this.at.tell(2);
+		assertThat(this.at.sender.sent.get(1).reroute(Reason.NOT_CONNECTED)).isTrue();
+		this.at.sender.answer("quote");
+		this.at.sender.breakDown(2, Reason.QUEUE_FULL);
+		assertThat(this.at.tell("news")).isCompleted();
+		assertThat(gather().failures()).isEmpty();
+		up(2, QUOTE);
+		assertThat(this.at.sender.sent.get(3).reroute(Reason.NOT_CONNECTED)).isFalse();
+		assertThat(gather().failures()).containsOnlyKeys(FakeMembers.id(2));
+	}
+
+	@Test
 	void aGatherFindsAHandlerThatAReplicaHasNotAnnouncedYet() {
 		up(1, QUOTE);
 		up(2);
