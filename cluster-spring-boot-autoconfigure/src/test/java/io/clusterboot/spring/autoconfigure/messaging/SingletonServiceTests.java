@@ -102,7 +102,7 @@ class SingletonServiceTests {
 				.contains("'visitor'", "@ImportClusterServices(Desk.class)"));
 	}
 
-	record Visitor(Desk desk) {
+	record Visitor(Desk desk, Clerk local) {
 	}
 
 	@ClusterExchange(singleton = true)

@@ -84,6 +84,9 @@ final class SingletonService {
 
 	/** Without a client, Spring injects the instance of this member for the interface. */
 	private void warnOfLocalCallers(Class<?> type) {
+		if (this.beans.getBeanNamesForType(type, true, false).length > 1) {
+			return;
+		}
 		for (String dependent : this.beans.getDependentBeans(this.bean)) {
 			Class<?> caller = this.beans.containsBean(dependent) ? this.beans.getType(dependent, false) : null;
 			if (caller != null && ReflectionUtils.findField(caller, null, type) != null) {
