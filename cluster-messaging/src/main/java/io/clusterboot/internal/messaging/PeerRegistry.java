@@ -209,9 +209,8 @@ final class PeerRegistry {
 	CompletableFuture<Boolean> drain(BooleanSupplier idle, Duration timeout, Executor callbacks) {
 		CompletableFuture<Boolean> drained = new CompletableFuture<>();
 		this.timer.execute(() -> poll(idle, drained, callbacks));
-		// This timeout also holds after the timer and the executor were closed. The
-		// stages
-		// of the caller must not run on the one thread for all timeouts of the JVM.
+		// This timeout also holds after the timer and the executor were closed.
+		// The caller's stages must not run on the one thread for all timeouts of the JVM.
 		CompletableFuture<?> unused = drained.copy()
 			.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
 			.exceptionally((late) -> {

@@ -20,7 +20,6 @@ import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.serving.MemberKind;
 import io.clusterboot.internal.spring.report.ReplicaReport.Group;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscription;
 
 import org.springframework.context.SmartLifecycle;
 
