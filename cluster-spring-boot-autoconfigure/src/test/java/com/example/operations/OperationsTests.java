@@ -54,6 +54,8 @@ class OperationsTests {
 	@Test
 	void membersAreReadyAndShownUntilTheyStop() throws Exception {
 		String first = start(this.seedPort, Shop.class);
+		// A replica that joins before the first election may win it.
+		await().atMost(TIMEOUT).until(() -> json(first + "/actuator/cluster").hasNonNull("leader"));
 		String second = start(0, Shop.class, WebSecurity.class);
 		await().atMost(TIMEOUT).untilAsserted(() -> {
 			assertThat(get(first + "/actuator/metrics/clusterboot.members?tag=status:UP").body())
