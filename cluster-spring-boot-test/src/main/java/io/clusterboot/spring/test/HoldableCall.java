@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.clusterboot.internal.logging.Loggers;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Deadline;
@@ -88,7 +90,7 @@ final class HoldableCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		if (this.deadline != null) {
 			// gRPC observes the deadline only after the start
 			CompletableFuture.delayedExecutor(this.deadline.timeRemaining(TimeUnit.MILLISECONDS), TimeUnit.MILLISECONDS)
-				.execute(() -> this.executor.execute(this::abandonUnstarted));
+				.execute(this::onDeadline);
 		}
 		runOrHold(() -> {
 			this.started = true;
@@ -124,6 +126,15 @@ final class HoldableCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 	@Override
 	public void cancel(@Nullable String message, @Nullable Throwable cause) {
 		this.executor.execute(() -> abandon(Status.CANCELLED.withDescription(message).withCause(cause)));
+	}
+
+	private void onDeadline() {
+		try {
+			this.executor.execute(this::abandonUnstarted);
+		}
+		catch (RejectedExecutionException ex) {
+			Loggers.NETWORK.debug("The deadline of a call has passed after all members have stopped", ex);
+		}
 	}
 
 	private void abandonUnstarted() {
