@@ -56,7 +56,11 @@ class OfferExchangeTests {
 
 	@Test
 	void theNextIncarnationHasTheSameOffers() {
-		try (Nodes nodes = new Nodes(2).announcing()) {
+		try (Nodes nodes = new Nodes(1)) {
+			Nodes.await("there is a leader", () -> nodes.node(0).runtime().state().leader() != null);
+			nodes.add();
+			nodes.awaitUp(2);
+			nodes.announcing();
 			handle(nodes.node(1), "quotes");
 			await(nodes, "quotes", Offered.YES);
 			NodeId former = nodes.node(1).id();
