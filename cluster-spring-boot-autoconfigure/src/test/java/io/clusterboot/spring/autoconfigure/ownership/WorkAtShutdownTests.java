@@ -92,6 +92,13 @@ class WorkAtShutdownTests {
 	@Tag("slow")
 	@Test
 	void locksForTheLifetimeOfTheApplicationDoNotGetTheTimeForWork() {
+		// The loss of an open lock interrupts its thread, so that must run no later test.
+		FutureTask<?> application = new FutureTask<>(WorkAtShutdownTests::stopWithOpenLocks, null);
+		new Thread(application).start();
+		assertThat(application).succeedsWithin(Patience.LIMIT);
+	}
+
+	private static void stopWithOpenLocks() {
 		GuardedApplication.runner().run((context) -> {
 			ClusterLocks locks = context.getBean(ClusterLocks.class);
 			Duration timeout = Duration.ofSeconds(20);
