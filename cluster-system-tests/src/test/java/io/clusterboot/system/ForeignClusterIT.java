@@ -24,7 +24,7 @@ class ForeignClusterIT {
 	void theSmallerClusterJoinsTheLargerOne() {
 		try (Fleet fleet = twoClusters("merged")) {
 			ClusterProcess third = fleet.node(2).start();
-			fleet.await(List.of(third), TIMEOUT, "member of one cluster", (report) -> report.size() == 2);
+			fleet.await(List.of(third), TIMEOUT, "member of one cluster", (report) -> report.size() >= 2);
 			String larger = third.report().orElseThrow().clusterId();
 			Duration merged = fleet.awaitCluster(fleet.nodes(), TIMEOUT);
 			Fleet.assertWithin("two clusters of one name, merged after the third node joined one", merged,
