@@ -55,6 +55,8 @@ class GuidesTests {
 			.replaceAll((port) -> ":" + ports.get(Integer.parseInt(port.group(1)) - 6));
 		Path file = Files.writeString(directory.resolve("application.yml"), configuration);
 		ports.forEach((port) -> replicas.add(start(file, port)));
+		// A test does not see the lines that are logged during an earlier one.
+		await().atMost(SOON).until(() -> membersLoggedAsUp(log) >= 3 * 3);
 		await().atMost(SOON).until(() -> log.getAll().contains("Sending reminders"));
 		await().atMost(SOON).until(() -> get(2, "/actuator/cluster/caches/prices").contains("'prices' is coherent"));
 	}
@@ -66,8 +68,11 @@ class GuidesTests {
 
 	@Test
 	void eachReplicaLogsEachMember(CapturedOutput log) {
-		await().atMost(SOON)
-			.until(() -> log.getAll().lines().filter((line) -> line.endsWith(" is now UP")).count() >= 3 * 3);
+		assertThat(membersLoggedAsUp(log)).isGreaterThanOrEqualTo(3 * 3);
+	}
+
+	private static long membersLoggedAsUp(CapturedOutput log) {
+		return log.getAll().lines().filter((line) -> line.endsWith(" is now UP")).count();
 	}
 
 	@Test

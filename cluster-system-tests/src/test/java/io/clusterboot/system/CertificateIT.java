@@ -44,7 +44,7 @@ class CertificateIT {
 			fleet.nodes().forEach((node) -> node.withSeeds(fleet.nodes()));
 			fleet.startAndAgree();
 			Map<ClusterProcess, Integer> logStart = new HashMap<>();
-			fleet.nodes().forEach((node) -> logStart.put(node, node.log().size()));
+			fleet.nodes().forEach((node) -> logStart.put(node, fleet.awaitLoggedUp(node)));
 			for (ClusterProcess node : fleet.nodes()) {
 				assertThat(presentedCertificate(first, node)).contains((X509Certificate) first.getCertificate("node"));
 			}

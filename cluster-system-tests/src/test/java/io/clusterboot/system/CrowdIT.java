@@ -34,7 +34,7 @@ class CrowdIT {
 			List<ClusterProcess> survivors = fleet.nodes().subList(0, SIZE / 2);
 			List<ClusterProcess> killed = fleet.nodes().subList(SIZE / 2, SIZE);
 			Map<ClusterProcess, Integer> logStart = survivors.stream()
-				.collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
+				.collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 			ClusterProcess.signal("KILL", killed);
 			Duration removed = fleet.awaitCluster(survivors, TIMEOUT);
 			// A crash of which only some observers know would take detection and
@@ -42,6 +42,9 @@ class CrowdIT {
 			Fleet.assertWithin("half of " + SIZE + " killed, removed by all others", removed,
 					Defaults.STABLE_AFTER.plus(Fleet.ALLOWANCE));
 			for (ClusterProcess survivor : survivors) {
+				killed.forEach((other) -> Fleet.until(
+						() -> survivor.loggedEvents(other.address(), logStart.get(survivor)).contains("REMOVED"),
+						TIMEOUT, () -> survivor + " logs the removal of " + other));
 				survivors.forEach((other) -> assertThat(survivor.loggedEvents(other.address(), logStart.get(survivor)))
 					.as("events of %2$s at %1$s", survivor, other)
 					.isEmpty());

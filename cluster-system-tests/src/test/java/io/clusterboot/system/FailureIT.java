@@ -58,7 +58,7 @@ class FailureIT {
 	@BeforeEach
 	void startFiveMembers() {
 		fleet.startAndAgree();
-		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
+		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 	}
 
 	@Test

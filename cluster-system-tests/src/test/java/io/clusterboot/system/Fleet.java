@@ -93,6 +93,20 @@ public final class Fleet implements AutoCloseable {
 		return taken;
 	}
 
+	/**
+	 * Waits until the listener of a sample, which runs behind its state, has logged that
+	 * all nodes are UP. Returns the number of lines in its log.
+	 */
+	int awaitLoggedUp(ClusterProcess sample) {
+		for (ClusterProcess node : this.nodes) {
+			until(() -> {
+				List<String> events = sample.loggedEvents(node.address(), 0);
+				return events.lastIndexOf("UP") > events.lastIndexOf("REMOVED");
+			}, START_TIMEOUT, () -> sample + " logs that " + node + " is UP");
+		}
+		return sample.log().size();
+	}
+
 	private static Set<String> distinct(List<ClusterProcess> members, Function<ClusterReport, String> property) {
 		return members.stream()
 			.map((node) -> node.report().map(property).orElse(""))

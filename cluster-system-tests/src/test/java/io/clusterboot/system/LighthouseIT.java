@@ -36,7 +36,7 @@ class LighthouseIT {
 				.filter((node) -> node.address().equals(leader))
 				.forEach((node) -> restart(node, fleet));
 			for (ClusterProcess lighthouse : lighthouses) {
-				List<Integer> logStart = samples.stream().map((node) -> node.log().size()).toList();
+				List<Integer> logStart = samples.stream().map(fleet::awaitLoggedUp).toList();
 				restart(lighthouse, fleet);
 				for (int i = 0; i < samples.size(); i++) {
 					assertLoggedOnlyTheRestart(samples.get(i), lighthouse, nodes, logStart.get(i));

@@ -79,6 +79,7 @@ class PartitionIT {
 			// During the packet loss, one of the three may briefly be unreachable.
 			assertNoMemberWasRemoved(three, three);
 			for (ClusterProcess survivor : three) {
+				fleet.awaitLoggedUp(survivor);
 				two.forEach((other) -> assertThat(survivor.loggedEvents(other.address(), 0))
 					.as("events of %2$s at %1$s", survivor, other)
 					.containsSubsequence("UP", "DOWN", "REMOVED", "UP"));

@@ -57,7 +57,7 @@ class PauseIT {
 	@BeforeEach
 	void startFiveMembers() {
 		fleet.startAndAgree();
-		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, (node) -> node.log().size()));
+		this.logStart = fleet.nodes().stream().collect(Collectors.toMap((node) -> node, fleet::awaitLoggedUp));
 		this.incarnation = others.get(0).report().orElseThrow().incarnation(paused.address());
 	}
 

@@ -106,8 +106,8 @@ class RemovalIT {
 		assertThat(withoutCluster.answer("/actuator/health/readiness")).map(HttpResponse::statusCode).contains(503);
 		assertThat(withoutCluster.answer("/actuator/health/cluster").orElseThrow().body()).contains("OUT_OF_SERVICE")
 			.contains("this node was declared DOWN");
-		assertThat(withoutCluster.log())
-			.anyMatch((line) -> line.contains("The application continues without a cluster"));
+		Fleet.until(() -> withoutCluster.hasLogged("The application continues without a cluster"), TIMEOUT,
+				() -> withoutCluster + " logs that it continues");
 		Fleet.until(() -> !withoutCluster.isListening(), TIMEOUT, () -> withoutCluster + " closes its cluster port");
 	}
 

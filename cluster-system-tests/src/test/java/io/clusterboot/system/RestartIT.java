@@ -27,7 +27,7 @@ class RestartIT {
 			ClusterProcess restarted = fleet.node(1);
 			List<ClusterProcess> others = fleet.without(restarted);
 			String oldIncarnation = others.get(0).report().orElseThrow().incarnation(restarted.address());
-			List<Integer> logStart = others.stream().map((node) -> node.log().size()).toList();
+			List<Integer> logStart = others.stream().map(fleet::awaitLoggedUp).toList();
 			restarted.signal("KILL");
 			restarted.close();
 			restarted.start();
@@ -35,7 +35,10 @@ class RestartIT {
 			for (int i = 0; i < others.size(); i++) {
 				ClusterProcess other = others.get(i);
 				assertThat(other.report().orElseThrow().incarnation(restarted.address())).isNotEqualTo(oldIncarnation);
-				List<String> seen = other.loggedEvents(restarted.address(), logStart.get(i));
+				int start = logStart.get(i);
+				Fleet.until(() -> other.loggedEvents(restarted.address(), start).contains("UP"), TIMEOUT,
+						() -> other + " logs the restart of " + restarted);
+				List<String> seen = other.loggedEvents(restarted.address(), start);
 				assertThat(seen).as("events of %s at %s", restarted, other)
 					.containsSubsequence("REMOVED", "UP")
 					.endsWith("UP");
