@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
  */
 final class MappedIntArray {
 
-	/** The number of entries. */
-	static final int CAPACITY = 16_000_000;
+	/** More entries than a fast machine sends messages in a test. The file is sparse. */
+	static final int CAPACITY = 160_000_000;
 
 	private final MappedByteBuffer entries;
 
