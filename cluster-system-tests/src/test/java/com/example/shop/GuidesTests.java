@@ -56,7 +56,7 @@ class GuidesTests {
 		Path file = Files.writeString(directory.resolve("application.yml"), configuration);
 		ports.forEach((port) -> replicas.add(start(file, port)));
 		// A test does not see the lines that are logged during an earlier one.
-		await().atMost(SOON).until(() -> membersLoggedAsUp(log) >= 3 * 3);
+		await("each replica logs each member").atMost(SOON).until(() -> membersLoggedAsUp(log) >= 3 * 3);
 		await().atMost(SOON).until(() -> log.getAll().contains("Sending reminders"));
 		await().atMost(SOON).until(() -> get(2, "/actuator/cluster/caches/prices").contains("'prices' is coherent"));
 	}
