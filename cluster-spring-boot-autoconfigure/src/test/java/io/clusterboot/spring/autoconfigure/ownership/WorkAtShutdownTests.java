@@ -93,13 +93,7 @@ class WorkAtShutdownTests {
 	@Test
 	void locksForTheLifetimeOfTheApplicationDoNotGetTheTimeForWork() {
 		// The loss of an open lock interrupts its thread, so that must run no later test.
-		FutureTask<?> application = new FutureTask<>(WorkAtShutdownTests::stopWithOpenLocks, null);
-		new Thread(application).start();
-		assertThat(application).succeedsWithin(Patience.LIMIT);
-	}
-
-	private static void stopWithOpenLocks() {
-		GuardedApplication.runner().run((context) -> {
+		FutureTask<?> application = new FutureTask<>(() -> GuardedApplication.runner().run((context) -> {
 			ClusterLocks locks = context.getBean(ClusterLocks.class);
 			Duration timeout = Duration.ofSeconds(20);
 			FutureTask<ClusterLock> runner = new FutureTask<>(() -> locks.acquire("of an ended thread", timeout));
@@ -112,7 +106,9 @@ class WorkAtShutdownTests {
 			long begun = System.nanoTime();
 			context.close();
 			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(25));
-		});
+		}));
+		new Thread(application).start();
+		assertThat(application).succeedsWithin(Patience.LIMIT);
 	}
 
 	static class Work {
