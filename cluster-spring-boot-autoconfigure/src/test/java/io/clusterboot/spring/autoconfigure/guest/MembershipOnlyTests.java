@@ -50,6 +50,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 
@@ -98,9 +99,8 @@ class MembershipOnlyTests {
 				"clusterTopics", "clusterTopicReadiness"));
 		// Only an instance shows whether its class has an annotation
 		expected.addAll(List.of("clusterSingletonBeanPostProcessor", "clusterSingletons", "clusterSingletonLifecycle",
-				"clusterHiddenJobsPostProcessor", "clusterListenerAnnotationBeanPostProcessor",
-				"clusterServiceExporter", "clusterEntityGuard", "clusterEntityNode", "clusterEntityLifecycle",
-				"clusterWideEvents"));
+				"clusterListenerAnnotationBeanPostProcessor", "clusterServiceExporter", "clusterEntityGuard",
+				"clusterEntityNode", "clusterEntityLifecycle", "clusterWideEvents"));
 		// Only with Actuator
 		expected.addAll(List.of("clusterHealthIndicator", "clusterSecretSanitizingFunction"));
 		// These find what the application has forgotten or misspelt
@@ -141,7 +141,9 @@ class MembershipOnlyTests {
 		assertThat(typesOf(this.plain).entrySet())
 			.filteredOn((bean) -> !bean.getValue().equals(types.get(bean.getKey())))
 			.map(Map.Entry::getKey)
-			.containsExactlyInAnyOrder("applicationAvailability");
+			.containsExactlyInAnyOrder("applicationAvailability",
+					// The application may fetch it to hand it a job
+					TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
 	}
 
 	@Test
@@ -151,7 +153,7 @@ class MembershipOnlyTests {
 			assertThat(((AbstractBeanFactory) context.getBeanFactory()).getBeanPostProcessors())
 				.filteredOn(MembershipOnlyTests::isOfLibrary)
 				.map((processor) -> processor.getClass().getSimpleName())
-				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "HiddenJobsPostProcessor",
+				.containsExactlyInAnyOrder("SingletonBeanPostProcessor", "GuardedSchedulingPostProcessor",
 						"ClusterListenerAnnotationBeanPostProcessor", "EntityGuard");
 			assertThat(context.getBeansOfType(BeanFactoryPostProcessor.class).values())
 				.filteredOn(MembershipOnlyTests::isOfLibrary)

@@ -26,17 +26,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ImportAutoConfiguration({ LifecycleAutoConfiguration.class, SslAutoConfiguration.class,
 		TaskSchedulingAutoConfiguration.class, ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 		ClusterOwnershipAutoConfiguration.class })
-class GuardedApplication {
+public class GuardedApplication {
 
-	static final String ROLE = "worker";
+	public static final String ROLE = "worker";
 
-	static final String WITH_ROLE = "clusterboot.roles=" + ROLE;
+	public static final String WITH_ROLE = "clusterboot.roles=" + ROLE;
 
 	/** The entry of a job without the annotation. */
-	static final String LOCAL = "local";
+	public static final String LOCAL = "local";
 
 	/** The entry of a job that any one member may run. */
-	static final String OWNED = "owned";
+	public static final String OWNED = "owned";
 
 	private final Journal journal;
 
@@ -55,7 +55,7 @@ class GuardedApplication {
 		this.journal.add(OWNED);
 	}
 
-	static ApplicationContextRunner runner(Class<?>... beans) {
+	public static ApplicationContextRunner runner(Class<?>... beans) {
 		return new ApplicationContextRunner().withBean(Journal.class, Journal::new)
 			.withUserConfiguration(beans)
 			.withUserConfiguration(GuardedApplication.class)
@@ -63,18 +63,18 @@ class GuardedApplication {
 			.withPropertyValues("clusterboot.port=0");
 	}
 
-	static Journal journal(ApplicationContext context) {
+	public static Journal journal(ApplicationContext context) {
 		return context.getBean(Journal.class);
 	}
 
 	/** Asserts that the work runs on a member with the role, and on no other. */
-	static void assertGuarded(ApplicationContextRunner runner, String... work) {
+	public static void assertGuarded(ApplicationContextRunner runner, String... work) {
 		runner.run((context) -> assertIdle(context, work));
 		runner.withPropertyValues(WITH_ROLE).run((context) -> journal(context).awaitEntries(work));
 	}
 
 	/** Asserts that the work has not run, though other jobs have. */
-	static void assertIdle(ApplicationContext context, String... work) {
+	public static void assertIdle(ApplicationContext context, String... work) {
 		Journal journal = journal(context);
 		journal.awaitMore(OWNED);
 		journal.awaitMore(LOCAL);

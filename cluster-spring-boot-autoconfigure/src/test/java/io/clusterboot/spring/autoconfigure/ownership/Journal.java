@@ -11,30 +11,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Counts what the beans of one application have done. */
-final class Journal {
+public final class Journal {
 
 	private final Map<String, Integer> counts = new ConcurrentHashMap<>();
 
-	void add(String entry) {
+	public void add(String entry) {
 		this.counts.merge(entry, 1, Integer::sum);
 	}
 
-	int count(String entry) {
+	public int count(String entry) {
 		return this.counts.getOrDefault(entry, 0);
 	}
 
-	Set<String> entries() {
+	public Set<String> entries() {
 		return Set.copyOf(this.counts.keySet());
 	}
 
-	void awaitEntries(String... entries) {
+	public void awaitEntries(String... entries) {
 		await().pollInterval(Duration.ofMillis(10))
 			.atMost(Patience.or(Duration.ofSeconds(20)))
 			.untilAsserted(() -> assertThat(entries()).contains(entries));
 	}
 
 	/** Waits until something has happened three more times. */
-	void awaitMore(String entry) {
+	public void awaitMore(String entry) {
 		int before = count(entry);
 		await(entry).pollInterval(Duration.ofMillis(10))
 			.atMost(Patience.or(Duration.ofSeconds(20)))

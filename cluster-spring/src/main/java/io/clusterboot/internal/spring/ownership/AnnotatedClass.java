@@ -1,11 +1,8 @@
 package io.clusterboot.internal.spring.ownership;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,14 +40,11 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ObjectUtils;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
@@ -114,11 +108,6 @@ final class AnnotatedClass {
 		return CACHE.computeIfAbsent(ClassUtils.getUserClass(type), AnnotatedClass::new);
 	}
 
-	/** Returns all methods that Spring schedules, unless the class is one of Spring. */
-	Set<Method> scheduledMethods() {
-		return isFrameworkType(this.type) ? Set.of() : select(this.type, AnnotatedClass::isScheduled);
-	}
-
 	/** Returns the object behind all proxies of a bean, which is what Spring destroys. */
 	static Object targetOf(Object bean) {
 		Object target = AopProxyUtils.getSingletonTarget(bean);
@@ -131,29 +120,6 @@ final class AnnotatedClass {
 
 	boolean isAnnotated() {
 		return this.onClass != null || !this.annotatedMethods.isEmpty();
-	}
-
-	/** Whether a field or a parameter can receive the processor of {@code @Scheduled}. */
-	boolean injectsScheduling() {
-		if (isFrameworkType(this.type)) {
-			return false;
-		}
-		List<Type> received = new ArrayList<>();
-		try {
-			ReflectionUtils.doWithFields(this.type, (field) -> received.add(field.getGenericType()));
-			Stream
-				.<Executable[]>of(this.type.getDeclaredConstructors(), ReflectionUtils.getAllDeclaredMethods(this.type))
-				.flatMap(Stream::of)
-				.forEach((executable) -> Collections.addAll(received, executable.getGenericParameterTypes()));
-		}
-		catch (IllegalStateException | TypeNotPresentException | NoClassDefFoundError ex) {
-			Loggers.OWNERSHIP.debug("{} cannot be read, so it may inject the processor", name(), ex);
-			return true;
-		}
-		return received.stream()
-			.map(Type::getTypeName)
-			.anyMatch((name) -> name.contains(ScheduledAnnotationBeanPostProcessor.class.getName())
-					|| name.contains(ScheduledTaskHolder.class.getName()));
 	}
 
 	/** Returns the annotation on the class, or else on the factory method of a bean. */

@@ -25,15 +25,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
-import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
@@ -56,8 +53,6 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private final Map<Object, List<GuardedMethod>> guarded = Collections.synchronizedMap(new IdentityHashMap<>());
 
 	private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
-
-	private final Set<AnnotatedClass> leftToSpring = ConcurrentHashMap.newKeySet();
 
 	private final Set<JobCheck.Unguarded> unguarded = ConcurrentHashMap.newKeySet();
 
@@ -82,7 +77,7 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	private GuardedSchedulingPostProcessor(Registrar registrar) {
 		super(registrar);
 		this.registrar = registrar;
-		registrar.beforeStart = () -> onConfigured(registrar, this);
+		registrar.beforeStart = this::onConfigured;
 	}
 
 	@Override
@@ -103,8 +98,12 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		this.resolver = resolver;
 	}
 
+	/**
+	 * An application that hands an object over may omit the name, which Spring only logs.
+	 */
 	@Override
-	public Object postProcessAfterInitialization(Object bean, String beanName) {
+	public Object postProcessAfterInitialization(Object bean, @Nullable String name) {
+		String beanName = Objects.requireNonNullElse(name, "");
 		Processing found = new Processing(beanName, new LinkedHashMap<>());
 		this.processing.put(bean, found);
 		try {
@@ -145,16 +144,6 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 			.read(scheduled, withSchedulerLock(runnable, method), this.resolver);
 	}
 
-	/** Takes note of a class whose beans Spring's own processor schedules. */
-	void onLeftToSpring(AnnotatedClass type) {
-		if (this.leftToSpring.add(type)) {
-			for (Method method : type.scheduledMethods()) {
-				AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
-					.forEach((scheduled) -> onUnguarded(type, method, scheduled));
-			}
-		}
-	}
-
 	private void onUnguarded(AnnotatedClass type, Method method, Scheduled scheduled) {
 		if (!Scheduled.CRON_DISABLED.equals(this.resolver.resolveStringValue(scheduled.cron()))) {
 			this.unguarded.add(new JobCheck.Unguarded(type, method));
@@ -170,14 +159,14 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 	 * All configurers have been called, and no task or job has started. A strict report
 	 * could not see their tasks earlier, so it may fail the start here.
 	 */
-	void onConfigured(ScheduledTaskRegistrar registrar, ScheduledTaskHolder processor) {
+	private void onConfigured() {
 		// an application without a configurer must not depend on the internals of the
 		// registrar
 		boolean hasConfigurer = Stream.of(beans().getBeanNamesForType(SchedulingConfigurer.class))
 			.map(beans()::getType)
 			.anyMatch((type) -> type == null
 					|| !type.getName().matches("(org\\.springframework\\.boot|io\\.clusterboot\\.internal)\\..*"));
-		if (hasConfigurer && this.configured.addAll(TaskCheck.configuredIn(registrar, processor))) {
+		if (hasConfigurer && this.configured.addAll(TaskCheck.configuredIn(this.registrar, this))) {
 			beans().getBeansOfType(ReplicaWatch.class, false, false)
 				.values()
 				.forEach((watch) -> watch.verify(new TaskCheck()));
@@ -241,15 +230,6 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		if (event instanceof ContextRefreshedEvent && event.getApplicationContext() == this.context) {
 			onScheduler(this.registrar.getScheduler());
 		}
-	}
-
-	/** Starts without asking the configurers, which another processor has done. */
-	void scheduleLike(ScheduledTaskRegistrar configured) {
-		TaskScheduler scheduler = Objects.requireNonNull(configured.getScheduler());
-		this.registrar.setTaskScheduler(scheduler);
-		this.registrar.setObservationRegistry(configured.getObservationRegistry());
-		this.registrar.afterPropertiesSet();
-		onScheduler(scheduler);
 	}
 
 	private void onScheduler(@Nullable TaskScheduler scheduler) {

@@ -1,9 +1,8 @@
 /**
  * Beans and scheduled methods that run on one member. Spring never gets the chance to run
  * them: {@link io.clusterboot.internal.spring.ownership.GuardedSchedulingPostProcessor}
- * keeps their schedules from its scheduler, directly or through
- * {@code HiddenJobsPostProcessor}, {@code LifecycleGuard} hides their beans from its
- * lifecycle processor, and
+ * keeps their schedules from its scheduler, {@code LifecycleGuard} hides their beans from
+ * its lifecycle processor, and
  * {@link io.clusterboot.internal.spring.ownership.SingletonBeanPostProcessor} fails the
  * start if an annotation has neither guard. {@code TaskConfigurer} adds the tasks that
  * code has named.

@@ -1,18 +1,21 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package com.example.contract.start;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
-import io.clusterboot.internal.spring.report.ReplicaReport;
-import io.clusterboot.internal.spring.report.ReplicaReporter;
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.AheadOfTime;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
 import io.clusterboot.spring.autoconfigure.report.ReplicaReportAutoConfiguration;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -48,7 +52,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for jobs in an application of which no bean definition reveals any. */
-class HiddenJobsTests {
+class HiddenJobsContractTests {
 
 	private static final String ROLE = GuardedApplication.ROLE;
 
@@ -59,12 +63,10 @@ class HiddenJobsTests {
 		.withPropertyValues("clusterboot.port=0");
 
 	@Test
-	void guardsThemAndKeepsTheProcessorOfSpring() {
+	void guardsAndListsThem() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Declarations.class);
 		GuardedApplication.assertGuarded(runner, "singleton", "product", "prototype");
 		runner.run((context) -> {
-			assertThat(context).getBean(ScheduledAnnotationBeanPostProcessor.class)
-				.isExactlyInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
 			assertThat(context.getBean(ScheduledTaskHolder.class))
 				.isInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
 			assertThat(new ScheduledTasksEndpoint(
@@ -111,6 +113,48 @@ class HiddenJobsTests {
 	}
 
 	@Test
+	void guardsAJobThatIsHandedToAFetchedProcessor() {
+		this.application.run((context) -> {
+			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
+				.postProcessAfterInitialization(new Job(GuardedApplication.journal(context), "handed"), "handed");
+			GuardedApplication.assertIdle(context, "handed");
+		});
+	}
+
+	@Test
+	void aFetchedProcessorCancelsAJob() {
+		this.application.withUserConfiguration(Declarations.class)
+			.withPropertyValues(GuardedApplication.WITH_ROLE)
+			.run((context) -> {
+				Journal journal = GuardedApplication.journal(context);
+				Object late = context.getBean("late");
+				journal.awaitEntries("late");
+				context.getBean(ScheduledAnnotationBeanPostProcessor.class).postProcessBeforeDestruction(late, "late");
+				journal.awaitMore("singleton");
+				int runs = journal.count("late");
+				journal.awaitMore("singleton");
+				assertThat(journal.count("late")).isEqualTo(runs);
+			});
+	}
+
+	@Test
+	void aFetchedProcessorSchedulesAPlainObjectWithoutAName() {
+		this.application.run((context) -> {
+			Journal journal = GuardedApplication.journal(context);
+			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
+				.postProcessAfterInitialization(new Poller(journal), null);
+			journal.awaitEntries("poller");
+		});
+	}
+
+	@Test
+	void aChildContextIsRefusedIfItHidesAJob() {
+		this.application.run((parent) -> new ApplicationContextRunner().withParent(parent)
+			.withUserConfiguration(Declarations.class, Scheduling.class)
+			.run((child) -> assertThat(child).getFailure().hasStackTraceContaining("OnOneMember")));
+	}
+
+	@Test
 	void usesTheSchedulerOfAConfigurerAndAsksItOnce() {
 		this.application.withUserConfiguration(Configurer.class).run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
@@ -137,18 +181,20 @@ class HiddenJobsTests {
 	void theReportNamesOnlyTheUnguardedMethods() {
 		this.application.withBean(Plain.class)
 
-			.run((context) -> assertThat(context.getBean(ReplicaReporter.class).report().open())
-				.flatMap(ReplicaReport.Group::ids)
-				.containsExactlyInAnyOrder("job:" + Mixed.class.getName() + ".local",
+			.withPropertyValues("clusterboot.replica-report.strict=true")
+			.run((context) -> assertThat(Pattern.compile("job:[\\w.$]+\\w")
+				.matcher(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()).getMessage())
+				.results()
+				.map(MatchResult::group)
+				.distinct()).containsExactlyInAnyOrder("job:" + Mixed.class.getName() + ".local",
 						"job:" + Plain.class.getName() + ".work"));
 	}
 
 	@Test
-	@Tag("long")
-	@Tag("turn-stores")
+	@Tag("slow")
 	void guardsThemAheadOfTime(@TempDir Path directory) throws Exception {
 		assertThat(AheadOfTime.run(HiddenJobsAotApplication.class, directory)).contains("Starting AOT-processed",
-				"ScheduledAnnotationBeanPostProcessor ran [owned]");
+				"The member ran [owned]");
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -218,6 +264,11 @@ class HiddenJobsTests {
 		public void run() {
 			this.journal.add(this.name);
 		}
+
+	}
+
+	@EnableScheduling
+	static class Scheduling {
 
 	}
 

@@ -1,8 +1,11 @@
-package io.clusterboot.spring.autoconfigure.ownership;
+package com.example.contract.start;
 
 import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.GuardedApplication;
+import io.clusterboot.spring.autoconfigure.ownership.Journal;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -13,7 +16,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /** An application whose jobs no definition reveals, for ahead-of-time processing. */
 @Configuration(proxyBeanMethods = false)
@@ -26,11 +28,10 @@ public class HiddenJobsAotApplication {
 	public static void main(String[] args) {
 		try (ConfigurableApplicationContext context = SpringApplication.run(HiddenJobsAotApplication.class,
 				"--spring.main.web-application-type=none", "--spring.cloud.bootstrap.enabled=false",
-				"--clusterboot.port=0")) {
+				"--clusterboot.port=0", "--logging.level.com.example=info")) {
 			Journal journal = context.getBean(Journal.class);
 			journal.awaitMore("owned");
-			System.out.println(context.getBean(ScheduledAnnotationBeanPostProcessor.class).getClass().getSimpleName()
-					+ " ran " + journal.entries());
+			System.out.println("The member ran " + journal.entries());
 		}
 	}
 
