@@ -12,7 +12,13 @@ public enum ShutdownStage {
 	/** Work that runs on one member ends, and other members take it over. */
 	WORK,
 
-	/** Entities move to other members. Jobs and web requests have ended before. */
+	/**
+	 * Entities are saved and move to other members, before the application waits for its
+	 * tasks. Jobs and web requests have ended before. Only a shutdown has this stage.
+	 */
+	SAVING,
+
+	/** The entities that are still here end, and this node hosts no further ones. */
 	ENTITIES,
 
 	/** The last locks are released, so that the next leader need not wait for them. */

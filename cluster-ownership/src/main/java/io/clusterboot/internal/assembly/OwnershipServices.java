@@ -94,8 +94,9 @@ public final class OwnershipServices implements AutoCloseable {
 	}
 
 	/**
-	 * Creates the entities of this node, which hand their shards over in the stage
-	 * {@link ShutdownStage#ENTITIES}. Close them before these services.
+	 * Creates the entities of this node, which hand their shards over in the stages
+	 * {@link ShutdownStage#SAVING} and {@link ShutdownStage#ENTITIES}. Close them before
+	 * these services.
 	 */
 	public EntityRuntime createEntities(EntitySettings settings, Executor executor,
 			@Nullable MessageObserver observer) {
@@ -103,6 +104,9 @@ public final class OwnershipServices implements AutoCloseable {
 				this.ownership::owners, settings, executor, observer);
 		Duration timeout = this.shutdown.timeout();
 		// the other half remains for the last calls and the passivation
+		this.shutdown.node()
+			.onShutdown(ShutdownStage.SAVING, () -> entities.retire(timeout.dividedBy(2)),
+					(failure) -> entities.onRetiringLate(timeout));
 		this.shutdown.node()
 			.onShutdown(ShutdownStage.ENTITIES, () -> entities.drain(timeout.dividedBy(2)),
 					(failure) -> entities.abort(timeout));

@@ -144,6 +144,7 @@ public final class ShutdownSequence {
 
 	/** Runs stages one after the other, however long they take, until a step fails. */
 	private void run(Set<ShutdownStage> stages) {
+		stages.remove(ShutdownStage.SAVING);
 		CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
 		for (ShutdownStage stage : stages) {
 			done = done.thenCompose((previous) -> runSteps(stage, ShutdownStep::start));

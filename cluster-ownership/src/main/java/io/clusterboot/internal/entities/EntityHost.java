@@ -54,6 +54,8 @@ final class EntityHost {
 
 	private final Alarm alarm;
 
+	private final CompletableFuture<Void> retired = new CompletableFuture<>();
+
 	private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
 	private final EntityNetwork network;
@@ -148,14 +150,19 @@ final class EntityHost {
 			for (Hosted hosted : this.types.values()) {
 				drained &= hosted.tick();
 			}
-			if (drained && !this.drained.isDone()) {
-				// the next stage of the shutdown follows on that thread
-				this.executor.execute(() -> this.drained.complete(null));
-			}
+			completeIf(this.types.values().stream().allMatch((hosted) -> hosted.retired), this.retired);
+			completeIf(drained, this.drained);
 		}
 		catch (RuntimeException | Error ex) {
 			this.workers.onInternalFailure(ex);
 			this.alarm.setFor(Timer.now() + EntityWorkers.RETRY_MS);
+		}
+	}
+
+	/** The next stage of the shutdown follows on the thread that completes a stage. */
+	private void completeIf(boolean ended, CompletableFuture<Void> stage) {
+		if (ended && !stage.isDone()) {
+			this.executor.execute(() -> stage.complete(null));
 		}
 	}
 
@@ -192,6 +199,14 @@ final class EntityHost {
 	void setPaused(boolean paused) {
 		this.paused = paused;
 		wake();
+	}
+
+	/** See {@link Placement#retire}. */
+	CompletableFuture<Void> retire(long successorWaitMs) {
+		this.workers
+			.run((now) -> this.types.values().forEach((hosted) -> hosted.placement.retire(successorWaitMs, now)));
+		wake();
+		return this.retired;
 	}
 
 	/** See {@link Placement#drain}. */
@@ -231,6 +246,8 @@ final class EntityHost {
 
 		private volatile boolean draining;
 
+		private volatile boolean retired;
+
 		private Hosted(EntityType type) {
 			Mailboxes mailboxes = EntityHost.this.workers.mailboxes;
 			this.type = type;
@@ -261,11 +278,11 @@ final class EntityHost {
 				this.draining = draining;
 				EntityHost.this.workers.later
 					.execute(() -> alarm.setFor(this.shardLog.update(statistics, draining, now)));
-				boolean drained = this.placement.isDrained();
+				this.retired = this.placement.isRetired();
 				poll(draining ? null : this.waker, statistics, now);
 				// a host on standby must know the list when it becomes active
-				poll((drained || EntityHost.this.paused) ? null : this.reader, statistics, now);
-				return drained;
+				poll((this.retired || EntityHost.this.paused) ? null : this.reader, statistics, now);
+				return this.placement.isDrained();
 			});
 		}
 

@@ -174,6 +174,24 @@ public final class EntityRuntime implements AutoCloseable {
 	}
 
 	/**
+	 * Hands all shards over like {@link #drain}, but still serves the calls for which
+	 * there is no other host.
+	 * @return completes when the present instances have ended
+	 */
+	public synchronized CompletableFuture<Void> retire(Duration successorWait) {
+		this.caller.onRetiring();
+		EntityHost host = this.host;
+		return (host != null) ? host.retire(successorWait.toMillis()) : CompletableFuture.completedFuture(null);
+	}
+
+	/** Reports that the shutdown continues before all entities have retired. */
+	public void onRetiringLate(Duration timeout) {
+		Loggers.ENTITIES.info(
+				"Entities are still busy after {} ms. The shutdown continues, and gives them that time again before it interrupts them",
+				timeout.toMillis());
+	}
+
+	/**
 	 * Hands all shards over, and takes no further ones.
 	 * @param successorWait after this time, shards are released without a successor
 	 * @return completes when all instances have ended, however long their calls take

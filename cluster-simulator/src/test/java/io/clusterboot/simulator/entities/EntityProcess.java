@@ -217,7 +217,11 @@ final class EntityProcess implements Placement.Output, RangeGate.Output {
 				callFromAThread();
 			}
 		}
-		else if (this.openCalls == 0 && !this.left) {
+		else if (this.openCalls > 0 || !this.placement.isRetired()) {
+			this.placement.retire(8000, now());
+			wake();
+		}
+		else if (!this.left) {
 			this.placement.drain(8000, now());
 			wake();
 			if (this.placement.isDrained()) {

@@ -149,22 +149,39 @@ public final class ClusterAutoConfiguration {
 		}, events, end, use::reasonToRun);
 	}
 
+	/** What must not wait for running tasks. */
+	@Bean
+	StageLifecycle clusterSavingLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport,
+			ConfigurableApplicationContext context) {
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
+		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end())
+			.precededBy((callback) -> afterPassivations(entities, beans, callback));
+	}
+
+	/** A passivation may hand its work to an executor. */
+	private static Runnable afterPassivations(Optional<EntityNode> entities, ConfigurableListableBeanFactory beans,
+			Runnable callback) {
+		return entities.filter(EntityNode::hosts).isPresent() ? new ApplicationExecutors(beans).afterNewTasks(callback)
+				: callback;
+	}
+
+	private static <T> Optional<T> localBean(ConfigurableListableBeanFactory beans, String name, Class<T> type) {
+		return beans.containsLocalBean(name) ? Optional.of(beans.getBean(name, type)) : Optional.empty();
+	}
+
 	/** Running tasks end first, as they may still use entities, locks and topics. */
 	@Bean
 	StageLifecycle clusterEntityLifecycle(ClusterHolder node, ClusterSettings settings, ShutdownSequence shutdown,
 			ClusterTransportLifecycle transport, ConfigurableListableBeanFactory beans) {
-		Optional<EntityNode> entities = Optional.of("clusterEntityNode")
-			.filter(beans::containsLocalBean)
-			.map((name) -> beans.getBean(name, EntityNode.class));
+		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
 		return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, transport.end(),
 				() -> entities.ifPresent(EntityNode::start))
 			.precededBy((callback) -> {
 				if (new ClusterUse(beans, node.cluster(), settings).isOpenToTasks()) {
 					new ApplicationExecutors(beans).awaitTasks(shutdown.workTimeout());
 				}
-				// A passivation may hand its work to an executor
-				return entities.filter(EntityNode::hosts).isPresent()
-						? new ApplicationExecutors(beans).afterNewTasks(callback) : callback;
+				return afterPassivations(entities, beans, callback);
 			});
 	}
 

@@ -124,7 +124,7 @@ public final class Placement {
 	/** See {@link #watchLostShards}. */
 	private boolean givesWay;
 
-	private boolean draining;
+	private Service service = Service.ACTIVE;
 
 	/** From when a draining host no longer waits for successors. */
 	private long drainBy = Long.MAX_VALUE;
@@ -176,7 +176,22 @@ public final class Placement {
 	 * @param successorWaitMs after this time, shards are released without a successor
 	 */
 	public void drain(long successorWaitMs, long now) {
-		this.draining = true;
+		this.service = Service.DRAINING;
+		giveUpShards(successorWaitMs, now);
+	}
+
+	/**
+	 * Gives up all shards like {@link #drain}, but takes one again for a call while no
+	 * other host takes shards.
+	 */
+	public void retire(long successorWaitMs, long now) {
+		if (this.service == Service.ACTIVE) {
+			this.service = Service.RETIRING;
+			giveUpShards(successorWaitMs, now);
+		}
+	}
+
+	private void giveUpShards(long successorWaitMs, long now) {
 		this.drainBy = Math.min(this.drainBy, now + successorWaitMs);
 		this.changed = true;
 		updateCandidates(now);
@@ -193,12 +208,22 @@ public final class Placement {
 
 	/** Whether this host gives up all shards: for good, or while it is on standby. */
 	public boolean isDraining() {
-		return this.draining || this.peers.hosts().standby();
+		return this.service != Service.ACTIVE || this.peers.hosts().standby();
+	}
+
+	private boolean isLastResort() {
+		return this.service == Service.RETIRING && this.candidates.isEmpty() && !this.peers.hosts().standby();
+	}
+
+	/** Whether all instances that this host had when it began to retire have ended. */
+	public boolean isRetired() {
+		return this.service != Service.ACTIVE && this.type.shards.stream()
+			.allMatch((shard) -> shard.callsOnly || (!shard.isOwned() && shard.instances == 0));
 	}
 
 	/** Whether this host has drained, and has neither locks nor instances. */
 	public boolean isDrained() {
-		return this.draining && this.type.shards.stream()
+		return this.service == Service.DRAINING && this.type.shards.stream()
 			.allMatch((shard) -> shard.state == Shard.State.FREE && shard.instances == 0);
 	}
 
@@ -275,7 +300,8 @@ public final class Placement {
 			return Long.MAX_VALUE;
 		}
 		Hosts hosts = this.peers.hosts();
-		long due = this.gate.tick(hosts.self(), !isDraining(),
+		boolean called = isLastResort() && this.type.shards.stream().anyMatch((shard) -> shard.queued > 0);
+		long due = this.gate.tick(hosts.self(), called || !isDraining(),
 				this.type.shards.stream().anyMatch((shard) -> shard.lock != null), now);
 		if (this.barred == this.gate.isOpen()) {
 			this.barred = !this.barred;
@@ -438,6 +464,9 @@ public final class Placement {
 	 * decides.
 	 */
 	private boolean wants(Shard shard, long now) {
+		if (isLastResort()) {
+			return !this.barred && (shard.queued > 0 || shard.keepsRedirecting(now));
+		}
 		boolean called = shard.queued > 0 || shard.state == Shard.State.CLAIMING || (shard.isListed()
 				&& (now >= this.adoptAt || this.peers.hosts().self().equals(preferredHost(shard))));
 		if (shard.isListed() && this.peers.isHolderSilent(shard.number)) {
@@ -453,6 +482,7 @@ public final class Placement {
 		}
 		else if (shard.lock().token() != 0) {
 			releaseProbe(shard);
+			shard.callsOnly = this.service != Service.ACTIVE;
 			// hosts with different lists must not pass a shard to and fro
 			enter(shard, Shard.State.SERVING, shard.isListed() ? now + MOVE_RETRY_MS : now, now);
 		}
@@ -478,7 +508,8 @@ public final class Placement {
 
 	private void stepServing(Shard shard, long now) {
 		NodeId successor = shard.successor;
-		if (isDraining() && (this.candidates.isEmpty() || now >= this.drainBy)) {
+		boolean stays = shard.callsOnly && isLastResort();
+		if (isDraining() && !stays && (this.candidates.isEmpty() || now >= this.drainBy)) {
 			enter(shard, Shard.State.FINISHING, now, now);
 		}
 		else if (successor != null) {
@@ -545,7 +576,7 @@ public final class Placement {
 	private void updateRedirect(Shard shard, long now) {
 		Reply.Redirect redirect = null;
 		NodeId holder = this.peers.holder(shard.number);
-		if (!shard.isOwned() && (holder != null || refusesShards())) {
+		if (!shard.isOwned() && (holder != null || (refusesShards() && !isLastResort()))) {
 			// the first host that has a lease after an outage must not get all shards
 			boolean settled = isDraining() || now >= this.candidatesSince + RECOVERY_MS;
 			NodeId next = (holder == null && settled) ? preferredHost(shard) : holder;
@@ -603,6 +634,12 @@ public final class Placement {
 			}
 		}
 		return shards;
+	}
+
+	private enum Service {
+
+		ACTIVE, RETIRING, DRAINING
+
 	}
 
 	/** The environment of a placement. Only {@link #tick} uses it. */

@@ -56,6 +56,9 @@ final class Shard {
 	/** Whether a stage was cancelled, which does not prove that its work has ended. */
 	boolean mayStillWork;
 
+	/** Whether a retiring host has taken it for late calls, and so wakes no id in it. */
+	boolean callsOnly;
+
 	/** When the present state began. */
 	long since;
 

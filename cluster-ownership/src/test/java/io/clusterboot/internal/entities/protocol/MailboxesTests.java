@@ -168,6 +168,31 @@ class MailboxesTests {
 	}
 
 	@Test
+	void theLastHostRetiresItsInstancesAndServesLateCallsUntilItDrains() {
+		Stream.of("a", "b").forEach(this::serve);
+		this.placement.retire(5000, this.now);
+		assertThat(this.placement.isRetired()).isFalse();
+		assertThat(serve("a")).containsSubsequence("PASSIVATE a", "ACTIVATE a", "CALL a")
+			.contains("PASSIVATE b")
+			.hasSize(4);
+		assertThat(this.placement.isRetired()).isTrue();
+		advance(5000);
+		assertThat(serve("a")).containsExactly("CALL a");
+		assertThat(this.refusals).isEmpty();
+		this.placement.drain(5000, this.now);
+		assertThat(runAll()).containsExactly("PASSIVATE a");
+		assertThat(this.placement.isDrained()).isTrue();
+	}
+
+	@Test
+	void aHostThatHasDrainedDoesNotServeAgainWhenItRetires() {
+		this.placement.drain(0, this.now);
+		this.placement.retire(0, this.now);
+		assertThat(serve("a")).isEmpty();
+		assertThat(this.placement.isDrained()).isTrue();
+	}
+
+	@Test
 	void aDrainThatIsStuckAdmitsNestedCallsForAMoment() {
 		Stream.of("a", neighbour(0)).forEach(this::serve);
 		begin("a", 1);

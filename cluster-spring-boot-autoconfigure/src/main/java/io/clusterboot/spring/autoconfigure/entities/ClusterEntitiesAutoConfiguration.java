@@ -8,6 +8,7 @@ import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.entities.EntityRuntime;
 import io.clusterboot.internal.entities.EntitySettings;
 import io.clusterboot.internal.feature.NodeServices;
+import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.health.Watchdog;
 import io.clusterboot.internal.messaging.Codecs;
 import io.clusterboot.internal.spring.entities.DefaultClusterEntities;
@@ -115,7 +116,17 @@ public final class ClusterEntitiesAutoConfiguration {
 
 		@Bean
 		LocalEntityLifecycle clusterLocalEntityLifecycle(EntityNode node, ConfigurableApplicationContext context) {
-			return new LocalEntityLifecycle(node, context,
+			return lifecycle(ShutdownStage.ENTITIES, node, context);
+		}
+
+		@Bean
+		LocalEntityLifecycle clusterLocalSavingLifecycle(EntityNode node, ConfigurableApplicationContext context) {
+			return lifecycle(ShutdownStage.SAVING, node, context);
+		}
+
+		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, EntityNode node,
+				ConfigurableApplicationContext context) {
+			return new LocalEntityLifecycle(stage, node, context,
 					() -> Binder.get(context.getEnvironment())
 						.bind("clusterboot.shutdown-timeout", Duration.class)
 						.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout()));

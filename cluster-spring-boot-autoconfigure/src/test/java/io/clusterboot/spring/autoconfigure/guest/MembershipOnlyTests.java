@@ -87,7 +87,7 @@ class MembershipOnlyTests {
 		expected.addAll(List.of("cluster", "clusterHolder", "clusterSettings", "clusterResolvedSettings",
 				"clusterPropertyConverter", "clusterContactPointsCustomizer", "clusterTransport",
 				"clusterEventListenerFactory", "clusterShutdownSequence", "clusterShutdownDelay",
-				"clusterTransportLifecycle", "clusterMembershipLifecycle"));
+				"clusterTransportLifecycle", "clusterSavingLifecycle", "clusterMembershipLifecycle"));
 		// Other members ask for the load, the history, the problems and the caches
 		expected.addAll(List.of("clusterMessenger", "clusterCodecs", "clusterJsonCodec", "clusterMessageThreads",
 				"clusterMessagingServices", "clusterMessageDrainLifecycle", "clusterUndeliveredMessageEventPublisher",

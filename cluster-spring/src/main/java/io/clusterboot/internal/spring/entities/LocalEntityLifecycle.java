@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.entities.EntityRuntime;
@@ -21,6 +23,8 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class LocalEntityLifecycle implements SmartLifecycle {
 
+	private final ShutdownStage stage;
+
 	private final EntityNode node;
 
 	private final ConfigurableApplicationContext context;
@@ -29,7 +33,10 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	public LocalEntityLifecycle(EntityNode node, ConfigurableApplicationContext context, Supplier<Duration> timeout) {
+	/** Creates the lifecycle of the stage SAVING or ENTITIES. */
+	public LocalEntityLifecycle(ShutdownStage stage, EntityNode node, ConfigurableApplicationContext context,
+			Supplier<Duration> timeout) {
+		this.stage = stage;
 		this.node = node;
 		this.context = context;
 		this.timeout = timeout;
@@ -83,15 +90,15 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 		EntityRuntime runtime = this.node.runtime();
 		Duration limit = this.timeout.get();
 		Runnable next = new ApplicationExecutors(this.context.getBeanFactory()).afterNewTasks(callback);
-		runtime.drain(Duration.ZERO)
-			.copy()
-			.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
-			.whenComplete((done, failure) -> {
-				if (failure != null) {
-					runtime.abort(limit);
-				}
-				next.run();
-			});
+		boolean last = this.stage == ShutdownStage.ENTITIES;
+		Consumer<Duration> onLate = last ? runtime::abort : runtime::onRetiringLate;
+		CompletableFuture<Void> ended = last ? runtime.drain(Duration.ZERO) : runtime.retire(Duration.ZERO);
+		ended.copy().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).whenComplete((done, failure) -> {
+			if (failure != null) {
+				onLate.accept(limit);
+			}
+			next.run();
+		});
 	}
 
 	@Override
@@ -99,10 +106,10 @@ public final class LocalEntityLifecycle implements SmartLifecycle {
 		return this.running;
 	}
 
-	/** They stop after the wait for running tasks. */
+	/** They stop after the stage of a member, which may wait for running tasks. */
 	@Override
 	public int getPhase() {
-		return this.running ? StageLifecycle.phaseOf(ShutdownStage.ENTITIES) - 1
+		return this.running ? StageLifecycle.phaseOf(this.stage) - 1
 				: StageLifecycle.startPhaseOf(ShutdownStage.ENTITIES);
 	}
 

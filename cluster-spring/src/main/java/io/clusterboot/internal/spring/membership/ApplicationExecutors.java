@@ -77,24 +77,28 @@ public final class ApplicationExecutors {
 	}
 
 	/**
-	 * Delays the callback of a lifecycle until the executors that are idle now are idle
-	 * again. Spring limits the time of the phase.
+	 * Delays the callback of a lifecycle for the tasks that arrive until it is called.
+	 * Spring limits the time of the phase.
 	 */
 	public Runnable afterNewTasks(Runnable callback) {
-		List<Object> idle = this.singletons.stream().filter((bean) -> !isBusy(bean)).toList();
-		return () -> whenIdle(idle, System.nanoTime(), callback);
+		List<Load> before = this.singletons.stream()
+			.map((bean) -> new Load(bean, tasksOf(bean), Long.MAX_VALUE))
+			.toList();
+		return () -> whenWorkedOff(before.stream().map(Load::upToNow).toList(), System.nanoTime(), callback);
 	}
 
-	private static void whenIdle(List<Object> executors, long began, Runnable callback) {
+	private static void whenWorkedOff(List<Load> loads, long began, Runnable callback) {
 		long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-		if (executors.stream()
-			.anyMatch((executor) -> isBusy(executor)
-					&& (executor instanceof ExecutorConfigurationSupport || waitedMs < waitMs(executor)))) {
-			CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run)
-				.execute(() -> whenIdle(executors, began, callback));
+		List<Load> remaining = loads.stream()
+			.filter((load) -> load.hasNewTasks()
+					&& (load.executor() instanceof ExecutorConfigurationSupport || waitedMs < waitMs(load.executor())))
+			.toList();
+		if (remaining.isEmpty()) {
+			callback.run();
 		}
 		else {
-			callback.run();
+			CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run)
+				.execute(() -> whenWorkedOff(remaining, began, callback));
 		}
 	}
 
@@ -116,13 +120,20 @@ public final class ApplicationExecutors {
 	}
 
 	private static boolean isBusy(Object bean) {
-		Object executor = (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
-				: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
-		if (executor instanceof ThreadPoolExecutor pool) {
-			return pool.getActiveCount() > 0
-					|| !(pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty());
+		return tasksOf(bean) > 0;
+	}
+
+	/** Counts the tasks that run, or only wait for a thread. */
+	private static int tasksOf(Object bean) {
+		if (poolOf(bean) instanceof ThreadPoolExecutor pool) {
+			return ((pool instanceof ScheduledExecutorService) ? 0 : pool.getQueue().size()) + pool.getActiveCount();
 		}
-		return isQuartz(bean) ? Quartz.awaitsRunningJobs(bean) : !threadsOf(executor).isEmpty();
+		return (isQuartz(bean) && Quartz.awaitsRunningJobs(bean)) ? 1 : threadsOf(bean).size();
+	}
+
+	private static Object poolOf(Object bean) {
+		return (bean instanceof ThreadPoolTaskExecutor pool) ? pool.getThreadPoolExecutor()
+				: (bean instanceof ThreadPoolTaskScheduler pool) ? pool.getScheduledExecutor() : bean;
 	}
 
 	/** Spring tracks the threads only if it waits for them, or cancels them. */
@@ -147,6 +158,26 @@ public final class ApplicationExecutors {
 
 	private static boolean isQuartz(Object bean) {
 		return QUARTZ_PRESENT && Quartz.isScheduler(bean);
+	}
+
+	/**
+	 * The work of an executor before it got new tasks.
+	 *
+	 * @param tasks how many it had, which may never end
+	 * @param last the number of the last new task, as a producer may keep adding others
+	 */
+	private record Load(Object executor, int tasks, long last) {
+
+		Load upToNow() {
+			return (this.tasks > 0 && poolOf(this.executor) instanceof ThreadPoolExecutor pool)
+					? new Load(this.executor, this.tasks, pool.getTaskCount()) : this;
+		}
+
+		boolean hasNewTasks() {
+			return tasksOf(this.executor) > this.tasks && !(poolOf(this.executor) instanceof ThreadPoolExecutor pool
+					&& pool.getCompletedTaskCount() >= this.last);
+		}
+
 	}
 
 	/** Separate, as Quartz is optional. */

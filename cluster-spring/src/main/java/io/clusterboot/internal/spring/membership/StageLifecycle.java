@@ -93,19 +93,21 @@ public final class StageLifecycle implements SmartLifecycle {
 
 	/** Entities start after the join. */
 	public static int startPhaseOf(ShutdownStage stage) {
-		return Math.max(phaseOf(stage), (stage == ShutdownStage.ENTITIES) ? DEFAULT_PHASE - 1400 : JOIN_PHASE);
+		return Math.max(phaseOf(stage), (stage == ShutdownStage.ENTITIES) ? phaseOf(ShutdownStage.SAVING) : JOIN_PHASE);
 	}
 
 	/**
 	 * The web server finishes its requests in {@code DEFAULT_PHASE - 1024}, and executors
 	 * and pollers stop in {@code DEFAULT_PHASE / 2}. They can still use entities, locks
-	 * and topics then. Connection factories stop in phase 0, when the last messages have
-	 * been handled.
+	 * and topics then. Entities are saved in between, as a task may outlast the process,
+	 * and a store may stop in any later phase. Connection factories stop in phase 0, when
+	 * the last messages have been handled.
 	 */
 	public static int phaseOf(ShutdownStage stage) {
 		return switch (stage) {
 			case TRAFFIC -> throw new IllegalStateException("ShutdownDelay turns traffic away before the first phase");
 			case WORK -> DEFAULT_PHASE;
+			case SAVING -> DEFAULT_PHASE - 1400;
 			case ENTITIES -> 7;
 			case LOCKS -> 5;
 			case TOPICS -> 4;
