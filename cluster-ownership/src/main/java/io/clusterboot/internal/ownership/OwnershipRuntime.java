@@ -1,6 +1,7 @@
 package io.clusterboot.internal.ownership;
 
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -235,6 +236,24 @@ public final class OwnershipRuntime implements AutoCloseable {
 		run((now) -> {
 			if (!this.session.owns(claim)) {
 				this.session.release(claim, null, now);
+			}
+		});
+	}
+
+	/** See {@link WaitingAttempts}. */
+	public void failWaitingAttempts(Duration wait) {
+		new WaitingAttempts(this, wait).failWhenDue();
+	}
+
+	Stream<LockClaim> lockClaims() {
+		return this.listeners.values().stream().filter(LockClaim.class::isInstance).map(LockClaim.class::cast);
+	}
+
+	/** Fails an attempt, unless it has just got its lock. */
+	void stopWaiting(LockClaim claim) {
+		run((now) -> {
+			if (claim.token() == 0) {
+				claim.onStopped();
 			}
 		});
 	}
