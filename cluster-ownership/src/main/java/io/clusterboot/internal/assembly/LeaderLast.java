@@ -20,7 +20,7 @@ import io.clusterboot.internal.publishing.OncePerState;
  */
 final class LeaderLast {
 
-	/** A longer {@code shutdown-timeout} is meant for the work of the application. */
+	/** A longer {@code leave-timeout} is meant for the work of the application. */
 	private static final long LONGEST_TIMEOUT_MS = 10_000;
 
 	private LeaderLast() {

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnershipServices implements AutoCloseable {
 
+	private static final String WORK_TIMEOUT = "clusterboot.shutdown-work-timeout";
+
 	private final ClusterRuntime cluster;
 
 	private final Messenger messenger;
@@ -62,10 +64,12 @@ public final class OwnershipServices implements AutoCloseable {
 				(event) -> calls.run(event.getClass(), () -> events.accept(event)));
 		this.locks = new DefaultClusterLocks(this.runtime);
 		shutdown.node().onShutdown(ShutdownStage.WORK, this.ownership::stop, (failure) -> {
-			warnNotEnded();
+			warnNotEnded(WORK_TIMEOUT);
 			this.ownership.interrupt();
 		});
-		shutdown.node().onShutdown(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded());
+		shutdown.node()
+			.onShutdown(ShutdownStage.LOCKS, this.runtime::finish, (failure) -> warnNotEnded(
+					this.runtime.hasOtherWorkingThread() ? WORK_TIMEOUT : "clusterboot.leave-timeout"));
 		shutdown.giveLocksTheTimeForWorkIf(this.runtime::hasOtherWorkingThread);
 		// after a leave command, the application continues without its cluster
 		this.runtime.whenLeaving(shutdown::handOver);
@@ -73,11 +77,11 @@ public final class OwnershipServices implements AutoCloseable {
 		this.drain = new NodeDrain(cluster, messenger, shutdown);
 	}
 
-	private void warnNotEnded() {
+	private void warnNotEnded(String property) {
 		Loggers.OWNERSHIP.warn(
 				"Singletons or locks of this member have not ended within {} ms "
-						+ "(clusterboot.shutdown-timeout). Other members take them over when their leases end",
-				this.shutdown.stageLimitMs());
+						+ "({}). Other members take them over when their leases end",
+				this.shutdown.stageLimitMs(), property);
 	}
 
 	public DefaultOwnership ownership() {
@@ -91,6 +95,11 @@ public final class OwnershipServices implements AutoCloseable {
 
 	public DefaultClusterLocks locks() {
 		return this.locks;
+	}
+
+	/** See {@link OwnershipRuntime#failWaitingAttempts}. */
+	public void failWaitingAttempts(Duration wait) {
+		this.runtime.failWaitingAttempts(wait);
 	}
 
 	/**

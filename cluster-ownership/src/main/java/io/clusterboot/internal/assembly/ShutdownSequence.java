@@ -55,7 +55,7 @@ public final class ShutdownSequence {
 	private void onLeaveFailed(Throwable failure) {
 		if (failure instanceof TimeoutException) {
 			Loggers.MEMBERSHIP.warn(
-					"Could not leave the cluster within {} ms (clusterboot.shutdown-timeout). Stopping without a "
+					"Could not leave the cluster within {} ms (clusterboot.leave-timeout). Stopping without a "
 							+ "confirmation. The other members remove this node once it is unreachable",
 					this.timeout.toMillis());
 		}

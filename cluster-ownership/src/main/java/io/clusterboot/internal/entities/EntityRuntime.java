@@ -208,7 +208,7 @@ public final class EntityRuntime implements AutoCloseable {
 		EntityHost host = this.host;
 		if (host != null) {
 			Loggers.ENTITIES.warn(
-					"Entities of this member have not ended within {} ms (clusterboot.shutdown-timeout). "
+					"Entities of this member have not ended within {} ms (clusterboot.leave-timeout). "
 							+ "The remaining {} are interrupted and discarded without passivation",
 					timeout.toMillis(), host.statistics().stream().mapToInt(EntityStatistics::entities).sum());
 			host.abort();

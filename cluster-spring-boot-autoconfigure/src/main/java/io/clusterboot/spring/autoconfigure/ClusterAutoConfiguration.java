@@ -3,9 +3,7 @@ package io.clusterboot.spring.autoconfigure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BinaryOperator;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.DeputyLeaseStore;
@@ -73,7 +71,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnClass(ClusterRuntime.class)
 @ConditionalOnBooleanProperty(name = "clusterboot.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({ ClusterProperties.class, ClusterReadinessProperties.class,
-		ClusterWatchdogProperties.class })
+		ClusterShutdownProperties.class, ClusterWatchdogProperties.class })
 @Import({ ClusterSettingsConfiguration.class, ClusterTransportConfiguration.class,
 		SecretSanitizingConfiguration.class })
 public final class ClusterAutoConfiguration {
@@ -152,11 +150,16 @@ public final class ClusterAutoConfiguration {
 	/** What must not wait for running tasks. */
 	@Bean
 	StageLifecycle clusterSavingLifecycle(ShutdownSequence shutdown, ClusterTransportLifecycle transport,
-			ConfigurableApplicationContext context) {
-		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+			ClusterShutdownProperties times, ConfigurableListableBeanFactory beans) {
+		Optional<OwnershipServices> ownership = localBean(beans, "clusterOwnershipServices", OwnershipServices.class);
 		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
-		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end())
-			.precededBy((callback) -> afterPassivations(entities, beans, callback));
+		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end()).precededBy((callback) -> {
+			Runnable next = afterPassivations(entities, beans, callback);
+			return () -> {
+				ownership.ifPresent((services) -> services.failWaitingAttempts(times.shutdownLockWait()));
+				next.run();
+			};
+		});
 	}
 
 	/** A passivation may hand its work to an executor. */
@@ -198,24 +201,8 @@ public final class ClusterAutoConfiguration {
 	@Bean
 	ShutdownSequence clusterShutdownSequence(ClusterHolder node, ClusterSettings settings,
 			ConfigurableApplicationContext context) {
-		Binder binder = Binder.get(context.getEnvironment());
-		Duration timeout = settings.shutdownTimeout();
-		boolean set = binder.bind("clusterboot.shutdown-timeout", Duration.class).isBound()
-				|| !timeout.equals(ClusterSettings.builder().build().shutdownTimeout());
-		Duration configured = Stream.of("scheduling", "execution")
-			.map((pool) -> binder.bind("spring.task." + pool + ".shutdown.await-termination-period", Duration.class)
-				.orElseGet(() -> Duration.ZERO))
-			.reduce(binder.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
-				.orElseGet(() -> Duration.ofSeconds(30)), BinaryOperator.maxBy(Duration::compareTo));
-		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		return new ShutdownSequence(node.cluster(), node.services(), timeout,
-				() -> set ? timeout : timeOfPlainTask(configured, beans));
-	}
-
-	/** The application may configure its executors in code. A hand-over gets 1 s. */
-	private static Duration timeOfPlainTask(Duration configured, ConfigurableListableBeanFactory beans) {
-		long millis = Math.max(configured.toMillis(), new ApplicationExecutors(beans).longestTerminationMs());
-		return Duration.ofMillis(Math.max(millis, 1000));
+		return new ShutdownSequence(node.cluster(), node.services(), settings.shutdownTimeout(),
+				ShutdownTimes.ofWork(settings, context));
 	}
 
 	/** Each application creates it, also with lazy initialization. */

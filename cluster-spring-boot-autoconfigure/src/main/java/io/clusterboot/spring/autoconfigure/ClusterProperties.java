@@ -15,6 +15,7 @@ import io.clusterboot.settings.ReachabilityRule;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.StringUtils;
@@ -82,11 +83,9 @@ import org.springframework.util.StringUtils;
  * that load balancers and other members can switch to other nodes. Make it longer than
  * your load balancer needs to notice that a replica is not ready. Applies only if the
  * application has a web or gRPC server and the cluster has other members.
- * @param shutdownTimeout Maximum time to leave the cluster at shutdown. Use '0' to stop
- * without leaving, which looks like a crash to the other members. If you set this
- * property, even to its default, it also replaces the time that running jobs and holders
- * of locks get to finish, which otherwise follows Spring's settings and is 30s by
- * default.
+ * @param shutdownTimeout Deprecated, as it has two meanings. It sets both
+ * 'clusterboot.leave-timeout' and 'clusterboot.shutdown-work-timeout', unless you set
+ * these.
  * @param onRemoved What this node does when the other members have removed it, as after a
  * long pause: join again, close the application, or keep the application running without
  * a cluster.
@@ -134,6 +133,17 @@ public record ClusterProperties(@DefaultValue("true") boolean enabled, @Nullable
 		this(enabled, name, host, port, bindHost, bindPort, seedNodes, roles, appVersion, minMembers, minMembersByRole,
 				metadata, ssl, security, quorum, downing, failureDetector, weaklyUpAfter, formationTimeout, joinTimeout,
 				shutdownDelay, shutdownTimeout, onRemoved, onForeignCluster, 1);
+	}
+
+	/**
+	 * Returns the value of the deprecated property. See
+	 * {@link ClusterShutdownProperties}.
+	 */
+	@Override
+	@DeprecatedConfigurationProperty(
+			reason = "It has two meanings. Use clusterboot.leave-timeout or clusterboot.shutdown-work-timeout.")
+	public Duration shutdownTimeout() {
+		return this.shutdownTimeout;
 	}
 
 	/**

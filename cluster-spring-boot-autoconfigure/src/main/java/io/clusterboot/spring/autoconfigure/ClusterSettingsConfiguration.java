@@ -2,6 +2,7 @@ package io.clusterboot.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.clusterboot.InvalidAddressException;
@@ -86,7 +87,8 @@ class ClusterSettingsConfiguration {
 		builder.minMembers(properties.minMembers());
 		builder.minMembersByRole(properties.minMembersByRole());
 		builder.weaklyUpAfter(properties.weaklyUpAfter());
-		builder.shutdownTimeout(properties.shutdownTimeout());
+		builder.shutdownTimeout(Objects.requireNonNullElse(ShutdownTimes.bind(environment).leaveTimeout(),
+				properties.shutdownTimeout()));
 		builder.seedNodes(properties.seedNodes());
 		builder.formationTimeout(properties.formationTimeout());
 		builder.joinTimeout(properties.joinTimeout());

@@ -109,7 +109,7 @@ class ClusterMembershipLifecycleTests {
 		CompletableFuture<Void> never = new CompletableFuture<>();
 		this.cluster.leaveCompletesWith(never);
 		assertThat(stop(membership(Duration.ofMillis(50)))).succeedsWithin(Patience.LIMIT);
-		assertThat(output).contains("Could not leave the cluster within 50 ms (clusterboot.shutdown-timeout)");
+		assertThat(output).contains("Could not leave the cluster within 50 ms (clusterboot.leave-timeout)");
 		assertThat(never).as("the future of the cluster").isNotDone();
 	}
 

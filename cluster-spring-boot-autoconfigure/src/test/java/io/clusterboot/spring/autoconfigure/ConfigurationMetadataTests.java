@@ -70,11 +70,11 @@ class ConfigurationMetadataTests {
 	}
 
 	private static void collectAll(List<String> names, Map<String, String> defaults) {
-		for (Class<?> type : List.of(ClusterProperties.class, ClusterMessagingProperties.class,
-				ClusterRouterProperties.class, ContactPointProperties.class, KubernetesProperties.class,
-				ClusterJdbcProperties.class, ClusterCacheProperties.class, ClusterWebSocketProperties.class,
-				ClusterEntityProperties.class, ClusterWatchdogProperties.class, ReplicaReportProperties.class,
-				ClusterBucket4jProperties.class)) {
+		for (Class<?> type : List.of(ClusterProperties.class, ClusterShutdownProperties.class,
+				ClusterMessagingProperties.class, ClusterRouterProperties.class, ContactPointProperties.class,
+				KubernetesProperties.class, ClusterJdbcProperties.class, ClusterCacheProperties.class,
+				ClusterWebSocketProperties.class, ClusterEntityProperties.class, ClusterWatchdogProperties.class,
+				ReplicaReportProperties.class, ClusterBucket4jProperties.class)) {
 			collect(type.getAnnotation(ConfigurationProperties.class).value(), type, names, defaults);
 		}
 	}

@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.entities;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.entities.EntityRuntime;
@@ -41,6 +42,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -127,8 +129,11 @@ public final class ClusterEntitiesAutoConfiguration {
 		private static LocalEntityLifecycle lifecycle(ShutdownStage stage, EntityNode node,
 				ConfigurableApplicationContext context) {
 			return new LocalEntityLifecycle(stage, node, context,
-					() -> Binder.get(context.getEnvironment())
-						.bind("clusterboot.shutdown-timeout", Duration.class)
+					() -> Stream.of("clusterboot.leave-timeout", "clusterboot.shutdown-timeout")
+						.map((name) -> Binder.get(context.getEnvironment()).bind(name, Duration.class))
+						.filter(BindResult::isBound)
+						.map(BindResult::get)
+						.findFirst()
 						.orElseGet(() -> ClusterSettings.builder().build().shutdownTimeout()));
 		}
 

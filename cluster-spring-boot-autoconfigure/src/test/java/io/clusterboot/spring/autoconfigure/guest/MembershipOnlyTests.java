@@ -129,9 +129,9 @@ class MembershipOnlyTests {
 					"Messaging", "Messaging$Json", "Ownership", "Locks", "Topics", "Events", "Entities", "Cache",
 					"NameResolver", "HealthContributor", "SecretSanitizing", "ReplicaReport",
 					// Public types, whose binding also checks the values
-					"Properties", "ReadinessProperties", "WatchdogProperties", "ContactPointProperties",
-					"KubernetesProperties", "MessagingProperties", "RouterProperties", "EntityProperties",
-					"CacheProperties", "WebSocketProperties", "ReplicaReportProperties");
+					"Properties", "ReadinessProperties", "WatchdogProperties", "ShutdownProperties",
+					"ContactPointProperties", "KubernetesProperties", "MessagingProperties", "RouterProperties",
+					"EntityProperties", "CacheProperties", "WebSocketProperties", "ReplicaReportProperties");
 	}
 
 	@Test

@@ -1,0 +1,44 @@
+package io.clusterboot.spring.autoconfigure;
+
+import java.time.Duration;
+
+import io.clusterboot.InvalidSettingException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * {@link ConfigurationProperties Properties} for the times of a shutdown.
+ *
+ * @param leaveTimeout Maximum time for each step of the node itself at a shutdown, such
+ * as saving its entities or leaving the cluster. By default 10s. Use '0' to stop without
+ * leaving, which looks like a crash to the other members.
+ * @param shutdownWorkTimeout Time that running jobs, tasks and holders of locks get at a
+ * shutdown. By default the longest of 'spring.lifecycle.timeout-per-shutdown-phase' and
+ * the 'await-termination-period' of each executor and scheduler, and at least 1s.
+ * @param shutdownLockWait Time after which an attempt that already waits for a lock at a
+ * shutdown fails. It counts from the start of the attempt, or from the end of this
+ * member's last work under a lock.
+ * @param shutdownTaskWait Time for which a stopping node waits for the tasks of a thread
+ * pool for which Spring does not wait. By default 5s, which the node skips for some idle
+ * workers and pools with 'shutdownNow'. If you set it, it applies to all of them.
+ */
+@ConfigurationProperties("clusterboot")
+public record ClusterShutdownProperties(@Nullable Duration leaveTimeout, @Nullable Duration shutdownWorkTimeout,
+		@DefaultValue("5s") Duration shutdownLockWait, @Nullable Duration shutdownTaskWait) {
+
+	void check() {
+		check("leave-timeout", this.leaveTimeout, 1);
+		check("shutdown-work-timeout", this.shutdownWorkTimeout, 24);
+		check("shutdown-lock-wait", this.shutdownLockWait, 24);
+		check("shutdown-task-wait", this.shutdownTaskWait, 24);
+	}
+
+	private static void check(String name, @Nullable Duration time, int maxHours) {
+		if (time != null && (time.isNegative() || time.compareTo(Duration.ofHours(maxHours)) > 0)) {
+			throw new InvalidSettingException("clusterboot." + name, "must be between 0 and " + maxHours + "h");
+		}
+	}
+
+}
