@@ -1,6 +1,9 @@
 package io.clusterboot.spring.autoconfigure.cache;
 
+import java.util.Map;
+
 import io.clusterboot.internal.spring.beans.ConditionalOnUse;
+import io.clusterboot.internal.spring.cache.Assumption;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.CacheStart;
@@ -41,7 +44,10 @@ public final class ClusterCacheAutoConfiguration {
 
 	private static ClusterCaches createCaches(ClusterCacheProperties properties) {
 		properties.validate();
-		return new ClusterCaches(properties.names(), properties.maxStaleness(), properties.maxAge());
+		ClusterCacheProperties.Assume assume = properties.assume();
+		return new ClusterCaches(properties.names(), properties.maxStaleness(), properties.maxAge(),
+				Map.of(Assumption.PUT_IS_LOAD, assume.putIsLoad(), Assumption.SAME_KEYS, assume.sameKeys(),
+						Assumption.NO_DIRTY_READS, assume.noDirtyReads()));
 	}
 
 	@Bean

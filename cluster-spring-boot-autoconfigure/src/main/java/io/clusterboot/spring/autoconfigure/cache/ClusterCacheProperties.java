@@ -21,10 +21,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxAge Longest time for which a cache in 'clusterboot.cache.names' keeps an
  * entry, between 2s and 365d. It limits how long a value stays stale after a change
  * without an eviction, such as a manual update of the database.
+ * @param assume What you know of your caches, so that members load less often.
  */
 @ConfigurationProperties(ClusterCacheProperties.PREFIX)
 public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultValue("10s") Duration maxStaleness,
-		@DefaultValue("10m") Duration maxAge) {
+		@DefaultValue("10m") Duration maxAge, @DefaultValue Assume assume) {
 
 	static final String PREFIX = "clusterboot.cache";
 
@@ -48,6 +49,16 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 		this(names, maxStaleness, Duration.ofMinutes(10));
 	}
 
+	/**
+	 * Creates properties without assumptions.
+	 * @param names the names of the caches
+	 * @param maxStaleness the longest time for which a value outlives its eviction
+	 * @param maxAge the longest time for which a cache keeps an entry
+	 */
+	public ClusterCacheProperties(List<String> names, Duration maxStaleness, Duration maxAge) {
+		this(names, maxStaleness, maxAge, new Assume(List.of(), List.of(), List.of()));
+	}
+
 	void validate() {
 		if (this.names.stream().anyMatch(String::isBlank)) {
 			throw new InvalidSettingException(PREFIX + ".names", "must not have an empty item");
@@ -59,6 +70,23 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 			throw new InvalidSettingException(PREFIX + ".max-staleness", "must be between 2s and 24h. Members confirm "
 					+ "their evictions once a second, so a shorter time would clear the caches of a healthy cluster");
 		}
+	}
+
+	/**
+	 * What you know of your caches. A "*" in a name matches any text.
+	 *
+	 * @param putIsLoad Names of the caches in which a put after a miss, and putIfAbsent,
+	 * never store a change. The other members then keep their own values, even if these
+	 * differ or cannot be compared.
+	 * @param sameKeys Names of the caches whose keys all members build alike, unless
+	 * replicas differ in 'clusterboot.app-version'. The eviction of an unfamiliar key
+	 * then removes no other entry.
+	 * @param noDirtyReads Names of the caches in which a value that was loaded with
+	 * READ_UNCOMMITTED also serves later transactions with that level. It may contain a
+	 * change that was rolled back.
+	 */
+	public record Assume(@DefaultValue List<String> putIsLoad, @DefaultValue List<String> sameKeys,
+			@DefaultValue List<String> noDirtyReads) {
 	}
 
 }

@@ -60,6 +60,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	private final CacheNames names;
 
+	private final Map<Assumption, List<String>> assumptions;
+
 	private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
 
 	private final KeyCodec keys = new KeyCodec();
@@ -101,6 +103,13 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	private volatile boolean aclCacheObserved;
 
 	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge) {
+		this(names, maxStaleness, maxAge, Map.of());
+	}
+
+	/** Takes the names or patterns of the caches for which each assumption holds. */
+	public ClusterCaches(Collection<String> names, Duration maxStaleness, Duration maxAge,
+			Map<Assumption, List<String>> assumptions) {
+		this.assumptions = assumptions;
 		this.names = new CacheNames(names, this.notices);
 		this.maxStaleness = maxStaleness;
 		this.maxAge = maxAge;
@@ -189,6 +198,13 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 							+ "'. Its AclCache is no bean, and skips the eviction of an ACL that this member lacks. "
 							+ "Declare the SpringCacheBasedAclCache as a bean.");
 		}
+	}
+
+	@Override
+	public boolean assumes(Assumption assumption, String cache) {
+		return this.assumptions.getOrDefault(assumption, List.of())
+			.stream()
+			.anyMatch((entry) -> CacheNames.matches(entry, cache));
 	}
 
 	@Override

@@ -31,7 +31,7 @@ final class Loads {
 
 	private final SharedCache shared;
 
-	/** The values of {@code READ_UNCOMMITTED}, which only such transactions accept. */
+	/** The values of {@code READ_UNCOMMITTED}, if such transactions may share them. */
 	private final KeptValues uncommitted = new KeptValues();
 
 	private final Map<Entry, Load> running = new ConcurrentHashMap<>();
@@ -61,7 +61,8 @@ final class Loads {
 		if (!origin.uncommitted() && this.cache.storeIfUnchanged(key, origin, store)) {
 			return true;
 		}
-		if (origin.uncommitted() && this.cache.isUnchanged(key, origin.since())) {
+		if (origin.uncommitted() && this.shared.assumes(Assumption.NO_DIRTY_READS)
+				&& this.cache.isUnchanged(key, origin.since())) {
 			this.uncommitted.put(target, key, value, origin.missedAt());
 		}
 		else {
@@ -216,7 +217,8 @@ final class Loads {
 
 	/**
 	 * Returns the load to wait for. One that began before an invalidation would return a
-	 * stale value, and one of this thread would never end.
+	 * stale value, and one of this thread would never end. An uncommitted value serves
+	 * only a caller that could read it itself.
 	 */
 	private Load joinOrBegin(Entry entry, Load own) {
 		while (true) {
@@ -225,6 +227,7 @@ final class Loads {
 				return own;
 			}
 			if (other.thread() != Thread.currentThread()
+					&& (!other.origin().uncommitted() || own.origin().uncommitted())
 					&& this.cache.isUnchanged(entry.key(), other.origin().since())) {
 				return other;
 			}

@@ -61,6 +61,10 @@ final class SharedCache {
 		return this.keys;
 	}
 
+	boolean assumes(Assumption assumption) {
+		return this.others.assumes(assumption, this.name);
+	}
+
 	/** Returns a new view of a provider's cache, which becomes a target. */
 	Cache viewOf(Cache cache) {
 		Target target = this.local.findTarget(cache);
@@ -243,6 +247,8 @@ final class SharedCache {
 
 		/** Returns whether a replica has another version of the application. */
 		boolean versionsDiffer();
+
+		boolean assumes(Assumption assumption, String cache);
 
 		/** Notes that a cache holds the ACLs of Spring Security. */
 		void onAcl(String cache);

@@ -1,7 +1,9 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -27,6 +29,8 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	Consumer<CacheMessage> others = (message) -> {
 	};
 
+	final Set<Assumption> assumptions = new HashSet<>();
+
 	boolean alone;
 
 	boolean versionsDiffer;
@@ -48,6 +52,11 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	@Override
 	public boolean versionsDiffer() {
 		return this.versionsDiffer;
+	}
+
+	@Override
+	public boolean assumes(Assumption assumption, String cache) {
+		return this.assumptions.contains(assumption);
 	}
 
 	@Override

@@ -465,6 +465,7 @@ class SharedCacheTests {
 
 	@Test
 	void uncommittedValuesServeOnlyTransactionsThatAcceptThem() {
+		this.one.member.assumptions.add(Assumption.NO_DIRTY_READS);
 		TransactionTemplate dirty = new TransactionTemplate(new Database());
 		dirty.setIsolationLevel(TransactionDefinition.ISOLATION_READ_UNCOMMITTED);
 		dirty.executeWithoutResult((status) -> this.one.load("a", "uncommitted"));
