@@ -35,8 +35,8 @@ sealed interface CacheMessage {
 	 * Evicts a key within the bound, unless it has the same value as on the sender.
 	 *
 	 * @param cache the name of the cache
-	 * @param key the key
-	 * @param hash that of the value; empty if it has none
+	 * @param key the key, or its fingerprint for a {@link KeySearch}
+	 * @param hash that of the value
 	 */
 	record Comparison(String cache, String key, String hash) implements CacheMessage {
 	}

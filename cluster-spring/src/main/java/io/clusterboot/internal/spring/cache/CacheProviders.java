@@ -1,11 +1,13 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
@@ -20,6 +22,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -93,10 +96,19 @@ final class CacheProviders {
 		return (entries != null) ? entries.values().stream().findAny() : Optional.empty();
 	}
 
-	/** Returns the value of a key. Where possible, the meters do not count a miss. */
+	/** Returns the value of a key. The meters do not count a miss. */
 	static Cache.@Nullable ValueWrapper peek(Cache cache, Object key) {
+		return contains(cache, key) ? cache.get(key) : null;
+	}
+
+	static boolean contains(Cache cache, Object key) {
 		Map<Object, Object> entries = entriesOf(cache);
-		return (entries == null || entries.containsKey(key)) ? cache.get(key) : null;
+		return (entries != null) ? entries.containsKey(key) : JCaches.contains(cache, key);
+	}
+
+	static void forEachKey(Cache cache, Consumer<Object> action) {
+		Map<Object, Object> entries = entriesOf(cache);
+		((entries != null) ? entries.keySet() : JCaches.keysOf(cache)).forEach(action);
 	}
 
 	static void expire(Cache cache, AgeLimit.Expiry expiry) {
@@ -197,6 +209,21 @@ final class CacheProviders {
 	}
 
 	private static final class JCaches {
+
+		static boolean contains(Cache cache, Object key) {
+			return ((JCacheCache) cache).getNativeCache().containsKey(key);
+		}
+
+		static List<Object> keysOf(Cache cache) {
+			List<Object> keys = new ArrayList<>();
+			for (var entry : ((JCacheCache) cache).getNativeCache()) {
+				// The iterator may return null for an entry that has expired
+				if (entry != null) {
+					keys.add(entry.getKey());
+				}
+			}
+			return keys;
+		}
 
 		@SuppressWarnings("unchecked")
 		static Optional<String> findObstacle(Object cache) {

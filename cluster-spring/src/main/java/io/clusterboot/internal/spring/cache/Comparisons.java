@@ -1,53 +1,108 @@
 package io.clusterboot.internal.spring.cache;
 
 import java.lang.ref.WeakReference;
-import java.util.Optional;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the puts that may be a load or a write. To evict would let the loads of two
- * members evict each other. So a member keeps the same value, and evicts another one only
- * at the end of the bound. Where no comparison is possible, the put counts as a load.
+ * members evict each other. So a member keeps the same value, and evicts one that differs
+ * or cannot be compared. If it has recently put the key itself, it does so only at the
+ * end of the bound, because some values differ on each load.
  */
-record Comparisons(String name, CoveredCache local, Keys keys, SharedCache.Others others) {
+final class Comparisons {
 
-	/** Returns what announces a put, once its transaction has ended; null for nothing. */
-	@Nullable Runnable prepare(Object key, @Nullable Object value) {
-		Optional<String> text = this.keys.tryEncode(key);
-		String hash = text.isPresent() ? ValueHash.of(value) : ValueHash.NONE;
-		if (hash.equals(ValueHash.NONE)) {
-			return skip(text.isEmpty() ? "its key cannot travel" : "its value is too large or not readable");
-		}
+	/** Matches no value. A node of 0.1.0-M4 would ignore {@link ValueHash#NONE}. */
+	private static final String UNKNOWN = "?";
+
+	/** Keys share the slots, so a collision delays an eviction until the bound. */
+	private static final int SLOTS = 128;
+
+	private final String name;
+
+	private final CoveredCache local;
+
+	private final Keys keys;
+
+	private final SharedCache.Others others;
+
+	private final KeySearch search;
+
+	private final Map<Integer, Long> putAtNanos = new ConcurrentHashMap<>();
+
+	Comparisons(String name, CoveredCache local, Keys keys, SharedCache.Others others) {
+		this.name = name;
+		this.local = local;
+		this.keys = keys;
+		this.others = others;
+		this.search = new KeySearch(local);
+	}
+
+	/** Returns what announces a put, once its transaction has ended. */
+	Runnable prepare(Object key, @Nullable Object value) {
+		this.putAtNanos.put(slotOf(key), this.local.nowNanos());
+		String text = this.keys.tryEncode(key).orElseGet(() -> KeySearch.fingerprintOf(key));
+		String hash = hashOf(value);
 		// The application may change its object, which is then still the right one
 		WeakReference<@Nullable Object> own = new WeakReference<>(value);
 		return () -> {
-			this.others.send(new Comparison(this.name, text.orElseThrow(), hash));
+			this.others.send(new Comparison(this.name, text, hash));
 			if (this.others.canRace()) {
 				this.local.review((version) -> this.local.evictUnless(key,
-						(held) -> (held != null && own.refersTo(held)) || hash.equals(ValueHash.of(held)), version));
+						(held) -> (held != null && own.refersTo(held)) || matches(hash, held), version));
 			}
 		};
 	}
 
-	private @Nullable Runnable skip(String reason) {
-		if (this.others.canRace()) {
-			this.local.notices.warnOnce("messaging.cache-put-uncompared", this.name,
-					"A put after a miss counts as a load, and stays on this member: cache '" + this.name
-							+ "'. It cannot be compared, because " + reason
-							+ ". That is correct for a load. After a write, call evict.");
-		}
-		return null;
+	private static int slotOf(Object key) {
+		return Math.floorMod(key.hashCode(), SLOTS);
 	}
 
-	/** A node of 0.1.0-M3 also announces what cannot be compared. */
-	void onMessage(Comparison comparison) {
-		String hash = comparison.hash();
+	private String hashOf(@Nullable Object value) {
+		String small = ValueHash.of(value);
+		String hash = small.equals(ValueHash.NONE) ? QuickHash.forValues().of(value) : small;
 		if (!hash.equals(ValueHash.NONE)) {
-			this.local.review((version) -> this.keys.decode(comparison.key())
-				.ifPresent((key) -> this.local.evictUnless(key, (held) -> hash.equals(ValueHash.of(held)), version)));
+			return hash;
 		}
+		if (this.others.canRace()) {
+			this.local.notices
+				.warnOnce("messaging.cache-put-uncompared", this.name, "A put after a miss counts as a write: cache '"
+						+ this.name
+						+ "'. Its value is too large or not readable, so the other members cannot compare it, and load "
+						+ "the key again. If such puts only load, add the cache to clusterboot.cache.assume.put-is-load.");
+		}
+		return UNKNOWN;
+	}
+
+	private static boolean matches(String hash, @Nullable Object value) {
+		return !hash.equals(UNKNOWN) && !hash.equals(ValueHash.NONE) && hash
+			.equals(hash.startsWith(QuickHash.PREFIX) ? QuickHash.forValues().of(value) : ValueHash.of(value));
+	}
+
+	void onMessage(Comparison comparison) {
+		String text = comparison.key();
+		Predicate<@Nullable Object> same = (held) -> matches(comparison.hash(), held);
+		if (text.equals(CacheMessage.ALL_KEYS)) {
+			// A node of 0.1.0-M3 has no fingerprints
+			this.local.review(this.local::clear);
+		}
+		else if (KeySearch.isFingerprint(text)) {
+			this.search.evictUnless(text, same);
+		}
+		else {
+			this.local.review(
+					(version) -> this.keys.decode(text).ifPresent((key) -> this.local.evictUnless(key, same, version)));
+			this.keys.decode(text).filter(this::isSettled).ifPresent((key) -> this.local.dropUnless(key, same));
+		}
+	}
+
+	private boolean isSettled(Object key) {
+		Long putAt = this.putAtNanos.get(slotOf(key));
+		return putAt == null || this.local.nowNanos() - putAt > this.local.boundNanos();
 	}
 
 }

@@ -109,6 +109,14 @@ final class CoveredCache {
 		return !this.regions.isEmpty();
 	}
 
+	long nowNanos() {
+		return this.bound.nowNanos();
+	}
+
+	long boundNanos() {
+		return this.bound.maxStalenessNanos();
+	}
+
 	/** Precedes each read. */
 	void enforceBound() {
 		if (this.bound.nowNanos() - this.trustedUntilNanos >= 0) {
@@ -301,6 +309,10 @@ final class CoveredCache {
 	 */
 	void evictUnless(Object key, Predicate<@Nullable Object> right, long version) {
 		markEvicted(key, version);
+		dropUnless(key, right);
+	}
+
+	void dropUnless(Object key, Predicate<@Nullable Object> right) {
 		forEachTarget((target) -> {
 			ValueWrapper present = CacheProviders.peek(target, key);
 			if (present != null && !right.test(present.get())) {
@@ -314,7 +326,7 @@ final class CoveredCache {
 		forEachTarget((target) -> target.evict(key));
 	}
 
-	private void markEvicted(Object key, long version) {
+	void markEvicted(Object key, long version) {
 		this.versionLock.lock();
 		try {
 			Versions.markEvicted(this, key, version);

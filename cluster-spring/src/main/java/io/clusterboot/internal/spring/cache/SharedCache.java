@@ -158,10 +158,10 @@ final class SharedCache {
 		if (!stored) {
 			this.local.drop(key);
 		}
-		Runnable announcement = this.comparisons.prepare(key, value);
-		if (announcement == null) {
+		if (assumes(Assumption.PUT_IS_LOAD)) {
 			return;
 		}
+		Runnable announcement = this.comparisons.prepare(key, value);
 		Transaction transaction = Transaction.current();
 		AtomicBoolean deferred = new AtomicBoolean();
 		if (transaction != null) {

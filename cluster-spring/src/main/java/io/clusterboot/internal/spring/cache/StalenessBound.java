@@ -58,6 +58,10 @@ final class StalenessBound {
 		return this.times.nowNanos();
 	}
 
+	long maxStalenessNanos() {
+		return this.maxStalenessNanos;
+	}
+
 	/** Takes the expiry of a provider. If that is unknown, only the bound is certain. */
 	long lifetimeNanos(OptionalLong expiryNanos) {
 		return Math.min(this.maxAgeNanos, expiryNanos.orElse(this.maxStalenessNanos));

@@ -33,7 +33,8 @@ import org.springframework.core.NativeDetector;
 /**
  * A hash of all that a cached value contains, by which members find that their values are
  * the same. It reads fields, because {@code equals} may compare only an id, and a getter
- * may load from the database.
+ * may load from the database. Released members compute the same hash, so it serves all
+ * values within its limits, and {@link QuickHash} the others.
  */
 final class ValueHash {
 
@@ -48,9 +49,9 @@ final class ValueHash {
 	private static final int MAX_DEPTH = 64;
 
 	/** The types of the JDK whose {@code toString} is their content. */
-	private static final List<Class<?>> TEXTS = List.of(CharSequence.class, Number.class, Boolean.class,
-			Character.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, UUID.class, Currency.class,
-			Locale.class, URI.class, Class.class);
+	static final List<Class<?>> TEXTS = List.of(CharSequence.class, Number.class, Boolean.class, Character.class,
+			TemporalAccessor.class, TemporalAmount.class, ZoneId.class, UUID.class, Currency.class, Locale.class,
+			URI.class, Class.class);
 
 	/** The objects that contain the current one, with their depths. */
 	private final IdentityHashMap<Object, Integer> path = new IdentityHashMap<>();
@@ -78,7 +79,7 @@ final class ValueHash {
 	private String hash(@Nullable Object value) throws IllegalAccessException {
 		this.length += (value instanceof byte[] bytes) ? bytes.length
 				: (value instanceof String text) ? text.length() : 0;
-		if (++this.objects > MAX_OBJECTS || this.length > MAX_LENGTH || this.path.size() > MAX_DEPTH) {
+		if (++this.objects + sizeOf(value) > MAX_OBJECTS || this.length > MAX_LENGTH || this.path.size() > MAX_DEPTH) {
 			throw new IllegalArgumentException("The value is too large");
 		}
 		if (value == null || this.path.containsKey(value)) {
@@ -88,6 +89,14 @@ final class ValueHash {
 		String content = contentOf(value);
 		this.path.remove(value);
 		return Base64.getEncoder().encodeToString(this.sha256.digest(content.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** The size of another collection may load it from the database. */
+	private static long sizeOf(@Nullable Object value) {
+		if (value == null || !value.getClass().getName().startsWith("java.")) {
+			return 0;
+		}
+		return (value instanceof Map<?, ?> map) ? map.size() : (value instanceof Collection<?> all) ? all.size() : 0;
 	}
 
 	@SuppressWarnings("JavaUtilDate") // it is a value of the application

@@ -177,6 +177,7 @@ class SharedCacheTests {
 			replica.load("other", "unchanged");
 			replica.missAndPut(plainKey, 1);
 			replica.missAndPut("large", new byte[ValueHash.MAX_LENGTH + 1]);
+			replica.member.assumptions.add(Assumption.PUT_IS_LOAD);
 			replica.missAndPut("closed", new Object());
 		}
 		pass(BOUND.multipliedBy(2));
