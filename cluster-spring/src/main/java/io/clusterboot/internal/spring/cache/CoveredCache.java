@@ -117,6 +117,11 @@ final class CoveredCache {
 		return this.bound.maxStalenessNanos();
 	}
 
+	/** Returns whether a member may have run the review of a message of that time. */
+	boolean mayBeReviewed(long sentNanos) {
+		return nowNanos() - sentNanos > boundNanos() / 2;
+	}
+
 	/** Precedes each read. */
 	void enforceBound() {
 		if (this.bound.nowNanos() - this.trustedUntilNanos >= 0) {
@@ -336,8 +341,23 @@ final class CoveredCache {
 		}
 	}
 
-	/** The regions are first, because a target may load its values from them. */
 	void clear(long version) {
+		markCleared(version);
+		dropAll();
+	}
+
+	/** Clears the cache, except for the keys whose values are known to be right. */
+	void clearExcept(Predicate<Object> right, long version) {
+		markCleared(version);
+		forEachTarget((target) -> CacheProviders.forEachKey(target, (key) -> {
+			if (!right.test(key)) {
+				target.evict(key);
+			}
+		}));
+	}
+
+	/** The regions are first, because a target may load its values from them. */
+	private void markCleared(long version) {
 		distrustOnFailure(() -> this.regions.forEach(SharedRegion.Storage::invalidate));
 		this.versionLock.lock();
 		try {
@@ -346,7 +366,6 @@ final class CoveredCache {
 		finally {
 			this.versionLock.unlock();
 		}
-		dropAll();
 	}
 
 	void dropAll() {

@@ -14,10 +14,13 @@ import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache;
+
 /**
  * What one transaction has done to one cache. A change counts and is sent only at the
  * end, because a load until then finds the old value or one that is rolled back. Beyond
- * {@link #CAPACITY} keys, the whole cache is cleared instead.
+ * {@link #CAPACITY} keys, the other members clear the whole cache instead, and only the
+ * puts that the cache still holds are remembered.
  */
 final class PendingChanges implements Transaction.Participant {
 
@@ -25,47 +28,84 @@ final class PendingChanges implements Transaction.Participant {
 
 	private final SharedCache cache;
 
+	private final boolean readOnly;
+
 	/** The last one of each key. */
-	private final Map<Object, Completion> changes = new LinkedHashMap<>();
+	private final Map<Object, Change> changes = new LinkedHashMap<>();
 
 	/** The same for the keys whose change a rollback to a savepoint may have undone. */
-	private final Map<Object, Completion> doubtful = new LinkedHashMap<>();
+	private final Map<Object, Change> doubtful = new LinkedHashMap<>();
 
 	private final List<Runnable> comparisons = new ArrayList<>();
 
 	/** The keys of loads, which may have read a change that is never committed. */
 	private final Set<Object> loaded = new HashSet<>();
 
-	private boolean clears;
+	private Clearing clearing = Clearing.NONE;
+
+	private int limit = CAPACITY;
+
+	/** The number of comparisons that were sent at once, and the time of the first. */
+	private int sentEarly;
+
+	private long sentEarlyNanos;
 
 	private @Nullable Runnable release;
 
-	private PendingChanges(SharedCache cache) {
+	private PendingChanges(SharedCache cache, boolean readOnly) {
+		this.readOnly = readOnly;
 		this.cache = cache;
 	}
 
 	static void of(Transaction transaction, SharedCache cache, Consumer<PendingChanges> change) {
-		transaction.join(Stage.CACHES, cache, () -> new PendingChanges(cache), change);
+		transaction.join(Stage.CACHES, cache, () -> new PendingChanges(cache, transaction.isReadOnly()), change);
 	}
 
 	/** Adds the change of a key, or of all keys for null. */
-	void add(@Nullable Object key, Completion completion) {
+	void add(@Nullable Object key, Change change) {
 		reserve();
-		if (key == null || this.changes.size() + this.doubtful.size() >= CAPACITY) {
-			this.clears = true;
+		if (key == null) {
+			this.clearing = Clearing.ALL;
 			this.changes.clear();
 			this.doubtful.clear();
+			return;
 		}
-		else {
-			this.doubtful.remove(key);
-			this.changes.put(key, completion);
+		this.doubtful.remove(key);
+		this.changes.put(key, change);
+		if (this.changes.size() + this.doubtful.size() > this.limit) {
+			shrink();
 		}
 	}
 
-	/** Returns false if there are too many. */
+	private void shrink() {
+		int before = this.changes.size() + this.doubtful.size();
+		// A provider that fails must not leave a forgotten change without a clearing
+		Clearing earlier = this.clearing;
+		this.clearing = earlier.orAtLeast(Clearing.ALL_BUT_PUTS);
+		this.doubtful.clear();
+		this.changes.entrySet().removeIf((change) -> !change.getValue().isHeld(change.getKey()));
+		if (this.changes.size() == before) {
+			this.clearing = earlier.orAtLeast(Clearing.OTHERS);
+		}
+		this.limit = Math.max(CAPACITY, 2 * this.changes.size());
+	}
+
+	/** Returns false if there are too many, so that it has to be sent at once. */
 	boolean addComparison(Runnable comparison) {
 		reserve();
-		return this.comparisons.size() < CAPACITY && this.comparisons.add(comparison);
+		if (this.comparisons.size() < CAPACITY) {
+			return this.comparisons.add(comparison);
+		}
+		if (this.sentEarly++ == 0) {
+			this.sentEarlyNanos = this.cache.local().nowNanos();
+		}
+		return false;
+	}
+
+	/** Returns whether others may have loaded an old value after their comparison. */
+	private boolean hasComparedTooEarly() {
+		return !this.readOnly && (this.sentEarly > Reviews.CAPACITY
+				|| (this.sentEarly > 0 && this.cache.local().mayBeReviewed(this.sentEarlyNanos)));
 	}
 
 	void onLoad(Object key) {
@@ -91,12 +131,18 @@ final class PendingChanges implements Transaction.Participant {
 	@Override
 	public void afterCompletion(Outcome outcome) {
 		boolean committed = outcome == Outcome.COMMITTED;
-		List<Runnable> steps = new ArrayList<>();
-		if (this.clears) {
-			steps.add(this.cache::completeClearing);
+		if (hasComparedTooEarly()) {
+			this.clearing = this.clearing.orAtLeast(Clearing.OTHERS);
 		}
-		this.doubtful.values().forEach((completion) -> steps.add(() -> completion.run(false)));
-		this.changes.values().forEach((completion) -> steps.add(() -> completion.run(committed)));
+		List<Runnable> steps = new ArrayList<>();
+		this.doubtful.values().forEach((change) -> steps.add(() -> complete(change, false)));
+		this.changes.values().forEach((change) -> steps.add(() -> complete(change, committed)));
+		steps.addAll(switch (this.clearing) {
+			case NONE -> List.<Runnable>of();
+			case OTHERS -> List.<Runnable>of(this.cache::clearOthers);
+			case ALL_BUT_PUTS -> clearingExcept(new HashSet<>(this.changes.keySet()));
+			case ALL -> clearingExcept(Set.of());
+		});
 		steps.addAll(this.comparisons);
 		if (!committed) {
 			steps.add(this::evictLoaded);
@@ -114,6 +160,19 @@ final class PendingChanges implements Transaction.Participant {
 		}
 	}
 
+	private void complete(Change change, boolean committed) {
+		if (this.clearing == Clearing.NONE) {
+			change.complete(committed);
+		}
+		else {
+			change.here().run(committed);
+		}
+	}
+
+	private List<Runnable> clearingExcept(Set<Object> spared) {
+		return List.of(() -> this.cache.clearHere(spared), this.cache::clearOthers);
+	}
+
 	private void evictLoaded() {
 		if (this.loaded.size() > CAPACITY) {
 			this.cache.local().clear(Versions.next());
@@ -124,7 +183,41 @@ final class PendingChanges implements Transaction.Participant {
 		this.loaded.clear();
 	}
 
-	/** The rest of a change. */
+	/** What is cleared at the end, from least to most. */
+	private enum Clearing {
+
+		NONE, OTHERS, ALL_BUT_PUTS, ALL;
+
+		Clearing orAtLeast(Clearing other) {
+			return (compareTo(other) < 0) ? other : this;
+		}
+
+	}
+
+	/**
+	 * The rest of a change.
+	 *
+	 * @param here completes it on this member
+	 * @param send notifies the others
+	 * @param target that of a put
+	 */
+	record Change(Completion here, Runnable send, @Nullable Cache target) {
+
+		void complete(boolean committed) {
+			try {
+				this.here.run(committed);
+			}
+			finally {
+				this.send.run();
+			}
+		}
+
+		boolean isHeld(Object key) {
+			return this.target != null && CacheProviders.contains(this.target, key);
+		}
+
+	}
+
 	@FunctionalInterface
 	interface Completion {
 

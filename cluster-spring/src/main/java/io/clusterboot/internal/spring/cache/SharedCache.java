@@ -1,5 +1,6 @@
 package io.clusterboot.internal.spring.cache;
 
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
@@ -7,7 +8,7 @@ import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
 import io.clusterboot.internal.spring.cache.CoveredCache.Target;
-import io.clusterboot.internal.spring.cache.PendingChanges.Completion;
+import io.clusterboot.internal.spring.cache.PendingChanges.Change;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -88,39 +89,33 @@ final class SharedCache {
 	}
 
 	void put(Cache target, Object key, @Nullable Object value, Origin origin) {
-		Runnable send = prepareSending(key);
-		change(key, () -> this.local.replace(target, key, value, origin, false), (committed) -> {
-			try {
-				if (!committed || !this.local.replace(target, key, value, origin, true)) {
-					invalidate((version) -> this.local.evict(key, version));
-				}
+		change(key, () -> this.local.replace(target, key, value, origin, false), new Change((committed) -> {
+			if (!committed || !this.local.replace(target, key, value, origin, true)) {
+				evictHere(key);
 			}
-			finally {
-				send.run();
-			}
-		});
+		}, prepareSending(key), target));
 	}
 
 	void evict(Object key) {
-		Runnable send = prepareSending(key);
-		change(key, () -> this.local.drop(key), (committed) -> {
-			try {
-				invalidate((version) -> this.local.evict(key, version));
-			}
-			finally {
-				send.run();
-			}
-		});
+		change(key, () -> this.local.drop(key), eviction(key));
+	}
+
+	private Change eviction(Object key) {
+		return new Change((committed) -> evictHere(key), prepareSending(key), null);
+	}
+
+	private void evictHere(Object key) {
+		invalidate((version) -> this.local.evict(key, version));
 	}
 
 	void clear() {
-		change(null, this.local::dropAll, (committed) -> completeClearing());
+		change(null, this.local::dropAll, new Change((committed) -> clearHere(Set.of()), this::clearOthers, null));
 	}
 
-	private void change(@Nullable Object key, Runnable inTransaction, Completion completion) {
+	private void change(@Nullable Object key, Runnable inTransaction, Change change) {
 		Transaction transaction = Transaction.current();
 		if (transaction == null) {
-			completion.run(true);
+			change.complete(true);
 			return;
 		}
 		try {
@@ -128,17 +123,17 @@ final class SharedCache {
 			inTransaction.run();
 		}
 		finally {
-			PendingChanges.of(transaction, this, (pending) -> pending.add(key, completion));
+			PendingChanges.of(transaction, this, (pending) -> pending.add(key, change));
 		}
 	}
 
-	void completeClearing() {
-		try {
-			invalidate(this.local::clear);
-		}
-		finally {
-			this.others.send(Invalidation.ofAllKeys(this.name));
-		}
+	void clearHere(Set<Object> spared) {
+		invalidate(
+				spared.isEmpty() ? this.local::clear : (version) -> this.local.clearExcept(spared::contains, version));
+	}
+
+	void clearOthers() {
+		this.others.send(Invalidation.ofAllKeys(this.name));
 	}
 
 	/** Encodes a key at once, as the application may change it before the commit. */
@@ -183,7 +178,7 @@ final class SharedCache {
 	/** Tells the others of a change of a region, which has applied it here. */
 	void announce() {
 		review(this.local::clear);
-		this.others.send(Invalidation.ofAllKeys(this.name));
+		clearOthers();
 	}
 
 	Runnable reserve() {
