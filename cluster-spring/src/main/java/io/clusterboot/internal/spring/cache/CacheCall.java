@@ -28,6 +28,8 @@ final class CacheCall {
 
 	private final long began = Versions.current();
 
+	private volatile boolean bound;
+
 	private CacheCall() {
 	}
 
@@ -38,6 +40,11 @@ final class CacheCall {
 	/** Returns the {@link Versions version} before the method ran. */
 	long began() {
 		return this.began;
+	}
+
+	/** Returns whether a reactive transaction would be current when the result is put. */
+	boolean isBound() {
+		return this.bound;
 	}
 
 	/** Marks the calls of a bean, if it is the advisor of the annotations. */
@@ -80,6 +87,12 @@ final class CacheCall {
 			CURRENT.set(null);
 			try {
 				Object result = this.invocation.proceed();
+				// The interceptor shares a Flux, which hides the context of its
+				// subscriber
+				if (this.reactive && call != null
+						&& getMethod().getReturnType().getName().equals("reactor.core.publisher.Mono")) {
+					call.bound = true;
+				}
 				return this.reactive ? ReactiveTransactions.bind(result, getMethod().getReturnType()) : result;
 			}
 			finally {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.clusterboot.internal.spring.transactions.ReactiveTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.TransactionObserver;
 import org.aopalliance.aop.Advice;
@@ -46,6 +47,9 @@ public final class CacheManagerPostProcessor
 
 	private @Nullable ClusterCaches caches;
 
+	/** With the hook, each call knows its reactive transaction. */
+	private boolean hooked;
+
 	public CacheManagerPostProcessor(Function<Environment, ClusterCaches> binder) {
 		this.binder = binder;
 	}
@@ -58,6 +62,7 @@ public final class CacheManagerPostProcessor
 	@Override
 	public void setEnvironment(Environment environment) {
 		this.caches = this.binder.apply(environment);
+		this.hooked = environment.getProperty(ReactiveTransactions.HOOK_PROPERTY, Boolean.class, false);
 	}
 
 	private ConfigurableListableBeanFactory beans() {
@@ -88,6 +93,9 @@ public final class CacheManagerPostProcessor
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (Transaction.SUPPORTED && caches().hasNames()) {
 			TransactionObserver.observe(bean);
+		}
+		if (caches().hasNames() && !this.hooked) {
+			ReactiveTransactions.observe(bean, caches().openTransactions());
 		}
 		if (caches().hasNames()) {
 			CacheCall.observe(bean, beans());

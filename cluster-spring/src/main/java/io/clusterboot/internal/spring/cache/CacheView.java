@@ -130,6 +130,9 @@ final class CacheView implements Cache {
 		else {
 			loadOrWrite(key, value, missed.origin());
 		}
+		if (call == null || !call.isBound()) {
+			this.shared.evictAfterReactiveRollback(key);
+		}
 	}
 
 	private void loadOrWrite(Object key, @Nullable Object value, Origin origin) {
@@ -156,6 +159,7 @@ final class CacheView implements Cache {
 		Origin origin = (missed != null) ? missed.origin() : Origin.unknown(this.createdAt, this.shared.local());
 		ValueWrapper present = this.shared.loads().putIfAbsent(this.target, key, value, origin);
 		if (present == null) {
+			this.shared.evictAfterReactiveRollback(key);
 			this.shared.compare(key, value, true);
 		}
 		return present;

@@ -25,6 +25,7 @@ import io.clusterboot.internal.splits.LateWrites;
 import io.clusterboot.internal.splits.SplitWatch;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.report.ReplicaWatch;
+import io.clusterboot.internal.spring.transactions.OpenTransactions;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.Messenger;
@@ -69,6 +70,8 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 	private final Duration maxStaleness;
 
 	private final Duration maxAge;
+
+	private final OpenTransactions openTransactions = new OpenTransactions();
 
 	private final StalenessBound bound;
 
@@ -188,6 +191,11 @@ public final class ClusterCaches implements TopicListener<CacheMessage>, SharedC
 
 	void onAclCacheObserved() {
 		this.aclCacheObserved = true;
+	}
+
+	@Override
+	public OpenTransactions openTransactions() {
+		return this.openTransactions;
 	}
 
 	@Override

@@ -141,6 +141,7 @@ final class Loads {
 			if (value == null) {
 				value = new SimpleValueWrapper(call(entry.key(), loader));
 				put(entry.target(), entry.key(), value.get(), load.origin());
+				this.shared.evictAfterReactiveRollback(entry.key());
 			}
 			return value.get();
 		}

@@ -174,13 +174,18 @@ final class PendingChanges implements Transaction.Participant {
 	}
 
 	private void evictLoaded() {
-		if (this.loaded.size() > CAPACITY) {
-			this.cache.local().clear(Versions.next());
+		undo(this.loaded, this.cache.local());
+		this.loaded.clear();
+	}
+
+	/** Evicts keys on this member. Beyond the capacity, the set is incomplete. */
+	static void undo(Set<Object> keys, CoveredCache cache) {
+		if (keys.size() > CAPACITY) {
+			cache.clear(Versions.next());
 		}
 		else {
-			this.loaded.forEach((key) -> this.cache.local().evict(key, Versions.next()));
+			keys.forEach((key) -> cache.evict(key, Versions.next()));
 		}
-		this.loaded.clear();
 	}
 
 	/** What is cleared at the end, from least to most. */
@@ -210,6 +215,11 @@ final class PendingChanges implements Transaction.Participant {
 			finally {
 				this.send.run();
 			}
+		}
+
+		/** Returns what repeats the change. It does not hold the value of a put. */
+		Runnable repetition() {
+			return (this.target != null) ? this.send : () -> complete(true);
 		}
 
 		boolean isHeld(Object key) {

@@ -2,6 +2,7 @@ package io.clusterboot.internal.spring.cache;
 
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 import io.clusterboot.internal.spring.cache.CacheMessage.Comparison;
@@ -9,6 +10,7 @@ import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
 import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
 import io.clusterboot.internal.spring.cache.CoveredCache.Target;
 import io.clusterboot.internal.spring.cache.PendingChanges.Change;
+import io.clusterboot.internal.spring.transactions.OpenTransactions;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -97,11 +99,7 @@ final class SharedCache {
 	}
 
 	void evict(Object key) {
-		change(key, () -> this.local.drop(key), eviction(key));
-	}
-
-	private Change eviction(Object key) {
-		return new Change((committed) -> evictHere(key), prepareSending(key), null);
+		change(key, () -> this.local.drop(key), new Change((committed) -> evictHere(key), prepareSending(key), null));
 	}
 
 	private void evictHere(Object key) {
@@ -116,6 +114,7 @@ final class SharedCache {
 		Transaction transaction = Transaction.current();
 		if (transaction == null) {
 			change.complete(true);
+			withoutTransaction((possible) -> possible.onChange(key, change.repetition()));
 			return;
 		}
 		try {
@@ -125,6 +124,17 @@ final class SharedCache {
 		finally {
 			PendingChanges.of(transaction, this, (pending) -> pending.add(key, change));
 		}
+	}
+
+	/** Follows a store by code that may run in a reactive transaction unknowingly. */
+	void evictAfterReactiveRollback(Object key) {
+		if (Transaction.current() == null) {
+			withoutTransaction((possible) -> possible.onStore(key));
+		}
+	}
+
+	private void withoutTransaction(Consumer<PossibleChanges> change) {
+		PossibleChanges.of(this.others.openTransactions(), this, change);
 	}
 
 	void clearHere(Set<Object> spared) {
@@ -161,6 +171,9 @@ final class SharedCache {
 		AtomicBoolean deferred = new AtomicBoolean();
 		if (transaction != null) {
 			PendingChanges.of(transaction, this, (pending) -> deferred.set(pending.addComparison(announcement)));
+		}
+		else {
+			withoutTransaction((possible) -> possible.onChange(key, announcement));
 		}
 		if (!deferred.get()) {
 			announcement.run();
@@ -244,6 +257,8 @@ final class SharedCache {
 		boolean versionsDiffer();
 
 		boolean assumes(Assumption assumption, String cache);
+
+		OpenTransactions openTransactions();
 
 		/** Notes that a cache holds the ACLs of Spring Security. */
 		void onAcl(String cache);

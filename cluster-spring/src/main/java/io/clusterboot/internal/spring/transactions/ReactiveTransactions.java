@@ -10,6 +10,8 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -65,6 +67,41 @@ public final class ReactiveTransactions {
 	 */
 	public static @Nullable Transaction of(@Nullable Object source) {
 		return PRESENT ? Synchronization.find(source) : null;
+	}
+
+	/** Reports the transactions of an object, if it is a reactive manager. */
+	public static void observe(Object candidate, OpenTransactions open) {
+		if (PRESENT) {
+			Listener.addTo(candidate, open);
+		}
+	}
+
+	private record Listener(OpenTransactions open) implements TransactionExecutionListener {
+
+		static void addTo(Object candidate, OpenTransactions open) {
+			if (candidate instanceof ReactiveTransactionManager) {
+				TransactionObserver.addListener(candidate, new Listener(open));
+			}
+		}
+
+		@Override
+		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+			if (failure == null && !execution.isReadOnly()) {
+				this.open.onBegin(execution);
+			}
+		}
+
+		@Override
+		public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
+			this.open.onEnd(execution, (failure != null) ? TransactionSynchronization.STATUS_UNKNOWN
+					: TransactionSynchronization.STATUS_COMMITTED);
+		}
+
+		@Override
+		public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
+			this.open.onEnd(execution, TransactionSynchronization.STATUS_ROLLED_BACK);
+		}
+
 	}
 
 	/** It runs before the transactional listeners, and usually on an event loop. */

@@ -36,14 +36,18 @@ public final class TransactionObserver implements TransactionExecutionListener {
 
 	/** Observes the transactions of an object from their start, if it is a manager. */
 	public static void observe(@Nullable Object candidate) {
+		addListener(candidate, INSTANCE);
+	}
+
+	static void addListener(@Nullable Object candidate, TransactionExecutionListener listener) {
 		if (candidate instanceof ConfigurableTransactionManager manager) {
 			synchronized (manager) {
 				// Other threads iterate over the present listeners, which may be
 				// immutable
 				List<TransactionExecutionListener> listeners = new CopyOnWriteArrayList<>(
 						manager.getTransactionExecutionListeners());
-				if (!listeners.contains(INSTANCE)) {
-					listeners.add(0, INSTANCE);
+				if (!listeners.contains(listener)) {
+					listeners.add(0, listener);
 					manager.setTransactionExecutionListeners(listeners);
 				}
 			}

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.spring.cache.CacheMessage.Invalidation;
+import io.clusterboot.internal.spring.transactions.OpenTransactions;
 
 import org.springframework.cache.Cache;
 
@@ -23,6 +24,8 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	final AtomicLong now = new AtomicLong();
 
 	final List<Invalidation> invalidations = new CopyOnWriteArrayList<>();
+
+	private final OpenTransactions openTransactions = new OpenTransactions();
 
 	private final StalenessBound bound = new StalenessBound(BOUND, MAX_AGE, this);
 
@@ -57,6 +60,11 @@ final class FakeMember implements SharedCache.Others, StalenessBound.Times {
 	@Override
 	public boolean assumes(Assumption assumption, String cache) {
 		return this.assumptions.contains(assumption);
+	}
+
+	@Override
+	public OpenTransactions openTransactions() {
+		return this.openTransactions;
 	}
 
 	@Override
