@@ -28,6 +28,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.cache.interceptor.SimpleKeyGenerator;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.core.env.Environment;
 
@@ -88,18 +89,33 @@ record CacheCoverageCheck(ConfigurableListableBeanFactory beans, ClusterCaches c
 	}
 
 	private void declareKeys(Set<String> names, List<CachingMethod> methods) {
-		String application = this.beans.getBean(Environment.class).getProperty("spring.application.name", "");
+		Environment environment = this.beans.getBean(Environment.class);
+		String application = environment.getProperty("spring.application.name", "");
 		for (String name : names) {
 			SharedCache cache = this.caches.find(name);
 			if (cache != null) {
+				List<CachingMethod> loads = methods.stream()
+					.filter((method) -> method.operation() instanceof CacheableOperation load
+							&& load.getCacheNames().contains(name))
+					.toList();
+				cache.keys().declare(application, loads.stream().map(CacheCoverageCheck::expressionOf).toList());
 				cache.keys()
-					.declare(application, methods.stream()
-						.map(CachingMethod::operation)
-						.filter((load) -> load instanceof CacheableOperation && load.getCacheNames().contains(name))
-						.map((load) -> load.getKey() + load.getKeyGenerator())
-						.toList());
+					.declare(KeyUse.of(application, List.of(environment.getActiveProfiles()),
+							loads.stream().map(this::loaderOf).toList()));
 			}
 		}
+	}
+
+	private static String expressionOf(CachingMethod method) {
+		return method.operation().getKey() + method.operation().getKeyGenerator();
+	}
+
+	private KeyUse.Loader loaderOf(CachingMethod method) {
+		String expression = expressionOf(method);
+		boolean generated = expression.isEmpty() && this.beans.getBeanProvider(CacheAspectSupport.class)
+			.stream()
+			.anyMatch((aspect) -> aspect.getKeyGenerator().getClass() != SimpleKeyGenerator.class);
+		return KeyUse.Loader.of(method.method(), generated ? "default generator" : expression);
 	}
 
 	private Stream<CacheResolver> resolvers() {

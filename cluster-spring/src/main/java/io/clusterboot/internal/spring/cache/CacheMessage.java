@@ -42,10 +42,11 @@ sealed interface CacheMessage {
 	}
 
 	/**
-	 * Follows a key that is a text, and says how the sender builds those.
+	 * Says how the sender builds its keys.
 	 *
 	 * @param cache the name of the cache
-	 * @param formats the result of {@link Keys#formats()}
+	 * @param formats the result of {@link Keys#formats()} after a key that is a text, or
+	 * a message of {@link ForeignKeys}
 	 */
 	record KeyFormats(String cache, String formats) implements CacheMessage {
 	}

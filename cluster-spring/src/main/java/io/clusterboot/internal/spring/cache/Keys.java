@@ -25,7 +25,11 @@ final class Keys {
 	/** Those of the keys that this member has loaded or evicted. */
 	private final Set<String> shapes = ConcurrentHashMap.newKeySet();
 
+	private final Set<String> evicted = ConcurrentHashMap.newKeySet();
+
 	private final Notices notices;
+
+	private volatile KeyUse declared = KeyUse.UNDECLARED;
 
 	private volatile String formats = "";
 
@@ -40,7 +44,20 @@ final class Keys {
 		this.formats = expressions.isEmpty() ? "" : hash(application) + ":" + hash(new TreeSet<>(expressions));
 	}
 
-	private static String hash(Object texts) {
+	void declare(KeyUse declared) {
+		this.declared = declared;
+	}
+
+	KeyUse use() {
+		return this.declared.withShapes(this.shapes, this.evicted);
+	}
+
+	/** Returns a number that grows when the {@link #use} changes. */
+	int shapeCount() {
+		return this.shapes.size() + this.evicted.size();
+	}
+
+	static String hash(Object texts) {
 		return Integer.toHexString(texts.toString().hashCode());
 	}
 
@@ -55,17 +72,26 @@ final class Keys {
 		boolean differ = !own.isEmpty() && !own.equals(other)
 				&& other.startsWith(own.substring(0, own.indexOf(':') + 1));
 		if (differ) {
-			this.notices.logOnce(Level.INFO, "messaging.cache-keys-differ", this.cache,
-					"Another member has other key expressions for a cache: '" + this.cache
-							+ "'. While replicas differ in clusterboot.app-version, its evictions clear the cache.");
+			reportDifference();
 		}
 		return differ;
 	}
 
+	void reportDifference() {
+		this.notices.logOnce(Level.INFO, "messaging.cache-keys-differ", this.cache,
+				"Another member has other key expressions for a cache: '" + this.cache
+						+ "'. Its evictions also remove the entries that they may miss. That is normal in a rolling update. "
+						+ "If it evicts each key that changes, add the cache to clusterboot.cache.assume.same-keys.");
+	}
+
 	void learn(Object key) {
 		if (this.shapes.size() < MAX_SHAPES) {
-			this.shapes.add(this.codec.shapeOf(key).orElse(key.getClass().getName()));
+			this.shapes.add(shapeOf(key));
 		}
+	}
+
+	String shapeOf(Object key) {
+		return this.codec.shapeOf(key).orElse(key.getClass().getName());
 	}
 
 	boolean hasAny() {
@@ -76,6 +102,9 @@ final class Keys {
 	String encode(Object key) {
 		learn(key);
 		Optional<String> text = this.codec.encode(key);
+		if (text.isPresent() && this.evicted.size() < MAX_SHAPES) {
+			this.evicted.add(shapeOf(key));
+		}
 		// The application cannot change the keys of ACLs
 		if (text.isEmpty() && !AclCaches.isOfAcls(key)) {
 			String subject = "cache '" + this.cache + "': " + key.getClass().getName();

@@ -37,7 +37,7 @@ final class SharedCache {
 
 	private final Comparisons comparisons;
 
-	private final AtomicBoolean clearingWaits = new AtomicBoolean();
+	private final ForeignKeys foreignKeys;
 
 	SharedCache(String name, CoveredCache local, KeyCodec codec, Others others) {
 		this.name = name;
@@ -46,6 +46,7 @@ final class SharedCache {
 		this.others = others;
 		this.loads = new Loads(this, local);
 		this.comparisons = new Comparisons(name, local, this.keys, others);
+		this.foreignKeys = new ForeignKeys(name, local, this.keys, others);
 	}
 
 	CoveredCache local() {
@@ -151,6 +152,7 @@ final class SharedCache {
 		Invalidation invalidation = new Invalidation(this.name, this.keys.encode(key));
 		String formats = (key instanceof String) ? this.keys.formats() : "";
 		return () -> {
+			this.foreignKeys.announce();
 			this.others.send(invalidation);
 			if (!formats.isEmpty()) {
 				this.others.send(new KeyFormats(this.name, formats));
@@ -214,8 +216,8 @@ final class SharedCache {
 		if (message instanceof Comparison comparison) {
 			this.comparisons.onMessage(comparison);
 		}
-		else if (message instanceof KeyFormats other && this.keys.differFrom(other.formats())) {
-			onForeignKey();
+		else if (message instanceof KeyFormats other) {
+			this.foreignKeys.onFormats(other.formats());
 		}
 		else if (message instanceof Invalidation invalidation && invalidation.key().equals(CacheMessage.ALL_KEYS)) {
 			onChange(this.local::clear);
@@ -224,20 +226,7 @@ final class SharedCache {
 			// It decodes each time, as this member may have used the types meanwhile
 			onChange((version) -> this.keys.decode(invalidation.key())
 				.ifPresent((key) -> this.local.evict(key, version)));
-			if (this.others.versionsDiffer() && !this.keys.isFamiliar(invalidation.key())) {
-				onForeignKey();
-			}
-		}
-	}
-
-	/** Another version may have its own key for a value that this member has cached. */
-	private void onForeignKey() {
-		if (this.others.versionsDiffer() && !this.clearingWaits.getAndSet(true)) {
-			this.local.review((version) -> {
-				this.clearingWaits.set(false);
-				this.local.onChangeByOthers();
-				this.local.clear(version);
-			});
+			this.foreignKeys.onEviction(invalidation.key());
 		}
 	}
 

@@ -1,0 +1,129 @@
+package io.clusterboot.internal.spring.cache;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+
+import io.clusterboot.internal.spring.cache.CacheMessage.KeyFormats;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drops the entries of one cache that an eviction may have missed, because its member
+ * builds keys in another way. A writer sends its {@link KeyUse} before its evictions.
+ * Without that, as from a released member, and while replicas differ in their version,
+ * each unfamiliar key clears the cache. Either happens once in a bound.
+ */
+final class ForeignKeys {
+
+	/**
+	 * Begins the formats that are a {@link KeyUse}, which a released member takes for
+	 * those of another application.
+	 */
+	private static final String USE = "use ";
+
+	/** Half of the shortest bound, for which a receiver keeps a {@link KeyUse}. */
+	private static final long REPEAT_NANOS = 1_000_000_000;
+
+	private final String name;
+
+	private final CoveredCache local;
+
+	private final Keys keys;
+
+	private final SharedCache.Others others;
+
+	private final String writerId = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+	private final Map<String, Received> writers = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean clearingWaits = new AtomicBoolean();
+
+	private final AtomicBoolean checkWaits = new AtomicBoolean();
+
+	private volatile @Nullable Sent sent;
+
+	ForeignKeys(String name, CoveredCache local, Keys keys, SharedCache.Others others) {
+		this.name = name;
+		this.local = local;
+		this.keys = keys;
+		this.others = others;
+	}
+
+	/** Precedes the eviction of a key on the other members. */
+	void announce() {
+		Sent last = this.sent;
+		Sent next = new Sent(this.keys.shapeCount(), this.local.nowNanos());
+		if (last == null || last.shapes() != next.shapes() || next.nanos() - last.nanos() >= REPEAT_NANOS) {
+			this.others.send(new KeyFormats(this.name, USE + this.writerId + " " + this.keys.use().encode()));
+			this.sent = next;
+		}
+	}
+
+	void onFormats(String formats) {
+		if (!formats.startsWith(USE)) {
+			if (distrustsWriters() && this.keys.differFrom(formats)) {
+				reviewOnce(this.clearingWaits, this::clear);
+			}
+		}
+		else if (!this.others.assumes(Assumption.SAME_KEYS, this.name)) {
+			String[] parts = formats.split(" ", -1);
+			this.writers.put(parts[1], new Received(KeyUse.decode(parts[2]), this.local.nowNanos()));
+		}
+	}
+
+	void onEviction(String key) {
+		if (distrustsWriters() && !this.keys.isFamiliar(key)) {
+			reviewOnce(this.clearingWaits, this::clear);
+		}
+		if (!this.writers.isEmpty()) {
+			reviewOnce(this.checkWaits, this::dropMissed);
+		}
+	}
+
+	private boolean distrustsWriters() {
+		return this.others.versionsDiffer()
+				|| (this.keys.hasAny() && this.writers.values().stream().noneMatch(this::isRecent)
+						&& !this.others.assumes(Assumption.SAME_KEYS, this.name));
+	}
+
+	private boolean isRecent(Received writer) {
+		return this.local.nowNanos() - writer.nanos() <= this.local.boundNanos();
+	}
+
+	private void reviewOnce(AtomicBoolean waits, LongConsumer invalidation) {
+		if (!waits.getAndSet(true)) {
+			this.local.review((version) -> {
+				waits.set(false);
+				invalidation.accept(version);
+			});
+		}
+	}
+
+	private void clear(long version) {
+		this.local.onChangeByOthers();
+		this.local.clear(version);
+	}
+
+	private void dropMissed(long version) {
+		KeyUse own = this.keys.use();
+		Set<String> missed = new HashSet<>();
+		this.writers.values().forEach((writer) -> missed.addAll(own.missedBy(writer.use())));
+		if (!missed.isEmpty()) {
+			this.keys.reportDifference();
+			this.local.onChangeByOthers();
+			this.local.clearExcept((key) -> !missed.contains(Keys.hash(this.keys.shapeOf(key))), version);
+		}
+		this.writers.values().removeIf((writer) -> !isRecent(writer));
+	}
+
+	private record Sent(int shapes, long nanos) {
+	}
+
+	private record Received(KeyUse use, long nanos) {
+	}
+
+}
