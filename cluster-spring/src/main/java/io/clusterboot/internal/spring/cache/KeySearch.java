@@ -74,9 +74,10 @@ final class KeySearch {
 				found.put(wanted.fields(), new ArrayList<>());
 			}
 		}
+		boolean readable = all.stream().anyMatch((wanted) -> !wanted.fields().equals(ValueHash.NONE));
 		QuickHash fields = QuickHash.forKeys();
 		this.local.forEachTarget((target) -> CacheProviders.forEachKey(target, (key) -> {
-			for (Object part : List.of(key.hashCode(), fields.of(key))) {
+			for (Object part : List.of(key.hashCode(), readable ? fields.of(key) : ValueHash.NONE)) {
 				List<Object> keys = found.get(part);
 				if (keys != null) {
 					keys.add(key);

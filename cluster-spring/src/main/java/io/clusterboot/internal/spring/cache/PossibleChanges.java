@@ -50,6 +50,13 @@ final class PossibleChanges implements Transaction.Participant {
 		}
 	}
 
+	/**
+	 * It does not replace an eviction of its key, as it may be the load of an old value.
+	 */
+	void onComparison(Object key, Runnable repetition) {
+		onChange(new Compared(key), repetition);
+	}
+
 	@Override
 	public void afterCompletion(Outcome outcome) {
 		try {
@@ -76,6 +83,9 @@ final class PossibleChanges implements Transaction.Participant {
 		else {
 			early.forEach((sent) -> sent.repetition().run());
 		}
+	}
+
+	private record Compared(Object key) {
 	}
 
 	private record Sent(long nanos, Runnable repetition) {

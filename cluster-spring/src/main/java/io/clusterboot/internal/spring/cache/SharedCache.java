@@ -175,7 +175,7 @@ final class SharedCache {
 			PendingChanges.of(transaction, this, (pending) -> deferred.set(pending.addComparison(announcement)));
 		}
 		else {
-			withoutTransaction((possible) -> possible.onChange(key, announcement));
+			withoutTransaction((possible) -> possible.onComparison(key, announcement));
 		}
 		if (!deferred.get()) {
 			announcement.run();

@@ -92,8 +92,8 @@ final class ValueHash {
 	}
 
 	/** The size of another collection may load it from the database. */
-	private static long sizeOf(@Nullable Object value) {
-		if (value == null || !value.getClass().getName().startsWith("java.")) {
+	private long sizeOf(@Nullable Object value) {
+		if (value == null || this.path.containsKey(value) || !value.getClass().getName().startsWith("java.")) {
 			return 0;
 		}
 		return (value instanceof Map<?, ?> map) ? map.size() : (value instanceof Collection<?> all) ? all.size() : 0;
