@@ -52,9 +52,9 @@ class ArchitectureTests {
 	void onlyTheseClassesBypassAccessChecksWithoutSpringInternal() {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
-			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityTransactions",
-					"HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall", "ScheduledMethod",
-					"ValueHash");
+			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
+					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall",
+					"ScheduledMethod", "Snapshot", "ValueHash");
 	}
 
 	@Test
@@ -66,14 +66,14 @@ class ArchitectureTests {
 	@Test
 	void onlyTheseClassesReadTheStack() {
 		assertThat(classesThatAccess("java\\.lang\\.StackWalker\\.getInstance|.*\\.getStackTrace"))
-			.containsOnly("ApplicationLaunch");
+			.containsOnly("ApplicationLaunch", "EntityCode");
 	}
 
-	/** One runs only at build time, the other only for caches. */
+	/** One runs only at build time, the others only for caches. */
 	@Test
 	void onlyTheseClassesUseLibrariesThatSpringRepackages() {
 		assertThat(classesThatAccess("org\\.springframework\\.(asm|cglib|objenesis)\\..*"))
-			.containsOnly("EntityAotProcessor", "CacheManagerPostProcessor");
+			.containsOnly("EntityAotProcessor", "EntityCaching", "CacheManagerPostProcessor");
 	}
 
 	/** Returns the names of the top-level classes that access a method or a field. */

@@ -62,7 +62,8 @@ class ConfigurationMetadataTests {
 		collectAll(names, new TreeMap<>());
 		names.addAll(List.of("clusterboot.preferred-networks", "clusterboot.direct-writes"));
 		names.addAll(List.of("clusterboot.locks.transaction-aware", "clusterboot.locks.deadlock-timeout"));
-		names.addAll(List.of("clusterboot.events.strict-content", "clusterboot.transactions.reactor-hook"));
+		names.addAll(List.of("clusterboot.events.strict-content", "clusterboot.transactions.reactor-hook",
+				"clusterboot.transactions.callbacks-discard-entities"));
 		// Used by conditions only.
 		names.addAll(List.of("clusterboot.standby", "clusterboot.readiness.ownership", "clusterboot.discovery.enabled",
 				"clusterboot.integration.enabled", "clusterboot.dashboard.enabled", "clusterboot.hibernate.enabled"));

@@ -176,7 +176,7 @@ final class ClusterPropertiesCheck implements BeanFactoryPostProcessor {
 			ClusterEntityProperties entities, ClusterWatchdogProperties watchdog, ClusterReadinessProperties readiness,
 			Locks locks, ReplicaReportProperties replicaReport, Transactions transactions, Events events) {
 
-		private record Transactions(boolean reactorHook) {
+		private record Transactions(boolean reactorHook, boolean callbacksDiscardEntities) {
 		}
 
 		private record Events(boolean strictContent) {

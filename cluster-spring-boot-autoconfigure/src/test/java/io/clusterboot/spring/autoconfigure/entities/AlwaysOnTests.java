@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
+import com.example.contract.entities.EntityApplications;
+import com.example.contract.entities.EntityApplications.Database;
 import io.clusterboot.Cluster;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityIds;
@@ -30,7 +32,6 @@ import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.OnEachMember;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

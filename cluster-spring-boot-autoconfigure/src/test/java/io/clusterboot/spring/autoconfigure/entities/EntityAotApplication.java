@@ -3,14 +3,14 @@ package io.clusterboot.spring.autoconfigure.entities;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import com.example.contract.entities.EntityApplications.Counter;
+import com.example.contract.entities.EntityApplications.Counting;
+import com.example.contract.entities.EntityApplications.Database;
+import com.example.contract.entities.EntityApplications.Journal;
 import io.clusterboot.entities.EntityIds;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counting;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 

@@ -11,13 +11,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.example.contract.entities.EntityApplications.Counter;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityCycleException;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

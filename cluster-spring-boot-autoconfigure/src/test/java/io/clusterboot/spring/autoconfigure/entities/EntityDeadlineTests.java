@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.example.contract.entities.EntityApplications;
 import io.clusterboot.Cluster;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityDeadlines;

@@ -1,11 +1,12 @@
 package io.clusterboot.spring.autoconfigure.entities;
 
+import com.example.contract.entities.EntityApplications;
+import com.example.contract.entities.EntityApplications.Database;
+import com.example.contract.entities.EntityApplications.Journal;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.Tag;

@@ -4,12 +4,12 @@ import java.sql.Connection;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import com.example.contract.entities.EntityApplications.Counter;
+import com.example.contract.entities.EntityApplications.Counting;
 import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterEntities;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +21,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.local;
+import static com.example.contract.entities.EntityApplications.local;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;

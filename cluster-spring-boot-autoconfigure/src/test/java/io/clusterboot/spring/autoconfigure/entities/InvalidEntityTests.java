@@ -5,6 +5,9 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import com.example.contract.entities.EntityApplications.Counter;
+import com.example.contract.entities.EntityApplications.Counting;
+import com.example.contract.entities.EntityApplications.Journal;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.MessageName;
 import io.clusterboot.spring.ClusterEntities;
@@ -12,9 +15,6 @@ import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.ClusterExchange;
 import io.clusterboot.spring.ClusterListener;
 import io.clusterboot.spring.OnOneMember;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counter;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Counting;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
 import jakarta.annotation.PreDestroy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +37,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.RestController;
 
-import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.local;
-import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.member;
+import static com.example.contract.entities.EntityApplications.local;
+import static com.example.contract.entities.EntityApplications.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for what fails the start of an application with entities. */

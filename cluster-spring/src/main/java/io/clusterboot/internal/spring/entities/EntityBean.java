@@ -57,7 +57,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 		this.target = target;
 		this.type = type;
 		this.active = active;
-		this.transactions = Transaction.SUPPORTED ? new EntityTransactions(this, type) : null;
+		this.transactions = Transaction.SUPPORTED ? new EntityTransactions(this, target, type) : null;
 	}
 
 	@Override
@@ -76,13 +76,14 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 			}
 		}
 		if (this.transactions != null) {
-			this.transactions.inspect(this.target);
+			this.transactions.inspect();
 		}
 		if (lifecycle() instanceof EntityLifecycle lifecycle) {
 			run(() -> lifecycle.activate(context));
 		}
 		Assert.state(!(this.rolledBack && this.advised && this.exposed instanceof EntityLifecycle),
 				"The transaction around activate has rolled back, which does not restore fields");
+		endTurn();
 		this.rolledBack = false;
 		this.context = context;
 	}
@@ -113,6 +114,12 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	void leave() {
 		if (this.transactions != null) {
 			this.transactions.leave();
+		}
+	}
+
+	private void endTurn() {
+		if (this.transactions != null) {
+			this.transactions.endTurn();
 		}
 	}
 
@@ -168,6 +175,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 
 	@Override
 	public boolean isSound() {
+		endTurn();
 		return !this.rolledBack
 				&& !(this.entered && this.transactions != null && this.transactions.mayHaveRolledBack());
 	}
@@ -180,6 +188,7 @@ final class EntityBean implements EntityLifecycle, TrackedEntity, MethodIntercep
 	}
 
 	void destroy(String beanName, ConfigurableBeanFactory beans) {
+		endTurn();
 		this.substitutes.forEach((substitute) -> substitute.destroy(beanName, beans));
 		beans.destroyBean(beanName, this.target);
 		if (this.active != null) {

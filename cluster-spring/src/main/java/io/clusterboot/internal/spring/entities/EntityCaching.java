@@ -1,6 +1,9 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -9,25 +12,36 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.clusterboot.entities.EntityContext;
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.beans.CachingMethod;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.util.ReflectionUtils;
 
 /** Replaces Spring's interceptor for a class of entities, to add the id to cache keys. */
 @SuppressWarnings("serial")
 final class EntityCaching extends CacheInterceptor {
 
-	private static final ThreadLocal<String> ID = new ThreadLocal<>();
+	private static final ThreadLocal<Instance> INSTANCE = new ThreadLocal<>();
+
+	private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
+
+	private static final Pattern TARGET = Pattern.compile("(?<![#\\w])(target|getTarget)\\b");
 
 	private static final int MAX_KEYS = 1000;
 
@@ -38,6 +52,10 @@ final class EntityCaching extends CacheInterceptor {
 
 	private final Set<Method> withoutId = ConcurrentHashMap.newKeySet();
 
+	/** One id has stored under such a declared key what another must not trust. */
+	private final Set<CacheOperation> doubted = ConcurrentHashMap.newKeySet();
+
+	/** Finds the keys that ids share, where they would displace each other's entries. */
 	private final Map<Object, String> idsByKey = new ConcurrentHashMap<>();
 
 	EntityCaching(CacheInterceptor original, Class<?> type, ConfigurableListableBeanFactory beans) {
@@ -57,13 +75,14 @@ final class EntityCaching extends CacheInterceptor {
 	}
 
 	MethodInterceptor forId(String id) {
+		Instance instance = new Instance(id, new ConcurrentHashMap<>());
 		return (invocation) -> {
-			ID.set(id);
+			INSTANCE.set(instance);
 			try {
 				return invoke(invocation);
 			}
 			finally {
-				ID.remove();
+				INSTANCE.remove();
 			}
 		};
 	}
@@ -73,19 +92,44 @@ final class EntityCaching extends CacheInterceptor {
 			@Nullable Object[] args, Object target, Class<?> targetClass) {
 		return (operation.getCacheNames().isEmpty() || !Collections.disjoint(this.read, operation.getCacheNames()))
 				? new Keys(getCacheOperationMetadata(operation, method, targetClass), args, target,
-						Objects.requireNonNull(ID.get()))
+						Objects.requireNonNull(INSTANCE.get()))
 				: super.getOperationContext(operation, method, args, target, targetClass);
 	}
 
+	/** Remembers which keys depend on a field with the id. */
+	private record Instance(String id, Map<CacheOperation, Boolean> readsId) {
+	}
+
+	private enum Id {
+
+		/** The key stays as it is. */
+		PRESENT,
+
+		/** The result is stored under both keys, by a {@link ConfirmedCache}. */
+		POSSIBLE,
+
+		/** The key gets the id added. */
+		ABSENT
+
+	}
+
 	private final class Keys extends CacheOperationContext {
+
+		private final Function<Object, Keys> forTarget;
+
+		private final Instance instance;
 
 		private final String id;
 
 		private @Nullable Object generated;
 
-		Keys(CacheOperationMetadata metadata, @Nullable Object[] args, Object target, String id) {
+		private @Nullable Object confirming;
+
+		Keys(CacheOperationMetadata metadata, @Nullable Object[] args, Object target, Instance instance) {
 			super(metadata, args, target);
-			this.id = id;
+			this.forTarget = (other) -> new Keys(metadata, args, other, instance);
+			this.instance = instance;
+			this.id = instance.id();
 		}
 
 		@Override
@@ -98,8 +142,7 @@ final class EntityCaching extends CacheInterceptor {
 		 * Other beans may evict a key, and would miss a changed one.
 		 */
 		private boolean mayCache(@Nullable Object result) {
-			Object key = declaredKey(result);
-			if (hasId(key)) {
+			if (findId(declaredKey(result), result) != Id.ABSENT) {
 				return true;
 			}
 			boolean mayChange = Collections.disjoint(EntityCaching.this.writtenByOthers, getCacheNames());
@@ -118,8 +161,10 @@ final class EntityCaching extends CacheInterceptor {
 			Object key = declaredKey(result);
 			// the length keeps the texts of keys apart, which remote caches store
 			Object extended = new SimpleKey(getTarget().getClass().getName(), this.id.length(), this.id, key);
-			boolean stays = key == null || hasId(key);
-			if (key != null && !(getOperation() instanceof CacheableOperation)
+			Id found = findId(key, result);
+			boolean stays = found == Id.PRESENT;
+			this.confirming = (found == Id.POSSIBLE && !(getOperation() instanceof CacheEvictOperation)) ? key : null;
+			if (key != null && this.confirming == null && !(getOperation() instanceof CacheableOperation)
 					&& !(stays && EntityCaching.this.withoutId.isEmpty())) {
 				// another method or id may have stored the entry in the other form
 				getCaches().forEach((cache) -> doEvict(cache, stays ? extended : key, false));
@@ -133,29 +178,82 @@ final class EntityCaching extends CacheInterceptor {
 			return this.generated;
 		}
 
+		/** Spring generates the key of a read or a put before it asks for these. */
+		@Override
+		protected Collection<? extends Cache> getCaches() {
+			Object key = this.confirming;
+			return (key != null) ? super.getCaches().stream().map((cache) -> new ConfirmedCache(cache, key)).toList()
+					: super.getCaches();
+		}
+
 		private @Nullable Object declaredKey(@Nullable Object result) {
 			return super.generateKey(result);
 		}
 
-		/**
-		 * Whether a key is the id, or can contain it. That is assumed of one that is
-		 * built from the entity or from an argument that is the id, until two ids produce
-		 * it.
-		 */
-		private boolean hasId(@Nullable Object key) {
-			if (key == null || isId(key)) {
-				return key != null;
+		private Id findId(@Nullable Object key, @Nullable Object result) {
+			if (key == null) {
+				// Spring refuses it
+				return Id.PRESENT;
 			}
 			CacheOperation operation = getOperation();
-			if (!(operation.getKey().contains("target") || !operation.getKeyGenerator().isEmpty()
-					|| Stream.of(getArgs()).anyMatch(this::isId))) {
+			String text = key.toString();
+			boolean trusted = !EntityCaching.this.doubted.contains(operation);
+			if (trusted && containsId(text, Character::isDigit)
+					&& this.instance.readsId().computeIfAbsent(operation, (first) -> readsId(key, result))) {
+				return Id.PRESENT;
+			}
+			boolean fromEntity = !operation.getKeyGenerator().isEmpty() || TARGET.matcher(operation.getKey()).find();
+			if (trusted && !fromEntity && text.equals(this.id)) {
+				return Id.PRESENT;
+			}
+			// A key that is one of the arguments may be the id of another entity
+			boolean fromId = Stream.of(getArgs()).anyMatch(this::isId) && !Arrays.asList(getArgs()).contains(key);
+			if (containsId(text, Character::isLetterOrDigit) || ((fromEntity || fromId) && !isShared(key))) {
+				EntityCaching.this.doubted.add(operation);
+				return Id.POSSIBLE;
+			}
+			return Id.ABSENT;
+		}
+
+		private boolean containsId(String text, IntPredicate notNextTo) {
+			for (int at = text.indexOf(this.id); at >= 0 && at < text.length(); at = text.indexOf(this.id, at + 1)) {
+				int end = at + this.id.length();
+				if ((at == 0 || !notNextTo.test(text.charAt(at - 1)))
+						&& (end == text.length() || !notNextTo.test(text.charAt(end)))) {
+					return true;
+				}
+			}
+			return false;
+		}
+
+		/** Whether a copy of the entity without its id has another key. */
+		private boolean readsId(Object key, @Nullable Object result) {
+			if (getTarget() instanceof Record) {
 				return false;
 			}
+			Object copy = OBJENESIS.newInstance(getTarget().getClass());
+			ReflectionUtils.doWithFields(copy.getClass(), (field) -> {
+				Object value = field.get(getTarget());
+				if (!(value instanceof EntityContext || isId(value))) {
+					field.set(copy, value);
+				}
+			}, (field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+			try {
+				return !key.equals(this.forTarget.apply(copy).declaredKey(result));
+			}
+			catch (RuntimeException ex) {
+				// the key needs a field that the copy lacks
+				return true;
+			}
+		}
+
+		/** Whether two ids are known to produce the same keys. */
+		private boolean isShared(Object key) {
 			Map<Object, String> ids = EntityCaching.this.idsByKey;
 			if (ids.size() >= MAX_KEYS) {
 				ids.clear();
 			}
-			return !EntityCaching.this.withoutId.contains(getMethod()) && (operation instanceof CacheEvictOperation
+			return EntityCaching.this.withoutId.contains(getMethod()) || !(getOperation() instanceof CacheEvictOperation
 					|| ids.computeIfAbsent(List.of(getCacheNames(), key), (first) -> this.id).equals(this.id));
 		}
 

@@ -17,6 +17,8 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -33,6 +35,11 @@ final class EntityClass {
 
 	final boolean isScheduled;
 
+	final SingletonSupplier<EntityCode> code;
+
+	/** Whether a rollback around a callback of an instance can discard it. */
+	final boolean callbacksDiscard;
+
 	private final String beanName;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -44,6 +51,9 @@ final class EntityClass {
 		this.beanName = definition.beanName();
 		this.beans = beans;
 
+		this.code = SingletonSupplier.of(() -> new EntityCode(this.type, beans));
+		this.callbacksDiscard = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class)
+			.getProperty("clusterboot.transactions.callbacks-discard-entities", Boolean.class, true);
 		if (Transaction.SUPPORTED) {
 			EntityTransactions.observeManagers(beans);
 		}

@@ -1,7 +1,12 @@
 package io.clusterboot.internal.spring.entities;
 
 import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
+import io.clusterboot.internal.spring.entities.EntityCode.Runner;
 import io.clusterboot.internal.spring.transactions.Transaction;
 import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
@@ -18,13 +23,26 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports the rollbacks that concern one instance. A transaction is its own if it
- * surrounds one of its methods, or has the name of one. One without a name is its own if
- * the instance has a template, an operator or a manager in a field. It needs spring-tx.
+ * Reports the rollbacks that concern one instance. It needs spring-tx.
+ * <ul>
+ * <li>A transaction around one of its methods always counts, as does one without a name
+ * from a template, an operator or a manager in a field.
+ * <li>That of a bean which cannot call it back never counts.
+ * <li>Any other one that its code runs in counts if the turn may have changed a field.
+ * Otherwise the rollback has left nothing behind, and unsaved fields would be lost.
+ * </ul>
  */
 final class EntityTransactions implements TransactionObserver.Watcher, Transaction.Participant {
 
+	/** Limits the work that a snapshot adds to each turn. */
+	private static final int MAX_VALUES = 1000;
+
+	/** The instances whose current turn may run a transaction on another thread. */
+	private static final Set<EntityTransactions> RUNNING = ConcurrentHashMap.newKeySet();
+
 	private final EntityBean instance;
+
+	private final Object target;
 
 	private final EntityClass type;
 
@@ -32,23 +50,31 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 
 	private boolean hasOperator;
 
-	/** Set during an observed rollback, which {@link #onRollback} judges by its name. */
+	private boolean hasBeanWithCallbacks;
+
+	private volatile Snapshot beforeTurn = Snapshot.UNKNOWN;
+
+	private volatile long turnBeganNanos;
+
+	/** Set during an observed rollback, which {@link #onRollback} judges. */
 	private volatile @Nullable Thread rollingBack;
 
 	private volatile long reactiveRollbacksBeforeTurn;
 
-	EntityTransactions(EntityBean instance, EntityClass type) {
+	EntityTransactions(EntityBean instance, Object target, EntityClass type) {
 		this.instance = instance;
+		this.target = target;
 		this.type = type;
 	}
 
 	static void observeManagers(BeanFactory beans) {
 		beans.getBeanProvider(TransactionManager.class).forEach(TransactionObserver::observe);
+		TransactionObserver.watchOtherThreads(EntityTransactions::onRollbackOfAnotherThread);
 	}
 
 	/** Reads the fields of an instance, whose managers may be no beans. */
-	void inspect(Object target) {
-		ReflectionUtils.doWithFields(this.type.type, (field) -> onField(ReflectionUtils.getField(field, target)),
+	void inspect() {
+		ReflectionUtils.doWithFields(this.type.type, (field) -> onField(ReflectionUtils.getField(field, this.target)),
 				Field::trySetAccessible);
 	}
 
@@ -57,17 +83,43 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 			.observe((value instanceof TransactionTemplate template) ? template.getTransactionManager() : value);
 		this.hasTemplate |= value instanceof TransactionOperations || value instanceof PlatformTransactionManager;
 		this.hasOperator |= value instanceof TransactionalOperator || value instanceof ReactiveTransactionManager;
+		this.hasBeanWithCallbacks |= value != null && code().mayCallBack(value);
 	}
 
 	void enter() {
 		if (this.hasOperator) {
 			this.reactiveRollbacksBeforeTurn = TransactionObserver.unnamedReactiveRollbacks();
 		}
+		if (watchesCallbacks()) {
+			this.beforeTurn = snapshot();
+			this.turnBeganNanos = System.nanoTime();
+			RUNNING.add(this);
+		}
 		TransactionObserver.watch(this);
 	}
 
 	void leave() {
 		TransactionObserver.watch(null);
+	}
+
+	/** An asynchronous turn ends after it has left its thread. */
+	void endTurn() {
+		if (watchesCallbacks()) {
+			RUNNING.remove(this);
+			this.beforeTurn = Snapshot.UNKNOWN;
+		}
+	}
+
+	private boolean watchesCallbacks() {
+		return this.type.callbacksDiscard && (this.hasTemplate || this.hasBeanWithCallbacks);
+	}
+
+	private Snapshot snapshot() {
+		return Snapshot.of(this.target, MAX_VALUES, code()::isForeign);
+	}
+
+	private EntityCode code() {
+		return this.type.code.obtain();
 	}
 
 	/** No thread tells whose reactive rollback it was, so each one in a turn counts. */
@@ -82,18 +134,24 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		}
 	}
 
-	private boolean isOwn(String name) {
-		return name.isEmpty() ? this.hasTemplate : name.startsWith(this.type.type.getName() + ".");
+	private boolean isOfOwnMethod(String name) {
+		return name.startsWith(this.type.type.getName() + ".");
 	}
 
 	@Override
 	public void onBegin(String name, boolean readOnly) {
-		if (isOwn(name)) {
-			join(Transaction.ofThread());
-			// The attempt of an annotated retry gets other fields
-			if (name.isEmpty() && !readOnly && this.instance.continuesAfterRollback()) {
-				this.type.warnOfWriteAfterRollback();
-			}
+		Transaction transaction = Transaction.ofThread();
+		if (isOfOwnMethod(name)) {
+			join(transaction);
+			return;
+		}
+		if (transaction != null) {
+			// A nested transaction does not replace the participant of its outer one
+			transaction.join(Stage.ENTITIES, this.instance, () -> new BegunInTurn(name, readOnly));
+		}
+		// The attempt of an annotated retry gets other fields
+		if (!readOnly && this.instance.continuesAfterRollback() && code().runner() == Runner.ENTITY) {
+			this.type.warnOfWriteAfterRollback();
 		}
 	}
 
@@ -103,10 +161,36 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 	}
 
 	@Override
-	public void onRollback(String name) {
+	public void onRollback(String name, boolean readOnly) {
 		this.rollingBack = null;
-		if (isOwn(name)) {
+		if (isOfOwnMethod(name) || counts(name, readOnly)) {
 			this.instance.onRollback();
+		}
+	}
+
+	private boolean counts(String name, boolean readOnly) {
+		Runner runner = code().runner();
+		if (name.isEmpty() && this.hasTemplate) {
+			return runner != Runner.ANOTHER_BEAN;
+		}
+		return runner == Runner.ENTITY && !readOnly && this.type.callbacksDiscard && mayHaveChanged();
+	}
+
+	private boolean mayHaveChanged() {
+		Snapshot before = this.beforeTurn;
+		return !before.isKnown() || !before.matches(snapshot());
+	}
+
+	/** The stack names only a class, so each turn that spans the transaction counts. */
+	private static void onRollbackOfAnotherThread() {
+		Map<EntityCode, Runner> runners = new HashMap<>();
+		long began = Transaction.start().orElseGet(System::nanoTime);
+		for (EntityTransactions each : RUNNING) {
+			long turn = each.turnBeganNanos;
+			if (began - turn >= 0 && runners.computeIfAbsent(each.code(), EntityCode::runner) == Runner.ENTITY
+					&& each.mayHaveChanged() && RUNNING.contains(each) && each.turnBeganNanos == turn) {
+				each.instance.onRollback();
+			}
 		}
 	}
 
@@ -122,6 +206,32 @@ final class EntityTransactions implements TransactionObserver.Watcher, Transacti
 		if (outcome != Outcome.COMMITTED) {
 			this.instance.onRollback();
 		}
+	}
+
+	/** Reports the rollbacks that a listener misses, as to a manual savepoint. */
+	private final class BegunInTurn implements Transaction.Participant {
+
+		private final String name;
+
+		private final boolean readOnly;
+
+		BegunInTurn(String name, boolean readOnly) {
+			this.name = name;
+			this.readOnly = readOnly;
+		}
+
+		@Override
+		public void onRollbackTo(Object savepoint) {
+			afterCompletion(Outcome.ROLLED_BACK);
+		}
+
+		@Override
+		public void afterCompletion(Outcome outcome) {
+			if (outcome != Outcome.COMMITTED && EntityTransactions.this.rollingBack != Thread.currentThread()) {
+				onRollback(this.name, this.readOnly);
+			}
+		}
+
 	}
 
 }

@@ -31,6 +31,9 @@ public final class TransactionObserver implements TransactionExecutionListener {
 
 	private static final AtomicLong unnamedReactiveRollbacks = new AtomicLong();
 
+	private static volatile Runnable onUnwatchedRollback = () -> {
+	};
+
 	private TransactionObserver() {
 	}
 
@@ -57,6 +60,11 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	/** Sets or removes what is notified of the observed transactions of this thread. */
 	public static void watch(@Nullable Watcher watcher) {
 		WATCHER.set(watcher);
+	}
+
+	/** Sets what runs when a writing transaction without a watcher has rolled back. */
+	public static void watchOtherThreads(Runnable onRollback) {
+		onUnwatchedRollback = onRollback;
 	}
 
 	/** Counts the observed rollbacks of {@code TransactionalOperator}s. */
@@ -125,7 +133,6 @@ public final class TransactionObserver implements TransactionExecutionListener {
 
 	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
-		COMPLETING.remove();
 		Watcher watcher = WATCHER.get();
 		if (execution instanceof ReactiveTransaction) {
 			if (execution.getTransactionName().isEmpty()) {
@@ -133,8 +140,12 @@ public final class TransactionObserver implements TransactionExecutionListener {
 			}
 		}
 		else if (watcher != null) {
-			watcher.onRollback(execution.getTransactionName());
+			watcher.onRollback(execution.getTransactionName(), execution.isReadOnly());
 		}
+		else if (!execution.isReadOnly()) {
+			onUnwatchedRollback.run();
+		}
+		COMPLETING.remove();
 	}
 
 	/** A name is that of the class and the method, or empty as for a template. */
@@ -145,7 +156,7 @@ public final class TransactionObserver implements TransactionExecutionListener {
 		/** Precedes {@link #onRollback}, and the savepoint of a nested transaction. */
 		void beforeRollback();
 
-		void onRollback(String name);
+		void onRollback(String name, boolean readOnly);
 
 	}
 

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.entities;
+package com.example.contract.entities;
 
 import java.time.Duration;
 import java.util.UUID;
@@ -9,6 +9,7 @@ import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,7 +38,7 @@ import static org.awaitility.Awaitility.await;
 @SpringJUnitConfig
 @TestPropertySource(properties = "clusterboot.enabled=false")
 @ExtendWith(OutputCaptureExtension.class)
-class EntityAnnotationTests {
+class EntityAnnotationContractTests {
 
 	@Autowired
 	private ClusterEntities entities;

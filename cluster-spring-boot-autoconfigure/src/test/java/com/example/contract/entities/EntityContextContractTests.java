@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.entities;
+package com.example.contract.entities;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import com.example.contract.entities.EntityApplications.Journal;
 import io.clusterboot.Cluster;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import jakarta.annotation.security.PermitAll;
@@ -56,8 +56,8 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 
-import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.local;
-import static io.clusterboot.spring.autoconfigure.entities.EntityApplications.member;
+import static com.example.contract.entities.EntityApplications.local;
+import static com.example.contract.entities.EntityApplications.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -65,7 +65,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Tests for {@code clusterboot.entities.context}. */
 @ExtendWith(OutputCaptureExtension.class)
-class EntityContextPropagationTests {
+class EntityContextContractTests {
 
 	private static final String KEYS = "clusterboot.entities.context=security,tenant,locale,cp.slf4j";
 

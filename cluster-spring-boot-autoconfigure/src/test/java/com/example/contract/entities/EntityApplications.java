@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.entities;
+package com.example.contract.entities;
 
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -12,6 +12,7 @@ import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.spring.ClusterEntity;
 import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import jakarta.annotation.PreDestroy;
@@ -30,12 +31,12 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runners and beans for applications with entities. */
-final class EntityApplications {
+public final class EntityApplications {
 
 	private EntityApplications() {
 	}
 
-	static ApplicationContextRunner member(Class<?>... beans) {
+	public static ApplicationContextRunner member(Class<?>... beans) {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ClusterAutoConfiguration.class,
 					ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
@@ -46,19 +47,19 @@ final class EntityApplications {
 			.withUserConfiguration(beans);
 	}
 
-	static ApplicationContextRunner local(Class<?>... beans) {
+	public static ApplicationContextRunner local(Class<?>... beans) {
 		return member(beans).withPropertyValues("clusterboot.enabled=false");
 	}
 
-	static final class Journal {
+	public static final class Journal {
 
-		final List<String> lines = new CopyOnWriteArrayList<>();
+		public final List<String> lines = new CopyOnWriteArrayList<>();
 
-		volatile WeakReference<Object> last;
+		public volatile WeakReference<Object> last;
 
 	}
 
-	interface Counter {
+	public interface Counter {
 
 		int add(int amount);
 
@@ -67,13 +68,13 @@ final class EntityApplications {
 	}
 
 	@ClusterEntity(value = Counter.class, role = "${counter.role:}", idleTimeout = "${counter.idle:2m}")
-	static class Counting implements Counter, EntityLifecycle {
+	public static class Counting implements Counter, EntityLifecycle {
 
 		private final Journal journal;
 
 		private int count;
 
-		Counting(Journal journal) {
+		public Counting(Journal journal) {
 			this.journal = journal;
 			journal.last = new WeakReference<>(this);
 		}
@@ -116,15 +117,15 @@ final class EntityApplications {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableTransactionManagement
-	static class Database {
+	public static class Database {
 
 		@Bean
-		EmbeddedDatabase dataSource() {
+		public EmbeddedDatabase dataSource() {
 			return new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2).generateUniqueName(true).build();
 		}
 
 		@Bean
-		DataSourceTransactionManager transactionManager(DataSource dataSource) {
+		public DataSourceTransactionManager transactionManager(DataSource dataSource) {
 			return new DataSourceTransactionManager(dataSource);
 		}
 

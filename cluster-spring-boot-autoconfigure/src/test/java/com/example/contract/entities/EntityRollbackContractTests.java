@@ -1,19 +1,26 @@
-package io.clusterboot.spring.autoconfigure.entities;
+package com.example.contract.entities;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
+import com.example.contract.entities.EntityApplications.Database;
+import com.example.contract.entities.EntityApplications.Journal;
 import io.clusterboot.entities.EntityContext;
 import io.clusterboot.entities.EntityLifecycle;
 import io.clusterboot.messaging.HandlerFailedException;
 import io.clusterboot.spring.ClusterEntities;
 import io.clusterboot.spring.ClusterEntity;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Database;
-import io.clusterboot.spring.autoconfigure.entities.EntityApplications.Journal;
+import io.clusterboot.spring.PatientDefaults;
+import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 import jakarta.annotation.PreDestroy;
 import jakarta.validation.ConstraintViolationException;
@@ -23,12 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -68,7 +77,7 @@ import static org.springframework.transaction.support.TransactionSynchronization
 @SpringJUnitConfig
 @TestPropertySource(properties = "clusterboot.enabled=false")
 @ExtendWith(OutputCaptureExtension.class)
-class EntityTransactionTests {
+class EntityRollbackContractTests {
 
 	private static final String JDBC = "transactionManager";
 
@@ -88,7 +97,8 @@ class EntityTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator" })
+	@ValueSource(strings = { "template", "manager", "savepoint", "commit", "operator", "callback", "thread",
+			"named template", "savepoint in a callback" })
 	void rollbackInsideAMethodDiscardsQuietly(String way, CapturedOutput output) {
 		assertThat(this.basket.addAndRollBack(way)).isEqualTo(2);
 		assertThat(this.basket.size()).isZero();
@@ -97,10 +107,49 @@ class EntityTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "proxy of a bean", "callback", "thread" })
-	void rollbackOfAnotherBeanOrThreadKeepsTheInstance(String way) {
+	@ValueSource(strings = { "proxy of a bean", "template of a bean", "interface of a bean" })
+	void rollbackOfAnotherBeanKeepsTheInstance(String way) {
 		this.basket.addAndRollBack(way);
 		assertThat(this.basket.size()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "callback", "thread", "named template" })
+	void rollbackBeforeAnyChangeKeepsUnsavedFields(String way) {
+		this.basket.rollBackAndAdd(way);
+		assertThat(this.basket.size()).isEqualTo(2);
+	}
+
+	@Test
+	void propertyKeepsChangedFieldsAfterARollbackInAnotherBeanOrThread() {
+		new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withInitializer(PatientDefaults::applyTo)
+			.withPropertyValues("clusterboot.enabled=false",
+					"clusterboot.transactions.callbacks-discard-entities=false")
+			.run((context) -> {
+				Basket kept = context.getBean(ClusterEntities.class).get(Basket.class, "kept");
+				kept.addAndRollBack("callback");
+				kept.addAndRollBack("thread");
+				assertThat(kept.size()).isEqualTo(2);
+			});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 1", "false, 1", "true, 10000" })
+	void changeDeepInTheFieldsIsDiscardedWithTheTransactionOfAHelper(boolean annotated, int rows) {
+		Ledger ledger = this.entities.get(Ledger.class, annotated + "/" + rows);
+		ledger.open(rows);
+		ledger.bookAndFail(100, annotated);
+		assertThat(ledger.total()).isZero();
+	}
+
+	@Test
+	void helperWhoseCallbackChangesNoFieldKeepsTheInstance() {
+		Ledger ledger = this.entities.get(Ledger.class, "unchanged");
+		ledger.open(100);
+		ledger.bookAndFail(0, true);
+		ledger.bookAndFail(0, false);
+		assertThat(ledger.total()).isEqualTo(100);
 	}
 
 	@Test
@@ -206,6 +255,8 @@ class EntityTransactionTests {
 
 		int addAndRollBack(String way);
 
+		void rollBackAndAdd(String way);
+
 		void addAndThrow() throws IOException;
 
 		void addOffline();
@@ -225,6 +276,9 @@ class EntityTransactionTests {
 		private final Stock stock;
 
 		private final Journal journal;
+
+		@Autowired
+		private Names names;
 
 		private EntityContext context;
 
@@ -269,6 +323,17 @@ class EntityTransactionTests {
 		@Override
 		public int addAndRollBack(String way) {
 			this.size++;
+			rollBackBy(way);
+			return this.size;
+		}
+
+		@Override
+		public void rollBackAndAdd(String way) {
+			rollBackBy(way);
+			this.size++;
+		}
+
+		private void rollBackBy(String way) {
 			PlatformTransactionManager manager = this.template.getTransactionManager();
 			switch (way) {
 				case "template" -> rollBack();
@@ -289,9 +354,19 @@ class EntityTransactionTests {
 
 				case "timer" -> this.context.schedule(Duration.ZERO, this::mark);
 				case "proxy of a bean" -> assertThatThrownBy(() -> this.stock.reserve("tea")).hasMessage("tea");
+				case "template of a bean" -> this.stock.tryOut();
+				case "interface of a bean" -> assertThatThrownBy(() -> this.names.save("tea")).hasMessage("duplicate");
+				case "named template" -> {
+					TransactionTemplate named = new TransactionTemplate(manager);
+					named.setName("add");
+					named.executeWithoutResult(TransactionStatus::setRollbackOnly);
+				}
+				case "savepoint in a callback" -> this.stock.inTransaction(() -> {
+					TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
+					status.rollbackToSavepoint(status.createSavepoint());
+				});
 				default -> throw new IllegalArgumentException(way);
 			}
-			return this.size;
 		}
 
 		private void rollBack() {
@@ -421,6 +496,65 @@ class EntityTransactionTests {
 
 	}
 
+	interface Ledger {
+
+		void open(int rows);
+
+		void bookAndFail(int amount, boolean annotated);
+
+		int total();
+
+	}
+
+	@ClusterEntity(Ledger.class)
+	static class OpenLedger implements Ledger {
+
+		private final Map<Integer, Row> rows = new HashMap<>();
+
+		@Autowired
+		private Stock stock;
+
+		@Override
+		public void open(int rows) {
+			IntStream.range(0, rows).forEach((row) -> this.rows.put(row, new Row(new AtomicInteger(1))));
+		}
+
+		@Override
+		public void bookAndFail(int amount, boolean annotated) {
+			Consumer<Runnable> helper = annotated ? this.stock::inTransaction : this.stock::inTemplate;
+			assertThatThrownBy(() -> helper.accept(() -> {
+				this.rows.get(0).amount().addAndGet(amount);
+				throw new IllegalStateException("declined");
+			})).hasMessage("declined");
+		}
+
+		@Override
+		public int total() {
+			return this.rows.values().stream().mapToInt((row) -> row.amount().get()).sum();
+		}
+
+	}
+
+	record Row(AtomicInteger amount) {
+	}
+
+	/** It has a proxy of the JDK, as a repository does. */
+	interface Names {
+
+		void save(CharSequence name);
+
+	}
+
+	static class UniqueNames implements Names {
+
+		@Override
+		@Transactional(JDBC)
+		public void save(CharSequence name) {
+			throw new IllegalStateException("duplicate");
+		}
+
+	}
+
 	static class Stock {
 
 		@Autowired
@@ -439,6 +573,10 @@ class EntityTransactionTests {
 		@Transactional(transactionManager = JDBC, propagation = Propagation.NESTED)
 		void tryNested() {
 			throw new IllegalStateException("duplicate");
+		}
+
+		void inTemplate(Runnable work) {
+			new TransactionTemplate(this.transactionManager).executeWithoutResult((status) -> work.run());
 		}
 
 		void tryOut() {
@@ -485,8 +623,8 @@ class EntityTransactionTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableResilientMethods
 	@ImportAutoConfiguration(ClusterEntitiesAutoConfiguration.class)
-	@Import({ Database.class, Journal.class, Stock.class, OpenBasket.class, RunningTally.class,
-			MethodValidationPostProcessor.class })
+	@Import({ Database.class, Journal.class, Stock.class, OpenBasket.class, RunningTally.class, OpenLedger.class,
+			UniqueNames.class, MethodValidationPostProcessor.class })
 	static class Application {
 
 		@Bean
