@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,6 +47,8 @@ public final class StatePublisher implements Executor {
 	private final List<Subscriber> observers = new CopyOnWriteArrayList<>();
 
 	private final ApplicationListeners listeners;
+
+	private final Map<Subscriber, Class<?>> subscribed = new ConcurrentHashMap<>();
 
 	private final MembershipLog log;
 
@@ -217,11 +220,18 @@ public final class StatePublisher implements Executor {
 	/** Adds a listener, which first receives the current state as events. */
 	public Cluster.Subscription subscribe(Consumer<? super ClusterEvent> listener) {
 		Subscriber subscriber = new Subscriber(listener);
+		this.subscribed.put(subscriber, listener.getClass());
 		execute(() -> this.listeners.add(subscriber, stateAsEvents()));
 		return () -> {
 			subscriber.cancel();
+			this.subscribed.remove(subscriber);
 			this.listeners.remove(subscriber);
 		};
+	}
+
+	/** Returns the classes of the listeners whose subscriptions are open. */
+	public List<Class<?>> subscribed() {
+		return List.copyOf(this.subscribed.values());
 	}
 
 	private List<ClusterEvent> stateAsEvents() {

@@ -476,6 +476,11 @@ public final class ClusterRuntime implements Cluster, NodeServices.Provider, Mem
 		return this.publisher.subscribe(listener);
 	}
 
+	/** Returns the classes of the listeners whose subscriptions are open. */
+	public List<Class<?>> subscribed() {
+		return this.publisher.subscribed();
+	}
+
 	@Override
 	public Subscription observe(Consumer<? super ClusterEvent> observer) {
 		return this.publisher.observe(observer);

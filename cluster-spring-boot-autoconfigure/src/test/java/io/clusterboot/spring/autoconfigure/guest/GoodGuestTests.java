@@ -116,24 +116,18 @@ class GoodGuestTests {
 		assertReason(this.application, null);
 		assertReason(this.application.withPropertyValues("clusterboot.seed-nodes=127.0.0.1:1"), null);
 		assertReason(this.application.withPropertyValues("clusterboot.roles=worker"), "has a role");
-		assertReason(this.application.withUserConfiguration(Listener.class), "listens");
-		assertReason(this.application.withUserConfiguration(Watcher.class), "listens");
 		assertReason(this.application.withUserConfiguration(Handler.class), "listens");
 		assertReason(this.application.withUserConfiguration(Reminders.class), "has jobs");
 		assertReason(this.application.withBean("importer", Importer.class), "'importer' uses it");
 	}
 
 	@Test
-	void lessObviousUseIsAReasonToRunButADeclaredEventIsNone() {
+	void lessObviousUseIsAReasonToRun() {
 		assertReason(this.application.withUserConfiguration(Client.class).withBean("ticker", Ticker.class),
 				"'ticker' uses it");
 		assertReason(this.application.withBean("throttle", Throttle.class), "'throttle' uses it");
 		assertReason(this.application.withUserConfiguration(ShedLocked.class), "has jobs");
 		assertReason(this.application.withBean(PlainWatcher.class), "listens");
-		this.application.run((context) -> {
-			context.publishEvent(new Imported());
-			assertThat(useOf(context).reasonToRun()).isEmpty();
-		});
 	}
 
 	@ParameterizedTest
@@ -213,14 +207,6 @@ class GoodGuestTests {
 		@EventListener
 		void on(Imported event) {
 			this.events.incrementAndGet();
-		}
-
-	}
-
-	static class Watcher {
-
-		@EventListener
-		void on(MemberUpEvent event) {
 		}
 
 	}

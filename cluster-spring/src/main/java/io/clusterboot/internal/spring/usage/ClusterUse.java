@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.clusterboot.Cluster;
 import io.clusterboot.ClusterEvent;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.messaging.DefaultMessenger;
+import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.entities.HostedEntities;
 import io.clusterboot.internal.spring.events.ClusterWideEvents;
 import io.clusterboot.internal.spring.membership.ClusterEventListenerFactory;
@@ -29,6 +31,7 @@ import io.clusterboot.topics.ClusterTopics;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.Environment;
 
 /** Finds out whether an application uses its cluster. It creates no bean. */
 public final class ClusterUse {
@@ -41,8 +44,12 @@ public final class ClusterUse {
 	private static final Set<String> ADAPTERS = Set.of("clusterLockProvider", "clusterLockRegistry",
 			"clusterProxyManager", "clusterAsyncProxyManager");
 
+	private static final String KEEP_ALIVE = "spring.main.keep-alive";
+
+	private static final String EVENTS = "clusterboot.events";
+
 	/** A node subscribes to these whether or not the application listens. */
-	private static final Set<String> OWN_TOPICS = Set.of("clusterboot.caches", "clusterboot.events");
+	private static final Set<String> OWN_TOPICS = Set.of("clusterboot.caches", EVENTS);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -73,7 +80,39 @@ public final class ClusterUse {
 		if (!this.settings.roles().isEmpty() || this.settings.seedNodes().contains(this.cluster.self().address())) {
 			return Optional.of("this node is a seed node or has a role");
 		}
-		return findUser().map((bean) -> "the bean '" + bean + "' uses it");
+		return findUser().map((bean) -> "the bean '" + bean + "' uses it").or(this::possibleReason);
+	}
+
+	/**
+	 * A service on daemon threads looks like a batch program that has finished. To end
+	 * the service would lose its work in silence, so the batch program sets the property.
+	 */
+	private Optional<String> possibleReason() {
+		if (any(Environment.class, (environment) -> !environment.getProperty(KEEP_ALIVE, Boolean.class, true))) {
+			return Optional.empty();
+		}
+		return findPossibleUse().map((use) -> use + ". If it is a batch program, set " + KEEP_ALIVE + "=false");
+	}
+
+	private Optional<String> findPossibleUse() {
+		if (topics().anyMatch((topic) -> topic.name().equals(EVENTS) && topic.published() > 0)) {
+			return Optional.of("the application publishes @ClusterWide events");
+		}
+		if (ClusterRuntime.of(this.cluster)
+			.stream()
+			.flatMap((node) -> node.subscribed().stream())
+			.anyMatch((listener) -> !listener.getName().startsWith("io.clusterboot.internal."))) {
+			return Optional.of("the application has subscribed to it");
+		}
+		Set<String> api = apiNames().collect(Collectors.toSet());
+		return Stream.of(this.beans.getBeanDefinitionNames())
+			.filter((name) -> !isOfLibrary(name))
+			.filter((name) -> DeferredInjections.of(this.beans, name)
+				.stream()
+				.flatMap(this::namesOf)
+				.anyMatch(api::contains))
+			.findFirst()
+			.map((bean) -> "the bean '" + bean + "' may use it");
 	}
 
 	/** Returns whether a running task may take a lock, call an entity or publish. */
@@ -105,11 +144,14 @@ public final class ClusterUse {
 		return existing(TopicsHolder.class).flatMap((holder) -> holder.topics().statistics().stream());
 	}
 
-	private Optional<String> findUser() {
+	private Stream<String> apiNames() {
 		Stream<String> named = Stream.of(this.beans.getBeanDefinitionNames())
 			.filter((name) -> ADAPTERS.contains(name) || name.startsWith(ClusterClientsRegistrar.BEAN_NAME_PREFIX));
-		return Stream.concat(API.stream().flatMap(this::namesOf), named)
-			.flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
+		return Stream.concat(API.stream().flatMap(this::namesOf), named);
+	}
+
+	private Optional<String> findUser() {
+		return apiNames().flatMap((name) -> Stream.of(this.beans.getDependentBeans(name)))
 			.filter((dependent) -> !isOfLibrary(dependent))
 			.findFirst();
 	}
