@@ -2,6 +2,8 @@ package io.clusterboot.internal.spring.report;
 
 import java.util.stream.Collectors;
 
+import org.springframework.util.PatternMatchUtils;
+
 /**
  * Something that each replica has or does separately.
  *
@@ -12,8 +14,17 @@ import java.util.stream.Collectors;
  */
 public record LocalItem(String id, String consequence, String remedy, boolean hint) {
 
+	/**
+	 * The ids that may fail a strict report. This list never grows: a further kind would
+	 * keep an application from starting after an update, so it is always a hint.
+	 */
+	private static final String[] STRICT = { "job:*", "task:*", "scheduler:*", "quartz:*", "cache:*", "region:*",
+			"websocket-broker", "websocket-logout", "http-sessions", "security:session-registry",
+			"security:authorized-clients", "security:one-time-tokens", "security:oidc-sessions",
+			"security:authorizations", "rate-limit:*", "check:*" };
+
 	public LocalItem(String id, String consequence, String remedy) {
-		this(id, consequence, remedy, false);
+		this(id, consequence, remedy, !PatternMatchUtils.simpleMatch(STRICT, id));
 	}
 
 	/**
