@@ -369,6 +369,16 @@ final class Outsiders {
 		return describe((address, node) -> node.verdict == Verdict.SPLIT);
 	}
 
+	/**
+	 * Returns whether a node of a split has never been here, and renews its row although
+	 * its address is not on loopback, or nothing listens there.
+	 */
+	boolean splitsAcrossMachines() {
+		return !describe((address, node) -> node.verdict == Verdict.SPLIT && node.origin == Origin.NEW
+				&& renewsRow(address) && (!address.isLoopback() || node.answer == Answer.REFUSES))
+			.isEmpty();
+	}
+
 	/** Returns the strongest evidence against the nodes that make a split. */
 	Cause cause() {
 		List<Answer> answers = this.outsiders.values()

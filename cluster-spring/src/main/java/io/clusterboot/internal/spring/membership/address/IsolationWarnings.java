@@ -3,13 +3,16 @@ package io.clusterboot.internal.spring.membership.address;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
 import io.clusterboot.MemberUpEvent;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.internal.logging.Loggers;
+import io.clusterboot.internal.spring.membership.ApplicationLaunch;
 import io.clusterboot.settings.ClusterSettings;
+import org.slf4j.event.Level;
 
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,6 +32,10 @@ public final class IsolationWarnings {
 	/** Variables of platforms that Spring Boot does not detect. */
 	private static final List<String> CONTAINER_VARIABLES = List.of("ECS_CONTAINER_METADATA_URI_V4", "K_SERVICE",
 			"CONTAINER_APP_NAME");
+
+	/** Properties that let a node listen outside loopback. */
+	private static final List<String> NETWORK_PROPERTIES = List.of("clusterboot.security.secret",
+			"clusterboot.ssl.bundle", "clusterboot.security.insecure");
 
 	private final ClusterSettings settings;
 
@@ -66,6 +73,26 @@ public final class IsolationWarnings {
 						}
 					}));
 		}
+		else if (!ApplicationLaunch.isTest()) {
+			checkSeedNodes(context.getEnvironment());
+		}
+	}
+
+	/**
+	 * Nothing tells a plain server from a laptop, except settings that only several
+	 * machines need.
+	 */
+	void checkSeedNodes(Environment environment) {
+		Collection<NodeAddress> voters = this.settings.groupSettings().seedNodes();
+		if (voters.isEmpty() || !voters.stream().allMatch(NodeAddress::isLoopback)) {
+			return;
+		}
+		boolean open = !environment.containsProperty("clusterboot.host")
+				&& NETWORK_PROPERTIES.stream().anyMatch(environment::containsProperty);
+		Loggers.MEMBERSHIP.atLevel((open || !this.settings.contactPoints().isEmpty()) ? Level.WARN : Level.INFO)
+			.log("All seed nodes are on loopback: {}. Replicas on another machine form a cluster of their own, which also "
+					+ "runs each job. For several machines, list addresses that all of them reach in clusterboot.seed-nodes, "
+					+ "or replace that property with clusterboot.contact-points.jdbc=true", voters);
 	}
 
 	void checkAddress() {

@@ -80,6 +80,28 @@ class IsolationWarningsTests {
 		assertThat(output).contains("The only seed node shop:7946 is the host name of this container");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			# seed nodes             | contact points | properties           | level
+			localhost localhost:7947 | true           | name                 | WARN
+			localhost localhost:7947 | false          | security.secret      | WARN
+			localhost localhost:7947 | false          | security.secret host | INFO
+			localhost localhost:7947 | false          | name                 | INFO
+			localhost b              | true           | security.secret      | ''
+			""")
+	void namesSeedNodesOnLoopbackOnAPlainMachine(String seeds, boolean contactPoints, String properties, String level,
+			CapturedOutput output) {
+		MockEnvironment environment = new MockEnvironment();
+		List.of(properties.split(" ")).forEach((name) -> environment.setProperty("clusterboot." + name, "set"));
+		ClusterSettings settings = settings("localhost", seeds)
+			.contactPoints(contactPoints ? List.of(List::of) : List.of())
+			.build();
+		new IsolationWarnings(settings, this.machine, false).checkSeedNodes(environment);
+		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("All seed nodes are on loopback"))
+			.hasSize(level.isEmpty() ? 0 : 1)
+			.allMatch((line) -> line.contains(level));
+	}
+
 	@Test
 	void detectsPlatformsUnlessTheApplicationDeclaresThatThereIsNone() {
 		MockEnvironment environment = new MockEnvironment().withProperty("K_SERVICE", "shop");
