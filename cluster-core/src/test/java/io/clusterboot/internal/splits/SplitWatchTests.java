@@ -4,17 +4,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import io.clusterboot.ClusterId;
 import io.clusterboot.ClusterState;
+import io.clusterboot.Group;
 import io.clusterboot.Member;
 import io.clusterboot.NodeAddress;
 import io.clusterboot.NodeId;
+import io.clusterboot.Voter;
+import io.clusterboot.internal.health.Problem;
 import io.clusterboot.internal.logging.Lateness;
 import io.clusterboot.internal.protocol.Disconnect;
 import io.clusterboot.internal.protocol.Input;
 import io.clusterboot.internal.splits.ContactPointRegistry.Entry;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,6 +74,56 @@ class SplitWatchTests {
 		this.watch.onLookup(List.of(), List.of(new Entry("a", new NodeAddress("10.0.0.3", 1), 1, Duration.ZERO, true)),
 				0, true);
 		assertThat(this.watch.isAlone()).as("a node may run outside").isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "127.0.0.1:1", "127.0.0.1:2", "10.0.0.2:1" })
+	void aRowOfAnotherMachineShowsThatSeedNodesOnLoopbackAreDeployed(String address) {
+		leadWithVoters(NODE);
+		for (int renewal = 0; renewal < 3; renewal++) {
+			long now = this.clock.addAndGet(10_000);
+			this.watch.onLookup(List.of(),
+					List.of(new Entry("a", NodeAddress.parse(address), now, Duration.ZERO, true)), now, true);
+			this.watch.onFailure(NodeAddress.parse(address), new Input.CallFailed(1, Disconnect.REFUSED, "refused"));
+		}
+		assertThat(this.watch.problems()).singleElement()
+			.asString()
+			.contains(address, "All seed nodes are on loopback")
+			.doesNotContain("only one side");
+		assertThat(this.watch.notReadyBecause()).as("laptops may share a database").isEmpty();
+		leadWithVoters();
+		assertThat(this.watch.problems()).as("only the witness votes")
+			.singleElement()
+			.asString()
+			.contains("only one side");
+	}
+
+	@Test
+	void severalListedMachinesAreAProblemOnlyWithSeedNodesOnLoopback() {
+		leadWithVoters(NODE);
+		assertThat(problemsWith("10.0.0.1:1", "10.0.0.2:1")).singleElement()
+			.asString()
+			.contains("10.0.0.2", "All seed nodes are on loopback");
+		assertThat(problemsWith("10.0.0.1:1", "10.0.0.1:2", "[fd00::1]:1", "127.0.0.2:1")).isEmpty();
+		leadWithVoters(NODE, OTHER);
+		assertThat(problemsWith("10.0.0.1:1", "10.0.0.2:1")).isEmpty();
+	}
+
+	private void leadWithVoters(NodeAddress... seeds) {
+		List<Voter> voters = Stream.of(seeds)
+			.map((seed) -> new Voter(seed, Voter.State.VOTES_HERE, null, null))
+			.toList();
+		this.state = ClusterState.builder("shop", SELF)
+			.clusterId(new ClusterId(1, 1))
+			.members(List.of(Member.builder(SELF).build()))
+			.group(new Group(true, voters, null, Map.of()))
+			.build();
+		this.watch.start(true);
+	}
+
+	private List<Problem> problemsWith(String... listed) {
+		this.watch.onLookup(Stream.of(listed).map(NodeAddress::parse).toList(), null, this.clock.get(), true);
+		return this.watch.problems();
 	}
 
 	private boolean isAloneWith(Member other) {
