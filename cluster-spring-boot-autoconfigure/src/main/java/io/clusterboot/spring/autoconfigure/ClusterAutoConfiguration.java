@@ -154,7 +154,8 @@ public final class ClusterAutoConfiguration {
 		Optional<OwnershipServices> ownership = localBean(beans, "clusterOwnershipServices", OwnershipServices.class);
 		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
 		return new StageLifecycle(shutdown, ShutdownStage.SAVING, transport.end()).precededBy((callback) -> {
-			Runnable next = afterPassivations(entities, beans, callback);
+			Runnable next = afterPassivations(entities, new ApplicationExecutors(beans, times.shutdownTaskWait()),
+					callback);
 			return () -> {
 				ownership.ifPresent((services) -> services.failWaitingAttempts(times.shutdownLockWait()));
 				next.run();
@@ -163,10 +164,9 @@ public final class ClusterAutoConfiguration {
 	}
 
 	/** A passivation may hand its work to an executor. */
-	private static Runnable afterPassivations(Optional<EntityNode> entities, ConfigurableListableBeanFactory beans,
+	private static Runnable afterPassivations(Optional<EntityNode> entities, ApplicationExecutors executors,
 			Runnable callback) {
-		return entities.filter(EntityNode::hosts).isPresent() ? new ApplicationExecutors(beans).afterNewTasks(callback)
-				: callback;
+		return entities.filter(EntityNode::hosts).isPresent() ? executors.afterNewTasks(callback) : callback;
 	}
 
 	private static <T> Optional<T> localBean(ConfigurableListableBeanFactory beans, String name, Class<T> type) {
@@ -176,15 +176,18 @@ public final class ClusterAutoConfiguration {
 	/** Running tasks end first, as they may still use entities, locks and topics. */
 	@Bean
 	StageLifecycle clusterEntityLifecycle(ClusterHolder node, ClusterSettings settings, ShutdownSequence shutdown,
-			ClusterTransportLifecycle transport, ConfigurableListableBeanFactory beans) {
+			ClusterTransportLifecycle transport, ClusterShutdownProperties times,
+			ConfigurableListableBeanFactory beans) {
 		Optional<EntityNode> entities = localBean(beans, "clusterEntityNode", EntityNode.class);
 		return new StageLifecycle(shutdown, ShutdownStage.ENTITIES, transport.end(),
 				() -> entities.ifPresent(EntityNode::start))
 			.precededBy((callback) -> {
-				if (new ClusterUse(beans, node.cluster(), settings).isOpenToTasks()) {
-					new ApplicationExecutors(beans).awaitTasks(shutdown.workTimeout());
+				ClusterUse use = new ClusterUse(beans, node.cluster(), settings);
+				ApplicationExecutors executors = new ApplicationExecutors(beans, times.shutdownTaskWait());
+				if (times.shutdownTaskWait() != null || use.isOpenToTasks()) {
+					executors.awaitTasks(shutdown.workTimeout(), use.hasTopics());
 				}
-				return afterPassivations(entities, beans, callback);
+				return afterPassivations(entities, executors, callback);
 			});
 	}
 

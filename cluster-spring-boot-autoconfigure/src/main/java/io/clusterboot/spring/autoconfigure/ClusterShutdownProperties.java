@@ -12,8 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * {@link ConfigurationProperties Properties} for the times of a shutdown.
  *
  * @param leaveTimeout Maximum time for each step of the node itself at a shutdown, such
- * as saving its entities or leaving the cluster. By default 10s. Use '0' to stop without
- * leaving, which looks like a crash to the other members.
+ * as saving its entities or leaving the cluster. By default 10s. Use '0' to stop at once,
+ * without leaving, which looks like a crash to the other members.
  * @param shutdownWorkTimeout Time that running jobs, tasks and holders of locks get at a
  * shutdown. By default the longest of 'spring.lifecycle.timeout-per-shutdown-phase' and
  * the 'await-termination-period' of each executor and scheduler, and at least 1s.

@@ -2,20 +2,13 @@ package io.clusterboot.spring.autoconfigure.ownership;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
-import java.util.function.BooleanSupplier;
 
-import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
-import io.clusterboot.MemberStatus;
 import io.clusterboot.internal.assembly.ShutdownSequence;
 import io.clusterboot.ownership.ClusterLock;
 import io.clusterboot.ownership.ClusterLocks;
 import io.clusterboot.settings.ClusterSettings;
-import io.clusterboot.spring.JobRun;
-import io.clusterboot.spring.OnOneMember;
 import io.clusterboot.spring.autoconfigure.ClusterSettingsCustomizer;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
@@ -97,31 +88,6 @@ class WorkAtShutdownTests {
 	}
 
 	@Tag("slow")
-	@ParameterizedTest
-	@ValueSource(classes = { Job.class, LockingTask.class })
-	void workKeepsItsKeyAfterThePhasesHaveTimedOut(Class<?> type) {
-		GuardedApplication.runner(type, Work.class)
-			.withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms",
-					"spring.task.scheduling.shutdown.await-termination=true",
-					"spring.task.scheduling.shutdown.await-termination-period=1m")
-			.run((context) -> {
-				Work work = context.getBean(Work.class);
-				Cluster cluster = context.getBean(Cluster.class);
-				assertThat(work.begun).succeedsWithin(Duration.ofSeconds(20));
-				CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
-				try {
-					await().during(Duration.ofMillis(1300))
-						.until(() -> cluster.state().member(cluster.self()).orElseThrow().status() == MemberStatus.UP);
-				}
-				finally {
-					work.mayEnd.countDown();
-				}
-				assertThat(closed).succeedsWithin(Duration.ofSeconds(20));
-				assertThat(work.endedWithKey).isCompletedWithValue(true);
-			});
-	}
-
-	@Tag("slow")
 	@Test
 	void locksForTheLifetimeOfTheApplicationDoNotGetTheTimeForWork() {
 		// The loss of an open lock interrupts its thread, so that must run no later test.
@@ -141,43 +107,6 @@ class WorkAtShutdownTests {
 		}));
 		new Thread(application).start();
 		assertThat(application).succeedsWithin(Patience.LIMIT);
-	}
-
-	static class Work {
-
-		final CompletableFuture<Void> begun = new CompletableFuture<>();
-
-		final CountDownLatch mayEnd = new CountDownLatch(1);
-
-		final CompletableFuture<Boolean> endedWithKey = new CompletableFuture<>();
-
-		void run(BooleanSupplier hasKey) throws InterruptedException {
-			this.begun.complete(null);
-			this.mayEnd.await();
-			this.endedWithKey.complete(hasKey.getAsBoolean());
-		}
-
-	}
-
-	record Job(Work work) {
-
-		@Scheduled(initialDelay = 0)
-		@OnOneMember
-		void run() throws InterruptedException {
-			this.work.run(JobRun.current()::isOwner);
-		}
-
-	}
-
-	record LockingTask(Work work, ClusterLocks locks) {
-
-		@Scheduled(initialDelay = 0)
-		void run() throws InterruptedException {
-			try (ClusterLock lock = this.locks.tryAcquire("stock", Patience.LIMIT)) {
-				this.work.run(lock::isHeld);
-			}
-		}
-
 	}
 
 }

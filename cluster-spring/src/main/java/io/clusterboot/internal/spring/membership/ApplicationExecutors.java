@@ -3,8 +3,11 @@ package io.clusterboot.internal.spring.membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
 
 import io.clusterboot.internal.logging.Loggers;
 import io.clusterboot.internal.spring.compatibility.SpringInternal;
+import org.jspecify.annotations.Nullable;
 import org.quartz.SchedulerException;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -28,7 +32,6 @@ import org.springframework.util.ClassUtils;
 /**
  * The executors and schedulers of an application at its stop. Spring waits for some of
  * them only when it destroys them, which is too late for their tasks to use the cluster.
- * One that is destroyed with {@code shutdownNow} is not meant to finish its tasks.
  */
 public final class ApplicationExecutors {
 
@@ -46,12 +49,31 @@ public final class ApplicationExecutors {
 
 	private final List<Object> singletons = new ArrayList<>();
 
+	/** Those that Spring destroys with {@code shutdownNow}. */
+	private final Set<Object> abrupt = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	private final @Nullable Duration taskWait;
+
 	public ApplicationExecutors(ConfigurableListableBeanFactory beans) {
+		this(beans, null);
+	}
+
+	/**
+	 * Finds the executors.
+	 * @param taskWait the time for each one for which Spring does not wait, if the
+	 * application has set it
+	 */
+	public ApplicationExecutors(ConfigurableListableBeanFactory beans, @Nullable Duration taskWait) {
+		this.taskWait = taskWait;
 		for (String name : beans.getSingletonNames()) {
 			Object bean = beans.getSingleton(name);
-			if (bean != null && !(beans.containsBeanDefinition(name)
-					&& "shutdownNow".equals(beans.getBeanDefinition(name).getDestroyMethodName()))) {
-				this.singletons.add(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean));
+			if (bean != null) {
+				Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+				this.singletons.add(target);
+				if (beans.containsBeanDefinition(name)
+						&& "shutdownNow".equals(beans.getBeanDefinition(name).getDestroyMethodName())) {
+					this.abrupt.add(target);
+				}
 			}
 		}
 	}
@@ -61,19 +83,43 @@ public final class ApplicationExecutors {
 		return this.singletons.stream().mapToLong(ApplicationExecutors::terminationMs).max().orElse(0);
 	}
 
-	/** Waits for their tasks in Spring's place. */
-	public void awaitTasks(Duration limit) {
+	/**
+	 * Waits for their tasks in Spring's place.
+	 * @param publishes whether the application has topics, events or shared caches
+	 */
+	public void awaitTasks(Duration limit, boolean publishes) {
 		long began = System.nanoTime();
+		IdleWorkers workers = new IdleWorkers();
 		while (true) {
 			long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
 			List<Object> busy = this.singletons.stream().filter(ApplicationExecutors::isBusy).toList();
-			if (waitedMs >= limit.toMillis() || Thread.currentThread().isInterrupted()
-					|| busy.stream().allMatch((executor) -> waitedMs >= waitMs(executor))) {
+			List<Object> awaited = busy.stream()
+				.filter((executor) -> waitedMs < waitMs(executor) && awaitedOf(executor, publishes) != Awaited.NONE)
+				.toList();
+			if (awaited.isEmpty() || waitedMs >= limit.toMillis() || Thread.currentThread().isInterrupted()
+					|| (awaited.stream().allMatch((executor) -> awaitedOf(executor, publishes) == Awaited.UNLESS_IDLE)
+							&& workers.areIdle(awaited.stream()
+								.mapToInt((pool) -> ((ThreadPoolExecutor) poolOf(pool)).getActiveCount())
+								.sum(), waitedMs))) {
 				busy.forEach((executor) -> deduct(executor, waitedMs));
 				return;
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
 		}
+	}
+
+	/**
+	 * Where Spring gives no time, there are two reasons to wait: the pool is meant to
+	 * finish its tasks, and other members may need their last messages. With both, even a
+	 * task in {@code take()} gets its time, as it may wait for a reply.
+	 */
+	private Awaited awaitedOf(Object executor, boolean publishes) {
+		boolean finishes = !this.abrupt.contains(executor);
+		if ((finishes && publishes) || this.taskWait != null || terminationMs(executor) > 0
+				|| !(poolOf(executor) instanceof ThreadPoolExecutor)) {
+			return Awaited.ALL;
+		}
+		return (finishes || publishes) ? Awaited.UNLESS_IDLE : Awaited.NONE;
 	}
 
 	/**
@@ -87,7 +133,7 @@ public final class ApplicationExecutors {
 		return () -> whenWorkedOff(before.stream().map(Load::upToNow).toList(), System.nanoTime(), callback);
 	}
 
-	private static void whenWorkedOff(List<Load> loads, long began, Runnable callback) {
+	private void whenWorkedOff(List<Load> loads, long began, Runnable callback) {
 		long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
 		List<Load> remaining = loads.stream()
 			.filter((load) -> load.hasNewTasks()
@@ -109,14 +155,17 @@ public final class ApplicationExecutors {
 	}
 
 	/** A stopped pool has had its time, but its threads still count for a moment. */
-	private static long waitMs(Object executor) {
+	private long waitMs(Object executor) {
 		if (executor instanceof ExecutorConfigurationSupport pool && !pool.isRunning()) {
 			return LAST_WAIT_MS;
 		}
 		if (isQuartz(executor)) {
 			return Long.MAX_VALUE;
 		}
-		return (terminationMs(executor) > 0) ? terminationMs(executor) : DEFAULT_WAIT_MS;
+		if (terminationMs(executor) > 0) {
+			return terminationMs(executor);
+		}
+		return (this.taskWait != null) ? this.taskWait.toMillis() : DEFAULT_WAIT_MS;
 	}
 
 	private static boolean isBusy(Object bean) {
@@ -158,6 +207,13 @@ public final class ApplicationExecutors {
 
 	private static boolean isQuartz(Object bean) {
 		return QUARTZ_PRESENT && Quartz.isScheduler(bean);
+	}
+
+	/** The tasks of an executor for which the node waits. */
+	private enum Awaited {
+
+		ALL, UNLESS_IDLE, NONE
+
 	}
 
 	/**

@@ -117,8 +117,13 @@ public final class ClusterUse {
 
 	/** Returns whether a running task may take a lock, call an entity or publish. */
 	public boolean isOpenToTasks() {
-		return topics().findAny().isPresent() || findUser().isPresent() || hostsEntities() || hasShedLockJobs()
+		return hasTopics() || findUser().isPresent() || hostsEntities() || hasShedLockJobs()
 				|| any(OwnershipServices.class, (services) -> services.locks().attempts() > 0);
+	}
+
+	/** Returns whether it has topics, which includes events and shared caches. */
+	public boolean hasTopics() {
+		return topics().findAny().isPresent();
 	}
 
 	private boolean hostsEntities() {
