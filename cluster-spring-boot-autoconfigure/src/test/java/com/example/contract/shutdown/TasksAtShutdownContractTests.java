@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -144,6 +145,7 @@ class TasksAtShutdownContractTests {
 	record Sold() {
 	}
 
+	@EnableCaching
 	static class Shop {
 
 		final List<Object> events = new CopyOnWriteArrayList<>();
