@@ -313,8 +313,8 @@ class ClusterWideEventsTests {
 	}
 
 	@Test
-	void withoutTheHookAnApplicationWithReactiveTransactionsIsWarnedOnce(CapturedOutput output) {
-		try (AnnotationConfigApplicationContext plain = EventNodes.create(Publishers.class)) {
+	void anApplicationWithReactiveTransactionsIsWarnedOnceIfItsStartFoundNoType(CapturedOutput output) {
+		try (AnnotationConfigApplicationContext plain = EventNodes.create(Object.class)) {
 			plain.registerBean(ReactiveTransactions.class, ReactiveTransactions::new);
 			EventNodes.start(plain).publishEvent(new Note("one"));
 			plain.publishEvent(new Note("two"));

@@ -10,6 +10,7 @@ import io.clusterboot.internal.spring.transactions.Transaction.Outcome;
 import io.clusterboot.internal.spring.transactions.Transaction.Stage;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.messaging.UndeliveredException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 
@@ -21,12 +22,26 @@ final class AfterCommit {
 
 	private final DefaultTopic<?> topic;
 
+	private final @Nullable Runnable removeHook;
+
 	private final boolean warnsOfReactor;
 
-	AfterCommit(DefaultTopic<?> topic, ApplicationContext context) {
+	/**
+	 * Installs the hook on Reactor, if the application needs it and has not decided.
+	 * @param late whether the operator that publishes the first event already exists
+	 */
+	AfterCommit(DefaultTopic<?> topic, ApplicationContext context, boolean late) {
 		this.topic = topic;
-		this.warnsOfReactor = ReactiveTransactions.arePossibleWith(context)
+		boolean needsHook = ReactiveTransactions.arePossibleWith(context)
 				&& !context.getEnvironment().containsProperty(ReactiveTransactions.HOOK_PROPERTY);
+		this.removeHook = needsHook ? ReactiveTransactions.installSparingHook() : null;
+		this.warnsOfReactor = needsHook && late;
+	}
+
+	void close() {
+		if (this.removeHook != null) {
+			this.removeHook.run();
+		}
 	}
 
 	/**
@@ -46,9 +61,9 @@ final class AfterCommit {
 		else if (this.warnsOfReactor) {
 			this.topic.notices()
 				.warnOnce("messaging.event-in-reactive-transaction", "",
-						"A @ClusterWide event is sent at once, even from inside a reactive transaction. "
-								+ "To send it after the commit, use TransactionalEventPublisher, or set "
-								+ ReactiveTransactions.HOOK_PROPERTY + "=true. The value false ends this warning");
+						"A @ClusterWide event is sent at once, even from inside a reactive transaction, "
+								+ "because no such type was found at the start. Later transactions hold their events back. "
+								+ "Move the type to a package that the application scans, or use TransactionalEventPublisher");
 		}
 		return transaction != null;
 	}

@@ -232,7 +232,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		synchronized (this) {
 			open = this.channel;
 			if (open == null) {
-				open = new Channel(engine, this.listeners, this.context, this.signatures);
+				open = new Channel(engine, this.listeners, this.context, this.signatures, this.started);
 				this.channel = open;
 			}
 			return open;
@@ -268,6 +268,7 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		this.context.addApplicationListener(this);
 		Channel open = this.channel;
 		if (open != null) {
+			open.afterCommit.close();
 			open.subscription.close();
 		}
 	}
@@ -289,13 +290,13 @@ public final class ClusterWideEvents implements GenericApplicationListener, Smar
 		private final TopicSubscription subscription;
 
 		Channel(Engine engine, ListenerContexts listeners, ApplicationContext context,
-				List<ListenerSignature> signatures) {
+				List<ListenerSignature> signatures, boolean late) {
 			ListenerContexts.requireAccessToMulticasters();
 			this.unknown = new UnknownTypes(context.getEnvironment().getProperty("spring.application.name", ""),
 					engine.cluster(), signatures);
 			this.types = new EventTypes(engine.codecs(), this.unknown, NodeServices.of(engine.cluster()).offers());
 			this.topic = engine.topics().toOthers(TOPIC, this.types);
-			this.afterCommit = new AfterCommit(this.topic, context);
+			this.afterCommit = new AfterCommit(this.topic, context, late);
 			this.subscription = this.topic.subscribe(listeners);
 		}
 

@@ -20,12 +20,12 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Finds the reactive {@link Transaction} of plain method calls. It is in the context of
- * Reactor, so a call has it only below a publisher that is {@link #bind bound}, or with
- * the hook that binds all. Reactor and {@code spring-tx} may be absent.
+ * Reactor, so a call has it only below a publisher that is {@link #bind bound}, or with a
+ * {@link ReactorHook}. Reactor and {@code spring-tx} may be absent.
  */
 public final class ReactiveTransactions {
 
-	/** The property that binds each operator of the JVM. */
+	/** The property that binds each operator of the JVM, or none. */
 	public static final String HOOK_PROPERTY = "clusterboot.transactions.reactor-hook";
 
 	private static final boolean PRESENT = Transaction.SUPPORTED
@@ -44,8 +44,16 @@ public final class ReactiveTransactions {
 	 * @return an action that ends this
 	 */
 	public static Runnable installHook() {
-		return PRESENT ? TransactionSubscriber.install() : () -> {
+		return PRESENT ? ReactorHook.EACH_OPERATOR.install() : () -> {
 		};
+	}
+
+	/**
+	 * Does the same, but spares those of long chains. Reactive transactions must be
+	 * {@link #arePossibleWith possible}.
+	 */
+	public static Runnable installSparingHook() {
+		return ReactorHook.SPARING.install();
 	}
 
 	/**

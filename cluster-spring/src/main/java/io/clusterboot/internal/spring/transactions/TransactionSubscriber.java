@@ -1,7 +1,5 @@
 package io.clusterboot.internal.spring.transactions;
 
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -11,10 +9,8 @@ import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.Fuseable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import org.springframework.transaction.reactive.TransactionContext;
@@ -27,11 +23,7 @@ import org.springframework.transaction.reactive.TransactionContext;
  */
 final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscription<Object> {
 
-	private static final String HOOK = TransactionSubscriber.class.getName();
-
 	private static final ThreadLocal<@Nullable TransactionContext> CURRENT = new ThreadLocal<>();
-
-	private static int users;
 
 	private final CoreSubscriber<? super Object> actual;
 
@@ -41,35 +33,16 @@ final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.Qu
 
 	private Subscription upstream = Operators.emptySubscription();
 
-	private TransactionSubscriber(CoreSubscriber<? super Object> actual) {
+	TransactionSubscriber(CoreSubscriber<? super Object> actual) {
 		this.actual = actual;
 		this.context = actual.currentContext();
 		this.transaction = this.context.getOrDefault(TransactionContext.class, null);
 	}
 
-	/**
-	 * Installs the hooks, which all applications of the JVM share. A {@code Callable}
-	 * stays as it is, because an event loop may call its {@code block()}.
-	 */
-	static synchronized Runnable install() {
-		if (users++ == 0) {
-			Hooks.onEachOperator(HOOK, Operators.liftPublisher((source) -> !(source instanceof Callable),
-					(source, actual) -> new TransactionSubscriber(actual)));
-			// With subscribeOn, the code of defer and fromRunnable precedes all signals.
-			Schedulers.onScheduleHook(HOOK, (task) -> {
-				TransactionContext transaction = CURRENT.get();
-				return (transaction != null) ? () -> call(transaction, task, task, (same, none) -> same.run()) : task;
-			});
-		}
-		AtomicBoolean installed = new AtomicBoolean(true);
-		return () -> uninstall(installed);
-	}
-
-	private static synchronized void uninstall(AtomicBoolean installed) {
-		if (installed.getAndSet(false) && --users == 0) {
-			Hooks.resetOnEachOperator(HOOK);
-			Schedulers.resetOnScheduleHook(HOOK);
-		}
+	/** Returns a task that runs in the transaction of the current thread. */
+	static Runnable carry(Runnable task) {
+		TransactionContext transaction = CURRENT.get();
+		return (transaction != null) ? () -> call(transaction, task, task, (same, none) -> same.run()) : task;
 	}
 
 	@SuppressWarnings("unchecked")
@@ -86,10 +59,6 @@ final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.Qu
 	private static <T, A> void call(@Nullable TransactionContext transaction, T target, A argument,
 			BiConsumer<T, A> signal) {
 		TransactionContext previous = CURRENT.get();
-		if (previous == transaction) {
-			signal.accept(target, argument);
-			return;
-		}
 		CURRENT.set(transaction);
 		try {
 			signal.accept(target, argument);
@@ -97,6 +66,11 @@ final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.Qu
 		finally {
 			CURRENT.set(previous);
 		}
+	}
+
+	/** Most signals need no change, and then add only one frame to the stack. */
+	private boolean isBound() {
+		return CURRENT.get() == this.transaction;
 	}
 
 	@Override
@@ -107,32 +81,62 @@ final class TransactionSubscriber implements CoreSubscriber<Object>, Fuseable.Qu
 	@Override
 	public void onSubscribe(Subscription subscription) {
 		this.upstream = subscription;
-		call(this.transaction, this.actual, this, Subscriber::onSubscribe);
+		if (isBound()) {
+			this.actual.onSubscribe(this);
+		}
+		else {
+			call(this.transaction, this.actual, this, Subscriber::onSubscribe);
+		}
 	}
 
 	@Override
 	public void onNext(Object value) {
-		call(this.transaction, this.actual, value, Subscriber::onNext);
+		if (isBound()) {
+			this.actual.onNext(value);
+		}
+		else {
+			call(this.transaction, this.actual, value, Subscriber::onNext);
+		}
 	}
 
 	@Override
 	public void onError(Throwable failure) {
-		call(this.transaction, this.actual, failure, Subscriber::onError);
+		if (isBound()) {
+			this.actual.onError(failure);
+		}
+		else {
+			call(this.transaction, this.actual, failure, Subscriber::onError);
+		}
 	}
 
 	@Override
 	public void onComplete() {
-		call(this.transaction, this.actual, this, (subscriber, none) -> subscriber.onComplete());
+		if (isBound()) {
+			this.actual.onComplete();
+		}
+		else {
+			call(this.transaction, this.actual, this, (subscriber, none) -> subscriber.onComplete());
+		}
 	}
 
 	@Override
 	public void request(long count) {
-		call(this.transaction, this.upstream, count, Subscription::request);
+		if (isBound()) {
+			this.upstream.request(count);
+		}
+		else {
+			call(this.transaction, this.upstream, count, Subscription::request);
+		}
 	}
 
 	@Override
 	public void cancel() {
-		call(this.transaction, this.upstream, this, (subscription, none) -> subscription.cancel());
+		if (isBound()) {
+			this.upstream.cancel();
+		}
+		else {
+			call(this.transaction, this.upstream, this, (subscription, none) -> subscription.cancel());
+		}
 	}
 
 	@Override

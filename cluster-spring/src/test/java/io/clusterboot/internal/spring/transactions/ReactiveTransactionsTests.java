@@ -10,6 +10,8 @@ import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
@@ -36,7 +38,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link ReactiveTransactions}.
  */
+@ParameterizedClass
+@ValueSource(booleans = { true, false })
 class ReactiveTransactionsTests {
+
+	@Parameter
+	boolean sparing;
 
 	private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -48,7 +55,7 @@ class ReactiveTransactionsTests {
 
 	@BeforeEach
 	void follow() {
-		this.stop = ReactiveTransactions.installHook();
+		this.stop = install();
 	}
 
 	@AfterEach
@@ -132,12 +139,16 @@ class ReactiveTransactionsTests {
 	@Test
 	void theHookEndsWithItsLastUser() {
 		Class<?> hooked = Flux.range(0, 2).getClass();
-		Runnable second = ReactiveTransactions.installHook();
+		Runnable second = install();
 		second.run();
 		second.run();
 		assertThat((Object) Flux.range(0, 2)).isExactlyInstanceOf(hooked);
 		this.stop.run();
 		assertThat((Object) Flux.range(0, 2)).isNotExactlyInstanceOf(hooked);
+	}
+
+	private Runnable install() {
+		return this.sparing ? ReactiveTransactions.installSparingHook() : ReactiveTransactions.installHook();
 	}
 
 	private void note(String what) {
