@@ -32,10 +32,9 @@ class FeatureTests {
 	private static final Map<String, String> OFFERS = Map.ofEntries(Map.entry("bucket4j", ""), Map.entry("cache", ""),
 			Map.entry("discovery", ""), Map.entry("entities", ""), Map.entry("events", ""),
 			Map.entry("integration", ""),
-			Map.entry("jobs",
-					"CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
-							+ "JobDefinition JobReports OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
-							+ "ScheduledCall SingletonJobs SpringCron TriggerPolicy"),
+			Map.entry("jobs", "CronPolicy IntervalPolicy JobCommand JobCommandException JobCommandHandler "
+					+ "JobDefinition JobReports LocalJob OncePolicy ReactiveMethodRunnable Retirement SchedulePolicy "
+					+ "ScheduledCall SingletonJobs SpringCron TriggerPolicy"),
 			Map.entry("load", ""),
 			Map.entry("messaging", "AdmittedAnswer AfterFrame Answers Arguments BlockedCaller BoundedExecutor "
 					+ "ClusterMessagingBeanRegistrationAotProcessor Codecs Coroutines Detour EncodedPayload GenericTypes "

@@ -15,6 +15,7 @@ import io.clusterboot.spring.autoconfigure.cache.ClusterCacheAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.entities.ClusterEntitiesAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.events.ClusterEventsAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.ownership.ClusterTasksAutoConfiguration;
@@ -133,7 +134,8 @@ public final class Members implements AfterEachCallback, AutoCloseable {
 			ClusterMessagingAutoConfiguration.class, ClusterTopicsAutoConfiguration.class,
 			ClusterEventsAutoConfiguration.class, ClusterCacheAutoConfiguration.class,
 			ClusterOwnershipAutoConfiguration.class, ClusterLocksAutoConfiguration.class,
-			ClusterTasksAutoConfiguration.class, ClusterEntitiesAutoConfiguration.class })
+			ClusterTasksAutoConfiguration.class, ClusterLocalAutoConfiguration.class,
+			ClusterEntitiesAutoConfiguration.class })
 	static class Features {
 
 	}

@@ -15,17 +15,21 @@ import io.clusterboot.internal.jobs.CurrentRun;
 public interface JobRun {
 
 	/**
-	 * Returns the run of this thread.
+	 * Returns the run of this thread. If {@code clusterboot.enabled} is {@code false}, a
+	 * method that is neither reactive nor suspending has a local run, which always is the
+	 * owner.
 	 * @return the run
 	 * @throws IllegalStateException if there is none; see {@link #find()}
 	 */
 	static JobRun current() {
-		return find().orElseThrow(() -> new IllegalStateException("This thread does not run a job. Only the scheduled "
-				+ "call of an @OnOneMember method has a JobRun, and only if the cluster is enabled"));
+		return find().or(() -> CurrentRun.find(CurrentRun.Local.class).map((local) -> (JobRun) local.run()))
+			.orElseThrow(() -> new IllegalStateException("This thread does not run a job. Only the scheduled "
+					+ "call of an @OnOneMember method has a JobRun. With clusterboot.enabled=false, "
+					+ "a reactive or suspending method has none"));
 	}
 
 	/**
-	 * Returns the run of this thread, if there is one.
+	 * Returns the run of this thread, if a cluster has started it.
 	 * @return empty in a direct call of the method, and without a cluster
 	 */
 	static Optional<JobRun> find() {

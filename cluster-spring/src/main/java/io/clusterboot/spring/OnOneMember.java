@@ -20,7 +20,8 @@ import java.lang.annotation.Target;
  * </ul>
  * If the annotation cannot keep the work to one member, the application does not start. A
  * call of the method by the application is an ordinary call. A scheduled run can read its
- * {@link JobRun}. There is no effect if {@code clusterboot.enabled} is {@code false}.
+ * {@link JobRun}. If {@code clusterboot.enabled} is {@code false}, each replica does the
+ * work.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -13,7 +13,7 @@ public final class CurrentRun {
 	}
 
 	public static <T> Optional<T> find(Class<T> type) {
-		return Optional.ofNullable(RUN.get()).map(type::cast);
+		return Optional.ofNullable(RUN.get()).filter(type::isInstance).map(type::cast);
 	}
 
 	public static void runWith(Object run, Runnable task) {
@@ -24,6 +24,10 @@ public final class CurrentRun {
 		finally {
 			RUN.remove();
 		}
+	}
+
+	/** A run without a cluster, which a search for its own type does not find. */
+	public record Local(Object run) {
 	}
 
 }

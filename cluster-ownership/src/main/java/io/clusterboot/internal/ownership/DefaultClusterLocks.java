@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.clusterboot.internal.feature.Timer;
 import io.clusterboot.internal.logging.Notices;
 import io.clusterboot.internal.logging.Printable;
 import io.clusterboot.ownership.AsyncClusterLock;
@@ -55,9 +56,13 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	 * @param runtime its session
 	 */
 	public DefaultClusterLocks(OwnershipRuntime runtime) {
+		this(runtime, runtime.timer);
+	}
+
+	DefaultClusterLocks(LockSource runtime, Timer timer) {
 		this.start = new NodeStart(runtime::isJoining, System::nanoTime);
 		this.attempts = new LockAttempts(runtime, this.start);
-		this.async = new AsyncLocks(this.attempts, runtime.timer);
+		this.async = new AsyncLocks(this.attempts, timer);
 		this.notices = runtime.notices();
 	}
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockAttempts {
 
-	private final OwnershipRuntime runtime;
+	private final LockSource runtime;
 
 	private final NodeStart start;
 
@@ -22,7 +22,7 @@ final class LockAttempts {
 
 	private final LongAdder waitNanos = new LongAdder();
 
-	LockAttempts(OwnershipRuntime runtime, NodeStart start) {
+	LockAttempts(LockSource runtime, NodeStart start) {
 		this.runtime = runtime;
 		this.start = start;
 	}

@@ -20,7 +20,7 @@ public final class LockClaim implements ClaimListener {
 
 	private final LockTimeout timeout;
 
-	private final OwnershipRuntime runtime;
+	private final LockSource runtime;
 
 	/** The thread that is interrupted if the lock is lost; null if a handle holds it. */
 	private final @Nullable Thread thread;
@@ -72,8 +72,7 @@ public final class LockClaim implements ClaimListener {
 	 * @param onChange runs after an answer or a loss, outside of all monitors, and must
 	 * return at once
 	 */
-	LockClaim(LockName name, LockTimeout timeout, OwnershipRuntime runtime, @Nullable Thread thread,
-			Runnable onChange) {
+	LockClaim(LockName name, LockTimeout timeout, LockSource runtime, @Nullable Thread thread, Runnable onChange) {
 		this.name = name;
 		this.timeout = timeout;
 		this.runtime = runtime;

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * a thread only while the process claims keys or coordinates others. Safe for use by many
  * threads.
  */
-public final class OwnershipRuntime implements AutoCloseable {
+public final class OwnershipRuntime extends LockSource implements AutoCloseable {
 
 	/** The handler of all messages about ownership. */
 	static final String HANDLER = "clusterboot.ownership";
@@ -208,6 +208,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	 * Claims a key; see {@link Session#claim}. After {@link #finish}, the claim has no
 	 * effect.
 	 */
+	@Override
 	long claim(ClaimKind kind, String key, ClaimListener listener) {
 		return claim(kind, key, Checkpoint.NONE, listener);
 	}
@@ -232,6 +233,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/** Ends a claim that still waits, so that no unused grant counts as a hold. */
+	@Override
 	void withdraw(long claim) {
 		run((now) -> {
 			if (!this.session.owns(claim)) {
@@ -259,6 +261,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/** See {@link Session#release}. */
+	@Override
 	void release(long claim, @Nullable String checkpoint) {
 		run((now) -> {
 			this.session.release(claim, checkpoint, now);
@@ -289,6 +292,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 			.anyMatch((thread) -> thread != null && thread.isAlive() && thread != Thread.currentThread());
 	}
 
+	@Override
 	void finishUnlessWorking() {
 		if (this.finishing && inSession(this::canFinish)) {
 			// a node that is in no cluster has no members to notify
@@ -328,17 +332,20 @@ public final class OwnershipRuntime implements AutoCloseable {
 		}
 	}
 
+	@Override
 	Notices notices() {
 		return this.cluster.services().notices();
 	}
 
 	/** See {@link Session#isDowned}. */
+	@Override
 	boolean isDowned(ClaimKind kind, String key) {
 		synchronized (this.sessionLock) {
 			return this.session.isDowned(kind, key);
 		}
 	}
 
+	@Override
 	String causeOfLoss(ClaimKind kind, String key) {
 		return isDowned(kind, key) ? "a command has declared this member DOWN"
 				: "its lease has expired. " + Lateness.PROCESS
@@ -346,11 +353,13 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/** A {@link ClaimListener} has begun {@linkplain ClaimListener#work work}. */
+	@Override
 	void onWork() {
 		this.cluster.services().watchdog().onWork();
 	}
 
 	/** Returns the leader and why the last dial to it failed; empty if it did not. */
+	@Override
 	String dialFailure() {
 		NodeId leader = state().leader();
 		String cause = (leader != null) ? this.cluster.callability().lastFailure(leader) : null;
@@ -358,20 +367,24 @@ public final class OwnershipRuntime implements AutoCloseable {
 	}
 
 	/** See {@link ClusterRuntime#keyDelay}. */
+	@Override
 	@Nullable KeyDelay delay() {
 		return this.cluster.keyDelay();
 	}
 
+	@Override
 	ClusterState state() {
 		return this.cluster.state();
 	}
 
 	/** See {@link ClusterRuntime#isJoining}. */
+	@Override
 	boolean isJoining() {
 		return this.cluster.isJoining();
 	}
 
 	/** See {@link Session#isValid}. */
+	@Override
 	boolean isValid() {
 		return this.lease.isValid();
 	}
@@ -410,6 +423,7 @@ public final class OwnershipRuntime implements AutoCloseable {
 	 * Runs an action as soon as it can use the session. Only a {@link ClaimListener} may
 	 * call this.
 	 */
+	@Override
 	void afterSession(Runnable action) {
 		this.afterSession.add(action);
 	}

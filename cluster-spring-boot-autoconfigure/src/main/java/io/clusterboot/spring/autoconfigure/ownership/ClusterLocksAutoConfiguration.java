@@ -3,6 +3,7 @@ package io.clusterboot.spring.autoconfigure.ownership;
 import java.time.Duration;
 
 import io.clusterboot.internal.assembly.OwnershipServices;
+import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.ownership.ApplicationStartListener;
 import io.clusterboot.internal.spring.ownership.TransactionLocks;
 import io.clusterboot.internal.stores.jdbc.SnapshotWarning;
@@ -27,6 +28,11 @@ public final class ClusterLocksAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	ApplicationStartListener clusterApplicationStartListener(OwnershipServices services, ApplicationContext context) {
+		useTransactions(services.locks(), context);
+		return new ApplicationStartListener(services.locks().start(), context);
+	}
+
+	static void useTransactions(DefaultClusterLocks locks, ApplicationContext context) {
 		Binder binder = Binder.get(context.getEnvironment());
 		if (ClassUtils.isPresent("org.springframework.transaction.TransactionManager", context.getClassLoader())
 				&& binder.bind("clusterboot.locks.transaction-aware", Boolean.class).orElseGet(() -> true)) {
@@ -35,9 +41,8 @@ public final class ClusterLocksAutoConfiguration {
 			Runnable check = ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder",
 					context.getClassLoader()) ? new SnapshotWarning()::check : () -> {
 					};
-			services.locks().useTransactions(() -> TransactionLocks.current(check), timeout);
+			locks.useTransactions(() -> TransactionLocks.current(check), timeout);
 		}
-		return new ApplicationStartListener(services.locks().start(), context);
 	}
 
 }

@@ -6,6 +6,7 @@ import io.clusterboot.internal.feature.ShutdownStage;
 import io.clusterboot.internal.jobs.DefaultClusterJobs;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.ownership.DefaultOwnership;
+import io.clusterboot.internal.ownership.LocalClusterLocks;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.spring.membership.ClusterHolder;
 import io.clusterboot.internal.spring.membership.ClusterTransportLifecycle;
@@ -59,8 +60,9 @@ public final class ClusterOwnershipAutoConfiguration {
 		return services.ownership();
 	}
 
+	/** A parent context without a cluster has local locks. */
 	@Bean
-	@ConditionalOnMissingBean(ClusterLocks.class)
+	@ConditionalOnMissingBean(value = ClusterLocks.class, ignored = LocalClusterLocks.class)
 	DefaultClusterLocks clusterLocks(OwnershipServices services) {
 		return services.locks();
 	}

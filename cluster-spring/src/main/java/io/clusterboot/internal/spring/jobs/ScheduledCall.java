@@ -60,7 +60,7 @@ public record ScheduledCall(Runnable task, String qualifier, Function<ZoneId, Sc
 				(context) -> (context.lastScheduledExecution() == null) ? time : null);
 	}
 
-	private record Qualified(Runnable action, String qualifier, Runnable task) implements SchedulingAwareRunnable {
+	record Qualified(Runnable action, String qualifier, Runnable task) implements SchedulingAwareRunnable {
 
 		@Override
 		public void run() {

@@ -23,11 +23,15 @@ final class SchedulingGuardInstaller {
 	}
 
 	static void install(ConfigurableListableBeanFactory beans) {
+		install(beans, GuardedSchedulingPostProcessor.class);
+	}
+
+	static void install(ConfigurableListableBeanFactory beans, Class<?> processor) {
 		if (!(beans instanceof BeanDefinitionRegistry registry) || !registry.containsBeanDefinition(NAME)
 				|| !isSprings(registry.getBeanDefinition(NAME))) {
 			return;
 		}
-		RootBeanDefinition guard = new RootBeanDefinition(GuardedSchedulingPostProcessor.class);
+		RootBeanDefinition guard = new RootBeanDefinition(processor);
 		guard.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
 		guard.setPropertyValues(registry.getBeanDefinition(NAME).getPropertyValues());
 		registry.removeBeanDefinition(NAME);

@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import io.clusterboot.internal.spring.jobs.JobDefinition;
+import io.clusterboot.internal.spring.jobs.LocalJob;
 import io.clusterboot.internal.spring.ownership.tasks.NamedTask;
 import io.clusterboot.spring.ClusterTasks;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +41,8 @@ public final class TaskConfigurer
 
 	private final Map<String, ScheduledTask> tasks = new ConcurrentHashMap<>();
 
-	/** Without a cluster, it holds the tasks until Spring has chosen the scheduler. */
-	private final ScheduledTaskRegistrar local = new ScheduledTaskRegistrar();
+	/** Without a cluster, these start the tasks once Spring has chosen the scheduler. */
+	private final List<Consumer<TaskScheduler>> localStarts = new ArrayList<>();
 
 	/** An application with several processors of {@code @Scheduled} has several. */
 	private final List<ScheduledTaskRegistrar> registrars = new ArrayList<>();
@@ -104,8 +107,8 @@ public final class TaskConfigurer
 			this.singletons.onTasks(scheduler);
 		}
 		else if (scheduler != null) {
-			this.local.setTaskScheduler(scheduler);
-			this.local.afterPropertiesSet();
+			this.localStarts.forEach((start) -> start.accept(scheduler));
+			this.localStarts.clear();
 		}
 	}
 
@@ -120,10 +123,20 @@ public final class TaskConfigurer
 
 	private synchronized ScheduledTask schedule(NamedTask task) {
 		requireGuard(task.name());
-		this.local.setScheduler(scheduler());
 		ScheduledTask scheduled = (this.singletons != null) ? new GuardedTask(this.singletons, task).scheduled
-				: ScheduleReader.schedule(this.local, task.task(), task.name());
+				: scheduleLocally(task);
 		this.tasks.put(task.name(), scheduled);
+		return scheduled;
+	}
+
+	private ScheduledTask scheduleLocally(NamedTask task) {
+		ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
+		ScheduledTask scheduled = ScheduleReader.schedule(registrar, task.task(), task.name());
+		Consumer<TaskScheduler> start = (scheduler) -> {
+			registrar.setTaskScheduler(new LocalJob(task::name).on(scheduler));
+			registrar.afterPropertiesSet();
+		};
+		Optional.ofNullable(scheduler()).ifPresentOrElse(start, () -> this.localStarts.add(start));
 		return scheduled;
 	}
 

@@ -1,0 +1,48 @@
+package io.clusterboot.spring.autoconfigure.ownership;
+
+import io.clusterboot.internal.health.Watchdog;
+import io.clusterboot.internal.ownership.LocalClusterLocks;
+import io.clusterboot.internal.spring.ownership.LocalSchedulingPostProcessor;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.spring.autoconfigure.ClusterWatchdogConfiguration;
+
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for locks and jobs if the cluster is
+ * disabled. It comes last, so that a fallback of the application takes precedence.
+ */
+@AutoConfiguration
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnBooleanProperty(name = "clusterboot.enabled", havingValue = false)
+@Import(ClusterWatchdogConfiguration.class)
+public final class ClusterLocalAutoConfiguration {
+
+	@Bean
+	static BeanFactoryPostProcessor clusterLocalSchedulingInstaller() {
+		return LocalSchedulingPostProcessor::install;
+	}
+
+	@Bean
+	@Lazy
+	@Fallback
+	@ConditionalOnMissingBean(ClusterLocks.class)
+	@Conditional(OnNoLockFallbackCondition.class)
+	LocalClusterLocks clusterLocalLocks(Watchdog watchdog, ApplicationContext context) {
+		return new LocalClusterLocks(watchdog,
+				(locks) -> ClusterLocksAutoConfiguration.useTransactions(locks, context));
+	}
+
+}

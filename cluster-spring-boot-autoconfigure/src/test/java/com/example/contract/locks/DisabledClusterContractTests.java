@@ -1,0 +1,217 @@
+package com.example.contract.locks;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+
+import com.example.contract.Members;
+import io.clusterboot.ownership.AsyncClusterLock;
+import io.clusterboot.ownership.ClusterLock;
+import io.clusterboot.ownership.ClusterLocks;
+import io.clusterboot.ownership.LockNotAcquiredException;
+import io.clusterboot.spring.ClusterTasks;
+import io.clusterboot.spring.JobRun;
+import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterLocksAutoConfiguration;
+import io.clusterboot.testsupport.Patience;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** With {@code clusterboot.enabled=false}, locks and jobs work within the application. */
+@ExtendWith(OutputCaptureExtension.class)
+class DisabledClusterContractTests {
+
+	private static final String DISABLED = "clusterboot.enabled=false";
+
+	private static final String WARNING = "[ownership.local-locks]";
+
+	@RegisterExtension
+	final Members members = new Members();
+
+	@Test
+	void locksAreExclusiveReentrantAndFairAndWarnAtTheFirstUse(CapturedOutput output) throws InterruptedException {
+		ConfigurableApplicationContext application = this.members
+			.start((beans) -> beans.register(Requiring.class, WithProvider.class), DISABLED);
+		ClusterLocks locks = application.getBean(Requiring.class).locks();
+		assertThat(output).doesNotContain(WARNING);
+		ClusterLock first = locks.acquire("a", Duration.ZERO);
+		locks.acquire("a", Duration.ZERO).close();
+		assertRefused(locks.acquireAsync("a", Duration.ZERO), LockNotAcquiredException.Reason.HELD);
+		CompletableFuture<AsyncClusterLock> second = locks.acquireAsync("a", Patience.LIMIT);
+		CompletableFuture<AsyncClusterLock> third = locks.acquireAsync("a", Patience.LIMIT);
+		first.close();
+		try (ClusterLock next = second.join()) {
+			assertThat(next.token()).isGreaterThan(first.token());
+			application.close();
+			assertRefused(third, LockNotAcquiredException.Reason.STOPPED);
+		}
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	void aTransactionKeepsItsLock() {
+		ClusterLocks locks = this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class);
+		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+			.executeWithoutResult(ThrowingConsumer.of((status) -> {
+				locks.acquire("a", Duration.ZERO).close();
+				assertRefused(locks.acquireAsync("a", Duration.ZERO), LockNotAcquiredException.Reason.HELD);
+			}));
+		locks.acquireAsync("a", Duration.ZERO).join().close();
+	}
+
+	@Test
+	@Tag("slow")
+	void aHolderIsInterruptedAfterItsLongestTime() throws InterruptedException {
+		ClusterLocks locks = this.members.start(Object.class, DISABLED).getBean(ClusterLocks.class);
+		try (ClusterLock lock = locks.acquire("a", Duration.ZERO)) {
+			lock.setMaxHoldTime(Duration.ofMillis(1));
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(new CountDownLatch(1)::await);
+		}
+	}
+
+	@Test
+	void aBeanOfTheApplicationTakesPrecedence() {
+		new ApplicationContextRunner().withPropertyValues(DISABLED)
+			.withConfiguration(AutoConfigurations.of(ClusterLocksAutoConfiguration.class,
+					ClusterLocalAutoConfiguration.class, OwnLocks.class))
+			.run((context) -> assertThat(context).getBeanNames(ClusterLocks.class).containsExactly("ownLocks"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WithProvider.class, WithOptional.class, WithField.class, WithFactory.class })
+	void codeWithAFallbackOfItsOwnGetsNoLocks(Class<?> bean) {
+		assertThat(this.members.start(bean, DISABLED).getBeanNamesForType(ClusterLocks.class)).isEmpty();
+	}
+
+	@Test
+	void aMemberDoesNotUseTheLocksOfADisabledParent() {
+		ApplicationContext parent = this.members.start(Object.class, DISABLED);
+		ApplicationContext member = this.members.start((beans) -> {
+			beans.setParent(parent);
+			beans.register(Requiring.class);
+		}, "clusterboot.enabled=true");
+		assertThat(member.getBean(Requiring.class).locks()).isNotSameAs(parent.getBean(ClusterLocks.class));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class })
+	void scheduledJobsHaveACurrentRun(Class<?> scheduler) {
+		Jobs jobs = this.members.start((beans) -> beans.register(Jobs.class, scheduler), DISABLED).getBean(Jobs.class);
+		Members.await(() -> jobs.runs.size() == 3);
+		assertThat(jobs.runs).containsOnlyKeys("cron", "task", Jobs.class.getName() + ".once");
+		assertThat(jobs.runs.values()).allMatch((run) -> run.isOwner() && run.token() > 0);
+		assertThat(List.of("cron", "task")).map((job) -> jobs.runs.get(job).dueTime())
+			.allMatch((due) -> due.getNano() == 0 && due.isBefore(Instant.now().plusMillis(100)));
+		assertThat(jobs.found).as("a run from JobRun.find()").isFalse();
+		assertThatIllegalStateException().isThrownBy(jobs::once);
+	}
+
+	private static void assertRefused(CompletableFuture<?> attempt, LockNotAcquiredException.Reason reason) {
+		assertThat(attempt).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOfSatisfying(LockNotAcquiredException.class,
+					(failure) -> assertThat(failure.reason()).isEqualTo(reason));
+	}
+
+	record Requiring(ClusterLocks locks) {
+	}
+
+	record WithProvider(ObjectProvider<ClusterLocks> locks) {
+	}
+
+	record WithOptional(Optional<ClusterLocks> locks) {
+	}
+
+	static class WithField {
+
+		@Autowired(required = false)
+		ClusterLocks locks;
+
+	}
+
+	static class WithFactory {
+
+		@Bean
+		Requiring requiring(ObjectProvider<ClusterLocks> locks) {
+			return new Requiring(locks.getIfAvailable());
+		}
+
+	}
+
+	@AutoConfiguration(after = ClusterLocksAutoConfiguration.class)
+	static class OwnLocks {
+
+		@Bean
+		@ConditionalOnMissingBean
+		ClusterLocks ownLocks() {
+			return (name, timeout) -> null;
+		}
+
+	}
+
+	@EnableScheduling
+	static class Jobs implements SchedulingConfigurer {
+
+		final Map<String, JobRun> runs = new ConcurrentHashMap<>();
+
+		volatile boolean found;
+
+		@Scheduled(cron = "* * * * * *")
+		@OnOneMember("${job:cron}")
+		void eachSecond() {
+			once();
+		}
+
+		@Scheduled(initialDelay = 0)
+		@OnOneMember
+		void once() {
+			JobRun.find().ifPresent((run) -> this.found = true);
+			this.runs.put(JobRun.current().job(), JobRun.current());
+		}
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			ClusterTasks.onOneMember("task").schedule(registrar, new CronTask(this::once, "* * * * * *"));
+		}
+
+	}
+
+}
