@@ -12,6 +12,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,12 @@ class ReleasedPropertiesIT {
 	void propertiesKeepTheirNamesTypesAndDefaults() throws IOException {
 		List<Property> lost = properties(Build.RELEASED);
 		assertThat(lost).extracting(Property::name).contains("clusterboot.seed-nodes");
-		lost.removeAll(properties(Build.PRESENT));
+		List<Property> present = properties(Build.PRESENT);
+		lost.removeAll(present);
+		// With its default of 0.1.0-M4, a rolled-back reactive transaction sent its
+		// events
+		lost.removeIf((property) -> property.name().equals("clusterboot.transactions.reactor-hook")
+				&& present.contains(new Property(property.name(), property.type(), MissingNode.getInstance())));
 		assertThat(lost).as("released properties that are removed or changed").isEmpty();
 	}
 
