@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import com.example.contract.Members;
+import com.example.contract.websocket.Browser;
+import com.example.contract.websocket.Chat;
 import io.clusterboot.Cluster;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -49,6 +52,8 @@ class ClusterWebSocketAutoConfigurationTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withUserConfiguration(Chat.Node.class)
 		.withPropertyValues("clusterboot.port=0");
+
+	private final Members members = new Members();
 
 	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
 
@@ -212,8 +217,7 @@ class ClusterWebSocketAutoConfigurationTests {
 	}
 
 	private ApplicationContext start(Class<? extends Chat> chat, String... properties) {
-		ConfigurableApplicationContext node = Chat.start(chat, this.nodes.isEmpty() ? null : this.nodes.get(0),
-				properties);
+		ConfigurableApplicationContext node = Chat.start(this.members, chat, properties);
 		this.nodes.add(node);
 		return node;
 	}

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import com.example.contract.Members;
+import com.example.contract.websocket.Chat;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.runtime.ClusterRuntime;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -39,6 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class UsersAcrossMembersTests {
 
 	private static final int SESSIONS = 10_000;
+
+	private final Members members = new Members();
 
 	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
 
@@ -98,7 +102,7 @@ class UsersAcrossMembersTests {
 	}
 
 	private ConfigurableApplicationContext start() {
-		ConfigurableApplicationContext node = Chat.start(Chat.class, this.nodes.isEmpty() ? null : this.nodes.get(0),
+		ConfigurableApplicationContext node = Chat.start(this.members, Chat.class,
 				"clusterboot.websocket.destinations=/user/**");
 		this.nodes.add(node);
 		return node;

@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.websocket;
+package com.example.contract.websocket;
 
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -39,7 +39,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Exchanges STOMP frames with the WebSocket handler of an application, without a socket.
  */
-final class Browser {
+public final class Browser {
 
 	private final BlockingQueue<Message<byte[]>> frames = new LinkedBlockingQueue<>();
 
@@ -52,7 +52,7 @@ final class Browser {
 	private final WebSocketSession session;
 
 	/** Connects as a user, or anonymously with null, and subscribes. */
-	Browser(ApplicationContext node, String user, String... destinations) throws Exception {
+	public Browser(ApplicationContext node, String user, String... destinations) throws Exception {
 		this.node = node;
 		this.handler = node.getBean("subProtocolWebSocketHandler", WebSocketHandler.class);
 		this.session = session(this.id, (user != null) ? () -> user : null, this.frames);
@@ -82,6 +82,10 @@ final class Browser {
 	}
 
 	private boolean isSubscribed(String destination) {
+		// Such a broker serves a user destination itself, possibly later than its copy
+		if (this.node.getBean(SimpleBrokerMessageHandler.class).getDestinationPrefixes().isEmpty()) {
+			return brokerServes(destination);
+		}
 		UserDestinationResult resolved = this.node.getBean(UserDestinationResolver.class)
 			.resolveDestination(probe(StompHeaderAccessor.create(StompCommand.SUBSCRIBE), destination));
 		return brokerServes(destination)
@@ -101,11 +105,11 @@ final class Browser {
 		return MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders());
 	}
 
-	String sessionId() {
+	public String sessionId() {
 		return this.id;
 	}
 
-	void send(String destination, String body) throws Exception {
+	public void send(String destination, String body) throws Exception {
 		write("SEND\ndestination:" + destination + "\n\n" + body);
 	}
 
@@ -120,7 +124,7 @@ final class Browser {
 	}
 
 	/** Returns the bodies that arrive before the given one. */
-	List<String> readUntil(String last) throws InterruptedException {
+	public List<String> readUntil(String last) throws InterruptedException {
 		List<String> bodies = new ArrayList<>();
 		for (String body = nextBody(); !body.equals(last); body = nextBody()) {
 			bodies.add(body);
@@ -128,7 +132,7 @@ final class Browser {
 		return bodies;
 	}
 
-	String nextBody() throws InterruptedException {
+	public String nextBody() throws InterruptedException {
 		return new String(nextFrame().getPayload(), StandardCharsets.UTF_8);
 	}
 

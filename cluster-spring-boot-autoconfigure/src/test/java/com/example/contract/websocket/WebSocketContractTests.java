@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.websocket;
+package com.example.contract.websocket;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,9 +6,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.clusterboot.internal.topics.DefaultClusterTopics;
+import com.example.contract.Members;
 import io.clusterboot.messaging.UndeliveredException;
 import io.clusterboot.messaging.UndeliveredException.Reason;
+import io.clusterboot.spring.autoconfigure.metrics.ClusterTopicMetricsAutoConfiguration;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,10 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageDeliveryException;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
@@ -40,9 +46,11 @@ import static org.awaitility.Awaitility.await;
  * Tests STOMP messages between two members. Ann has a browser on each of them, and Bob
  * has one on the second.
  */
-class WebSocketAcrossMembersTests {
+class WebSocketContractTests {
 
 	private static final String DESTINATIONS = "clusterboot.websocket.destinations=/topic/**,/queue/**,/user/**";
+
+	private static final Members MEMBERS = new Members();
 
 	private static ConfigurableApplicationContext first;
 
@@ -60,15 +68,16 @@ class WebSocketAcrossMembersTests {
 
 	@BeforeAll
 	static void start() throws Exception {
-		first = Chat.start(Chat.class, null, DESTINATIONS + ",/local/first");
-		second = Chat.start(Chat.class, first, DESTINATIONS + ",/local/second");
+		first = Chat.start(MEMBERS, MeteredChat.class, DESTINATIONS + ",/local/first");
+		second = Chat.start(MEMBERS, MeteredChat.class, DESTINATIONS + ",/local/second");
 		Chat.awaitReady(List.of(first, second));
+		List.of(first, second)
+			.forEach((node) -> node.getBean(MeterBinder.class).bindTo(node.getBean(MeterRegistry.class)));
 	}
 
 	@AfterAll
 	static void stop() {
-		second.close();
-		first.close();
+		MEMBERS.close();
 	}
 
 	@BeforeEach
@@ -249,6 +258,23 @@ class WebSocketAcrossMembersTests {
 		assertThat(output).contains("Dropped a WebSocket message: /topic/news");
 	}
 
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void listedPrefixSharesItsDestinationsOrWarnsThatItMissesThem(CapturedOutput output) throws Exception {
+		String prefixes = "clusterboot.websocket.destinations=/local/,/topic,/queue/**";
+		try (Members others = new Members()) {
+			SimpMessagingTemplate sender = Chat.start(others, Chat.class, prefixes)
+				.getBean(SimpMessagingTemplate.class);
+			Browser bob = new Browser(Chat.start(others, Chat.class, prefixes), "bob", "/local/news");
+			sender.convertAndSend("/local/news", "hello");
+			assertThat(bob.nextBody()).isEqualTo("hello");
+			sender.convertAndSend("/topic/news", "public");
+			sender.convertAndSendToUser("bob", "/queue/mail", "private");
+			assertThat(output).containsPattern("WARN .*/topic/news.*clusterboot.websocket.destinations")
+				.containsPattern("WARN .*/user/queue/mail.*clusterboot.websocket.destinations");
+		}
+	}
+
 	private void assertReceived(List<String> annHere, List<String> annThere, List<String> bobThere) throws Exception {
 		this.annHere.send("/topic/news", "end");
 		assertThat(this.annHere.readUntil("end")).as("Ann on the first member").isEqualTo(annHere);
@@ -270,19 +296,23 @@ class WebSocketAcrossMembersTests {
 	}
 
 	private static long published(ApplicationContext node) {
-		return node.getBean(DefaultClusterTopics.class)
-			.statistics()
-			.stream()
-			.filter((topic) -> topic.name().startsWith("clusterboot.websocket."))
-			.findFirst()
-			.orElseThrow()
-			.published();
+		return (long) node.getBean(MeterRegistry.class)
+			.find("clusterboot.topic.published")
+			.tag("topic", (name) -> name.startsWith("clusterboot.websocket."))
+			.functionCounter()
+			.count();
 	}
 
 	private Browser browser(ApplicationContext node, String user) throws Exception {
 		Browser browser = new Browser(node, user, "/topic/news", "/user/queue/mail", "/local/*");
 		this.browsers.add(browser);
 		return browser;
+	}
+
+	@Import(SimpleMeterRegistry.class)
+	@ImportAutoConfiguration(ClusterTopicMetricsAutoConfiguration.class)
+	static class MeteredChat extends Chat {
+
 	}
 
 }

@@ -1,18 +1,17 @@
-package io.clusterboot.spring.autoconfigure.websocket;
+package com.example.contract.websocket;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.example.contract.Members;
 import io.clusterboot.Cluster;
 import io.clusterboot.MemberStatus;
-import io.clusterboot.internal.topics.DefaultClusterTopics;
-import io.clusterboot.spring.PatientDefaults;
 import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
 import io.clusterboot.spring.autoconfigure.topics.ClusterTopicsAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.websocket.ClusterWebSocketAutoConfiguration;
 import io.clusterboot.testsupport.Patience;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -23,7 +22,6 @@ import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageChannel;
@@ -47,31 +45,24 @@ import static org.awaitility.Awaitility.await;
  * An application with a simple broker that keeps the order of messages, so that a last
  * message proves that no other one is on its way.
  */
-class Chat implements WebSocketMessageBrokerConfigurer {
+public class Chat implements WebSocketMessageBrokerConfigurer {
 
 	/** Starts a node with lazy initialization, which must not switch the bridge off. */
-	static ConfigurableApplicationContext start(Class<? extends Chat> chat, ApplicationContext seed,
+	public static ConfigurableApplicationContext start(Members members, Class<? extends Chat> chat,
 			String... properties) {
-		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues
-			.of("clusterboot.name=shop", "clusterboot.port=0", "clusterboot.messaging.max-payload-size=64KB")
-			.and(properties)
-			.applyTo(context);
-		PatientDefaults.applyTo(context);
-		if (seed != null) {
-			TestPropertyValues.of("clusterboot.seed-nodes=" + seed.getBean(Cluster.class).self().address())
+		return members.start((context) -> {
+			TestPropertyValues.of("clusterboot.name=shop", "clusterboot.messaging.max-payload-size=64KB")
+				.and(properties)
 				.applyTo(context);
-		}
-		context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
-		// Spring Boot has the same filter for web applications.
-		context.registerBean(LazyInitializationExcludeFilter.class,
-				() -> (name, definition, type) -> name.equals("stompWebSocketHandlerMapping"));
-		context.register(Node.class, Broker.class, Replies.class, chat);
-		context.refresh();
-		return context;
+			context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+			// Spring Boot has the same filter for web applications.
+			context.registerBean(LazyInitializationExcludeFilter.class,
+					() -> (name, definition, type) -> name.equals("stompWebSocketHandlerMapping"));
+			context.register(Node.class, Broker.class, Replies.class, chat);
+		});
 	}
 
-	static void awaitReady(List<? extends ApplicationContext> nodes) throws Exception {
+	public static void awaitReady(List<? extends ApplicationContext> nodes) {
 		for (ApplicationContext node : nodes) {
 			await().pollInterval(Duration.ofMillis(10))
 				.atMost(Patience.LIMIT)
@@ -81,7 +72,6 @@ class Chat implements WebSocketMessageBrokerConfigurer {
 					.stream()
 					.filter((member) -> member.status() == MemberStatus.UP)
 					.count() == nodes.size());
-			node.getBean(DefaultClusterTopics.class).ready().get(Patience.SECONDS, TimeUnit.SECONDS);
 		}
 	}
 
@@ -141,13 +131,13 @@ class Chat implements WebSocketMessageBrokerConfigurer {
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, JacksonAutoConfiguration.class,
 			ClusterAutoConfiguration.class, ClusterMessagingAutoConfiguration.class,
 			ClusterTopicsAutoConfiguration.class, ClusterWebSocketAutoConfiguration.class })
-	static class Node {
+	public static class Node {
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableWebSocketMessageBroker
-	static class Broker {
+	public static class Broker {
 
 	}
 
