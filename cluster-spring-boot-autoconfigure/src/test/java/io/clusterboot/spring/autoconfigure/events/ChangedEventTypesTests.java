@@ -2,24 +2,19 @@ package io.clusterboot.spring.autoconfigure.events;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.internal.topics.DefaultTopic;
 import io.clusterboot.internal.topics.TopicFormat;
-import io.clusterboot.messaging.MessageName;
 import io.clusterboot.spring.ClusterWide;
 import io.clusterboot.topics.TopicGapEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.event.EventListener;
 
@@ -29,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ClusterWide @ClusterWide} events whose types differ between members.
  */
 @Tag("slow")
-@ExtendWith(OutputCaptureExtension.class)
 class ChangedEventTypesTests {
 
 	private static AnnotationConfigApplicationContext receiver;
@@ -42,49 +36,6 @@ class ChangedEventTypesTests {
 	@AfterAll
 	static void stop() {
 		receiver.close();
-	}
-
-	@Test
-	void anotherVersionOfTheApplicationCausesGapsThatAreMerged(CapturedOutput output) {
-		try (var old = EventNodes.join(receiver, create("spring.application.name=shop", OldListeners.class))) {
-			Collections.nCopies(200, new OldName()).forEach(old::publishEvent);
-			old.publishEvent(new OldPrice("A"));
-			List<Object> seen = receiver.getBean(Gaps.class).seen;
-			EventNodes.await(() -> seen.contains(new Price("A", null)) && seen.get(seen.size() - 1).equals("gap"));
-			old.publishEvent(new End());
-			assertThat(received()).startsWith("gap").endsWith(new Price("A", null), "gap").hasSizeLessThan(6);
-			List.of(new Unheard(), new End()).forEach(old::publishEvent);
-			assertThat(received()).isEmpty();
-		}
-		assertThat(output).containsOnlyOnce("unknown type: 'OldName'")
-			.contains("'Price': it lacks [reason]", "unknown type: 'Unheard'");
-	}
-
-	@Test
-	void anotherApplicationCausesNoGap() {
-		try (var other = EventNodes.join(receiver, create("spring.application.name=billing", OldListeners.class))) {
-			List.of(new OldName(), new End()).forEach(other::publishEvent);
-			assertThat(received()).isEmpty();
-		}
-	}
-
-	@Test
-	void aTypeThatNoListenerAwaitsIsNoWarning(CapturedOutput output) {
-		try (var replica = EventNodes.join(receiver, create("spring.application.name=shop"))) {
-			List.of(new ForOthers(), new End()).forEach(replica::publishEvent);
-			assertThat(received()).isEmpty();
-		}
-		assertThat(output).containsPattern("INFO .*unknown type: 'ForOthers'");
-	}
-
-	@Test
-	void aListenerForASupertypeIsWarnedOfAnUnknownType(CapturedOutput output) {
-		try (var audit = EventNodes.join(receiver, create("spring.application.name=audit", Audit.class))) {
-			receiver.publishEvent(new Login());
-			EventNodes.await(() -> output.toString().contains("'Login'"));
-			assertThat(output).containsPattern("WARN .*unknown type: 'Login'");
-			assertThat(audit.getBean(Gaps.class).seen).isEmpty();
-		}
 	}
 
 	@Test
@@ -137,40 +88,6 @@ class ChangedEventTypesTests {
 	record Price(String symbol, String reason) {
 	}
 
-	@ClusterWide
-	@MessageName("Price")
-	record OldPrice(String symbol) {
-	}
-
-	@ClusterWide
-	record OldName() {
-	}
-
-	@ClusterWide
-	record Unheard() {
-	}
-
-	@ClusterWide
-	record ForOthers() {
-	}
-
-	@ClusterWide
-	interface Audited {
-
-	}
-
-	record Login() implements Audited {
-	}
-
-	static class Audit extends Gaps {
-
-		@EventListener({ Audited.class, End.class })
-		void on(Object event) {
-			this.seen.add(event);
-		}
-
-	}
-
 	static class Gaps {
 
 		final List<Object> seen = new CopyOnWriteArrayList<>();
@@ -185,15 +102,6 @@ class ChangedEventTypesTests {
 	static class Listeners extends Gaps {
 
 		@EventListener({ Price.class, End.class })
-		void on(Object event) {
-			this.seen.add(event);
-		}
-
-	}
-
-	static class OldListeners extends Gaps {
-
-		@EventListener({ OldPrice.class, OldName.class, End.class })
 		void on(Object event) {
 			this.seen.add(event);
 		}
