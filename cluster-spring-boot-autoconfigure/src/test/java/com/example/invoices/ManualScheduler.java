@@ -15,13 +15,13 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  * A scheduler that runs its tasks only on request, so that a test decides which replica
  * comes first, and how late the others are.
  */
-final class ManualScheduler extends ConcurrentTaskScheduler {
+public final class ManualScheduler extends ConcurrentTaskScheduler {
 
 	private final List<Timer> timers = new CopyOnWriteArrayList<>();
 
 	private final Consumer<RuntimeException> onFailure;
 
-	ManualScheduler(Clock clock, Consumer<RuntimeException> onFailure) {
+	public ManualScheduler(Clock clock, Consumer<RuntimeException> onFailure) {
 		super(null);
 		setClock(clock);
 		this.onFailure = onFailure;
@@ -40,11 +40,11 @@ final class ManualScheduler extends ConcurrentTaskScheduler {
 		}
 	}
 
-	boolean hasTaskAt(Instant time) {
+	public boolean hasTaskAt(Instant time) {
 		return this.timers.stream().anyMatch((timer) -> timer.time().equals(time));
 	}
 
-	void runDueTasks() {
+	public void runDueTasks() {
 		Instant now = getClock().instant();
 		for (Timer timer : List.copyOf(this.timers)) {
 			if (!timer.time().isAfter(now) && this.timers.remove(timer)) {
