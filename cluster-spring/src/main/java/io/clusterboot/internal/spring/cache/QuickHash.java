@@ -47,6 +47,10 @@ final class QuickHash {
 	private static final List<Class<?>> TEXTS = List.of(URL.class, File.class, Path.class, Charset.class, BitSet.class,
 			AtomicBoolean.class, Method.class);
 
+	/** These fields of a lazy association, and its transient ones, hold no data. */
+	private static final Set<String> OF_SESSION = Set.of("sessionFactoryUuid", "sessionFactoryName", "readOnly",
+			"componentIdType");
+
 	/** Holds the depth of an object until its hash is known, which ends a cycle. */
 	private final IdentityHashMap<Object, Long> visited = new IdentityHashMap<>();
 
@@ -172,11 +176,11 @@ final class QuickHash {
 		if (NativeDetector.inNativeImage()) {
 			throw new IllegalArgumentException("The fields of " + type.getName() + " are unknown");
 		}
-		// A lazy association holds its session in a transient field
-		int skipped = Modifier.STATIC
-				| ((this.ofKeys || type.getName().startsWith("org.hibernate.")) ? Modifier.TRANSIENT : 0);
+		boolean ofHibernate = type.getName().startsWith("org.hibernate.");
+		int skipped = Modifier.STATIC | ((this.ofKeys || ofHibernate) ? Modifier.TRANSIENT : 0);
 		List<Field> fields = new ArrayList<>();
-		ReflectionUtils.doWithFields(type, fields::add, (field) -> (field.getModifiers() & skipped) == 0);
+		ReflectionUtils.doWithFields(type, fields::add, (field) -> (field.getModifiers() & skipped) == 0
+				&& !(ofHibernate && OF_SESSION.contains(field.getName())));
 		fields.forEach(ReflectionUtils::makeAccessible);
 		return fields;
 	}
