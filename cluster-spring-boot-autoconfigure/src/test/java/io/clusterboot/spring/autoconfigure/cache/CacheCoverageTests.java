@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.integration.CacheLoader;
 
+import com.example.contract.caches.Caches;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.clusterboot.InvalidSettingException;
 import io.clusterboot.internal.spring.cache.CacheKeysAotProcessor;
@@ -232,7 +233,7 @@ class CacheCoverageTests {
 			return manager;
 		}), "'prices' of the cache manager 'local' is a LoadingCache");
 		assertFails(
-				with(() -> CacheMembers.jcache(
+				with(() -> Caches.jcache(
 						new MutableConfiguration<>().setReadThrough(true)
 							.setCacheLoaderFactory(() -> (CacheLoader<Object, Object>) Proxy.newProxyInstance(
 									getClass().getClassLoader(), new Class<?>[] { CacheLoader.class },

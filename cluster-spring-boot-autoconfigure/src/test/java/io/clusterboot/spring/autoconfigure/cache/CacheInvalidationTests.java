@@ -16,6 +16,7 @@ import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CacheValue;
 import javax.cache.configuration.MutableConfiguration;
 
+import com.example.contract.caches.Caches;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
 import io.clusterboot.testsupport.Patience;
@@ -78,7 +79,7 @@ class CacheInvalidationTests {
 	@Test
 	void changesReachTheOtherMemberAndReadsDoNot(CapturedOutput output) {
 		ConfigurableApplicationContext first = start((beans) -> {
-			beans.registerBean("cacheManager", CaffeineCacheManager.class, () -> CacheMembers.caffeine(false));
+			beans.registerBean("cacheManager", CaffeineCacheManager.class, () -> Caches.caffeine(false));
 			beans.registerBean(SimpleMeterRegistry.class);
 			beans.register(Meters.class);
 			beans.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
@@ -115,10 +116,10 @@ class CacheInvalidationTests {
 	@Test
 	@Tag("slow")
 	void coversJCacheAsynchronousCaffeineAndManagersThatDelegate() {
-		ConfigurableApplicationContext first = start((beans) -> beans.registerBean(CacheManager.class,
-				() -> CacheMembers.jcache(new MutableConfiguration<>())));
+		ConfigurableApplicationContext first = start(
+				(beans) -> beans.registerBean(CacheManager.class, () -> Caches.jcache(new MutableConfiguration<>())));
 		ConfigurableApplicationContext second = start((beans) -> {
-			beans.registerBean(CaffeineCacheManager.class, () -> CacheMembers.caffeine(true));
+			beans.registerBean(CaffeineCacheManager.class, () -> Caches.caffeine(true));
 			beans.registerBean(ConcurrentMapCacheManager.class);
 			beans.registerBean("outer", CacheManager.class,
 					() -> new TransactionAwareCacheManagerProxy(

@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import javax.cache.configuration.MutableConfiguration;
-
-import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.clusterboot.internal.spring.cache.CacheManagerPostProcessor;
 import io.clusterboot.internal.spring.cache.ClusterCaches;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -22,8 +19,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.cache.caffeine.CaffeineCacheManager;
-import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -40,21 +35,6 @@ final class CacheMembers implements AutoCloseable {
 	private final List<AnnotationConfigApplicationContext> members = new ArrayList<>();
 
 	private final NetworkCut network = new NetworkCut();
-
-	static JCacheCacheManager jcache(MutableConfiguration<Object, Object> configuration) {
-		javax.cache.CacheManager provider = new CaffeineCachingProvider().getCacheManager();
-		provider.createCache("prices", configuration);
-		JCacheCacheManager manager = new JCacheCacheManager(provider);
-		manager.setTransactionAware(true);
-		return manager;
-	}
-
-	static CaffeineCacheManager caffeine(boolean async) {
-		CaffeineCacheManager manager = new CaffeineCacheManager();
-		manager.setCacheSpecification("maximumSize=100000,recordStats");
-		manager.setAsyncCacheMode(async);
-		return manager;
-	}
 
 	/** Starts a member, and waits until it is current. */
 	AnnotationConfigApplicationContext start(Consumer<AnnotationConfigApplicationContext> beans, String... properties) {

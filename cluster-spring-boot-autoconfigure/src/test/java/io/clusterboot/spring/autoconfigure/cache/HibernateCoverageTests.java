@@ -73,6 +73,20 @@ class HibernateCoverageTests {
 
 	@Test
 	@Tag("slow")
+	void warnsOfAMemberWhoseRegionsAreNotCovered(CapturedOutput output) {
+		Consumer<AnnotationConfigApplicationContext> beans = this.library.beans((factory) -> factory.getJpaPropertyMap()
+			.put("hibernate.cache.region_prefix", "unlike-the-caches-of-spring"));
+		ApplicationContext covered = this.members.start(beans, "clusterboot.hibernate.enabled=true",
+				"clusterboot.cache.max-staleness=2s");
+		this.members.start(beans, "clusterboot.cache.names=");
+		await().atMost(Patience.LIMIT).untilAsserted(() -> {
+			assertThat(covered.getBean(CacheManager.class).getCache("prices").get("a")).isNull();
+			assertThat(output).contains("Another member does not list a cache: 'books'");
+		});
+	}
+
+	@Test
+	@Tag("slow")
 	void queryInARegionThatIsNotListedEndsWithTheAgeLimit() {
 		SessionFactory factory = start(PLAIN, "clusterboot.cache.names=default-query-results-region",
 				"clusterboot.cache.max-staleness=2s", "clusterboot.cache.max-age=4s")

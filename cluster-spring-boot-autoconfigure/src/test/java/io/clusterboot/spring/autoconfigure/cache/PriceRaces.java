@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import javax.cache.configuration.MutableConfiguration;
 import javax.sql.DataSource;
 
+import com.example.contract.caches.Caches;
 import com.zaxxer.hikari.HikariDataSource;
 import io.clusterboot.Cluster;
 import io.clusterboot.internal.topics.DefaultClusterTopics;
@@ -66,10 +67,9 @@ final class PriceRaces implements AutoCloseable {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-	private static final List<Manager> MANAGERS = List.of(
-			new Manager("caffeine", false, () -> CacheMembers.caffeine(false)),
-			new Manager("async-caffeine", true, () -> CacheMembers.caffeine(true)),
-			new Manager("transaction-aware-jcache", false, () -> CacheMembers.jcache(new MutableConfiguration<>())),
+	private static final List<Manager> MANAGERS = List.of(new Manager("caffeine", false, () -> Caches.caffeine(false)),
+			new Manager("async-caffeine", true, () -> Caches.caffeine(true)),
+			new Manager("transaction-aware-jcache", false, () -> Caches.jcache(new MutableConfiguration<>())),
 			new Manager("map", true, ConcurrentMapCacheManager::new));
 
 	private final String database;

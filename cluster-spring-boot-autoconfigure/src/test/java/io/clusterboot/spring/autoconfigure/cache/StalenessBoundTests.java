@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 
 import javax.cache.configuration.MutableConfiguration;
 
+import com.example.contract.caches.Caches;
 import io.clusterboot.testsupport.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,8 +89,8 @@ class StalenessBoundTests {
 		Random random = new Random(this.seed);
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (CacheMembers cluster = new CacheMembers()) {
-			List<ApplicationContext> members = List.of(start(cluster, () -> CacheMembers.caffeine(true)),
-					start(cluster, () -> CacheMembers.jcache(new MutableConfiguration<>())),
+			List<ApplicationContext> members = List.of(start(cluster, () -> Caches.caffeine(true)),
+					start(cluster, () -> Caches.jcache(new MutableConfiguration<>())),
 					start(cluster, ConcurrentMapCacheManager::new));
 			this.startNanos = System.nanoTime();
 			List<Future<?>> users = new ArrayList<>();

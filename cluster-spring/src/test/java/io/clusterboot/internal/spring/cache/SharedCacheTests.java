@@ -3,6 +3,7 @@ package io.clusterboot.internal.spring.cache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -220,6 +221,48 @@ class SharedCacheTests {
 				(status) -> IntStream.rangeClosed(0, PendingChanges.CAPACITY).forEach(this.one.cache()::evict));
 		assertThat(this.one.member.invalidations).containsExactly(CacheMessage.Invalidation.ofAllKeys("prices"));
 		assertThat(this.two.read("other")).isNull();
+	}
+
+	@Test
+	void transactionThatForgetsAnEvictionStillKeepsItsPuts() {
+		new TransactionTemplate(new Database()).executeWithoutResult((status) -> {
+			this.one.cache().evict("a");
+			CompletableFuture.runAsync(() -> this.one.load("a", "old")).join();
+			IntStream.range(0, 12_000).forEach((key) -> this.one.cache().put(key, "new"));
+		});
+		assertThat(this.one.read("a")).isNull();
+		pass(BOUND);
+		assertThat(IntStream.range(0, 12_000)).allMatch((key) -> this.one.read(key) != null);
+	}
+
+	@Test
+	void tooManyWritesAfterAMissReachTheOtherMemberAfterALateCommit() {
+		new TransactionTemplate(new Database()).executeWithoutResult((status) -> {
+			IntStream.rangeClosed(0, PendingChanges.CAPACITY).forEach((key) -> this.one.missAndPut(key, "new"));
+			pass(BOUND);
+			CompletableFuture.runAsync(() -> this.two.load(PendingChanges.CAPACITY, "old")).join();
+		});
+		assertThat(this.two.read(PendingChanges.CAPACITY)).isNull();
+	}
+
+	@Test
+	void keyThatCannotTravelIsFoundByItsFieldsOrByItsHashCode() {
+		Shelf withAnotherCode = new Shelf(1, "", 7);
+		Shelf withAnotherField = new Shelf(2, "read", 2);
+		List.of(withAnotherCode, withAnotherField, Locale.ITALY).forEach((key) -> this.two.load(key, "old"));
+		this.one.missAndPut(new Shelf(1, "", 1), "new");
+		this.one.missAndPut(new Shelf(2, "written", 2), "new");
+		pass(BOUND);
+		assertThat(List.of(withAnotherCode, withAnotherField, Locale.ITALY)).map(this.two::read)
+			.containsExactly(null, null, "old");
+	}
+
+	@Test
+	void unfamiliarKeyOfAReleasedMemberClearsTheCache() {
+		this.two.load("nail", "old");
+		this.two.shared.onMessage(new CacheMessage.Invalidation("prices", new KeyCodec().encode(7L).orElseThrow()));
+		pass(BOUND);
+		assertThat(this.two.read("nail")).isNull();
 	}
 
 	@Test
@@ -477,6 +520,33 @@ class SharedCacheTests {
 	}
 
 	record Price(String symbol, List<Long> cents) {
+	}
+
+	/** Its hash code stands for one that differs in each process. */
+	static final class Shelf {
+
+		final int number;
+
+		final String note;
+
+		final transient int code;
+
+		Shelf(int number, String note, int code) {
+			this.number = number;
+			this.note = note;
+			this.code = code;
+		}
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Shelf shelf && shelf.number == this.number && shelf.code == this.code;
+		}
+
+		@Override
+		public int hashCode() {
+			return this.code;
+		}
+
 	}
 
 	private static final class Replica {

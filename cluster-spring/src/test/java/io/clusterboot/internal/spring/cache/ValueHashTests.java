@@ -53,6 +53,19 @@ class ValueHashTests {
 		}
 	}
 
+	@Test
+	void quickHashIsTheSameOnlyForTheSameContent() {
+		List<String> hashes = values().stream()
+			.filter((value) -> !(value instanceof List))
+			.map(QuickHash.forValues()::of)
+			.toList();
+		assertThat(hashes).doesNotContain(ValueHash.NONE).doesNotHaveDuplicates();
+		assertThat(values()).map(QuickHash.forValues()::of).containsAll(hashes);
+		assertThat(List.of(new Object(), Collections.nCopies(10 * QuickHash.MAX_OBJECTS, 1)))
+			.map(QuickHash.forValues()::of)
+			.containsOnly(ValueHash.NONE);
+	}
+
 	/** Like an entity, it does not compare its content. */
 	static final class Order {
 

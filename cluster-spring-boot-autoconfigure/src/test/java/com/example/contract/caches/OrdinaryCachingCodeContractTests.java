@@ -1,4 +1,4 @@
-package io.clusterboot.spring.autoconfigure.cache;
+package com.example.contract.caches;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -12,15 +12,13 @@ import java.util.function.Consumer;
 
 import javax.cache.configuration.MutableConfiguration;
 
-import org.junit.jupiter.api.AfterEach;
+import com.example.contract.Members;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import reactor.core.publisher.Mono;
 
-import org.springframework.boot.Banner;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -40,7 +38,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.security.acls.domain.AclAuthorizationStrategy;
 import org.springframework.security.acls.domain.AclImpl;
 import org.springframework.security.acls.domain.ConsoleAuditLogger;
@@ -52,38 +49,32 @@ import org.springframework.security.acls.model.MutableAcl;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserCache;
 import org.springframework.security.core.userdetails.cache.SpringCacheBasedUserCache;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
-import org.springframework.transaction.reactive.GenericReactiveTransaction;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.util.function.SingletonSupplier;
 
+import static com.example.contract.caches.Caches.awaitMessages;
+import static com.example.contract.caches.Caches.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Tests code that uses caches in other ways than with the plain annotations. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
-class OrdinaryCachingCodeTests {
+class OrdinaryCachingCodeContractTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private static final AclAuthorizationStrategy ANYBODY = (acl, change) -> {
 	};
 
-	private final CacheMembers members = new CacheMembers();
-
-	@AfterEach
-	void stop() {
-		this.members.close();
-	}
+	@RegisterExtension
+	final Caches members = new Caches();
 
 	/** The bound is so long that only a message can refresh a value. */
 	@Test
 	void changesReachTheOtherMemberAtOnce(CapturedOutput output) {
 		Consumer<AnnotationConfigApplicationContext> beans = (context) -> {
-			context.registerBean(CacheManager.class, () -> CacheMembers.caffeine(false));
+			context.registerBean(CacheManager.class, () -> Caches.caffeine(false));
 			context.register(Prices.class, ReactiveDatabase.class);
 			context.registerBean(AclCache.class, () -> acls(cache(context, "acls")));
 		};
@@ -211,26 +202,12 @@ class OrdinaryCachingCodeTests {
 	}
 
 	@Test
-	void warnsOfAMemberWhoseRegionsAreNotCovered(CapturedOutput output) {
-		Library library = new Library();
-		Consumer<AnnotationConfigApplicationContext> beans = library.beans((factory) -> factory.getJpaPropertyMap()
-			.put("hibernate.cache.region_prefix", "unlike-the-caches-of-spring"));
-		ApplicationContext covered = this.members.start(beans, "clusterboot.hibernate.enabled=true",
-				"clusterboot.cache.max-staleness=2s");
-		this.members.start(beans, "clusterboot.cache.names=");
-		await().atMost(TIMEOUT).untilAsserted(() -> {
-			assertThat(cache(covered, "prices").get("a")).isNull();
-			assertThat(output).contains("Another member does not list a cache: 'books'");
-		});
-	}
-
-	@Test
 	void cachesKeepTheirClassesAndWarnOfNativeChanges(CapturedOutput output) {
 		ApplicationContext member = this.members.start((beans) -> {
-			beans.registerBean("caffeine", CacheManager.class, () -> CacheMembers.caffeine(true),
+			beans.registerBean("caffeine", CacheManager.class, () -> Caches.caffeine(true),
 					(bean) -> bean.setPrimary(true));
 			beans.registerBean("simple", CacheManager.class, () -> new ConcurrentMapCacheManager());
-			beans.registerBean("jcache", CacheManager.class, () -> CacheMembers.jcache(new MutableConfiguration<>()));
+			beans.registerBean("jcache", CacheManager.class, () -> Caches.jcache(new MutableConfiguration<>()));
 		}, "clusterboot.cache.names=pri*");
 		Map<String, CacheManager> managers = member.getBeansOfType(CacheManager.class);
 		CaffeineCache caffeine = (CaffeineCache) managers.get("caffeine").getCache("prices");
@@ -265,14 +242,11 @@ class OrdinaryCachingCodeTests {
 		CompletableFuture<Void> warmingUp = new CompletableFuture<>();
 		CompletableFuture<ApplicationContext> first = warmingUp.thenApplyAsync((now) -> this.members
 			.start((beans) -> beans.registerBean(ConcurrentMapCacheManager.class), "clusterboot.port=" + seed));
-		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(CacheMembers.Caching.class,
-				ConcurrentMapCacheManager.class)
-			.web(WebApplicationType.NONE)
-			.bannerMode(Banner.Mode.OFF)
-			.initializers(
-					(GenericApplicationContext beans) -> beans.registerBean(WarmUp.class, () -> new WarmUp(warmingUp)))
-			.run("--clusterboot.port=0", "--clusterboot.cache.names=prices", "--clusterboot.cache.max-staleness=4s",
-					"--clusterboot.seed-nodes=127.0.0.1:" + seed)) {
+		try (ConfigurableApplicationContext second = new Members().startWithoutWaiting((beans) -> {
+			beans.register(Caches.Enabled.class, ConcurrentMapCacheManager.class);
+			beans.registerBean(WarmUp.class, () -> new WarmUp(warmingUp));
+		}, "clusterboot.cache.names=prices", "clusterboot.cache.max-staleness=4s",
+				"clusterboot.seed-nodes=127.0.0.1:" + seed)) {
 			// The repetition of this eviction marks the end of a bound
 			Cache cache = cache(second, "prices");
 			awaitMessages(first.join(), second);
@@ -280,19 +254,6 @@ class OrdinaryCachingCodeTests {
 			await().atMost(TIMEOUT).until(() -> cache.get("marker") == null);
 			assertThat(List.of("loaded", "put")).allMatch((key) -> cache.get(key) != null);
 		}
-	}
-
-	private static Cache cache(ApplicationContext member, String name) {
-		return member.getBean(CacheManager.class).getCache(name);
-	}
-
-	/** Returns when a member has handled the earlier messages of another. */
-	private static void awaitMessages(ApplicationContext from, ApplicationContext to) {
-		cache(to, "prices").get("marker", () -> 1);
-		cache(from, "prices").evict("marker");
-		await().pollInterval(Duration.ofMillis(5))
-			.atMost(TIMEOUT)
-			.until(() -> cache(to, "prices").get("marker") == null);
 	}
 
 	private static AclCache acls(Cache cache) {
@@ -353,34 +314,6 @@ class OrdinaryCachingCodeTests {
 			cache.clear();
 			cache.get("loaded", () -> 1);
 			cache.put("put", 1);
-		}
-
-	}
-
-	@SuppressWarnings("serial")
-	static class ReactiveDatabase extends AbstractReactiveTransactionManager {
-
-		private final CompletableFuture<Void> commit = new CompletableFuture<>();
-
-		@Override
-		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
-			return new Object();
-		}
-
-		@Override
-		protected Mono<Void> doBegin(TransactionSynchronizationManager manager, Object transaction,
-				TransactionDefinition definition) {
-			return Mono.empty();
-		}
-
-		@Override
-		protected Mono<Void> doCommit(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-			return Mono.fromFuture(this.commit);
-		}
-
-		@Override
-		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-			return Mono.empty();
 		}
 
 	}

@@ -1,0 +1,111 @@
+package com.example.contract.caches;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import com.example.contract.Members;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+
+import static com.example.contract.caches.Caches.awaitBound;
+import static com.example.contract.caches.Caches.cache;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Members with one version build the keys of a cache in different ways. */
+@Tag("slow")
+class CacheKeysContractTests {
+
+	@RegisterExtension
+	final Caches members = new Caches();
+
+	@Test
+	void evictionsReachOtherKeysAndSpareMembersThatOnlyUseOtherMethods() {
+		ApplicationContext writer = start(Caches.with(Former.class, Orders.class, Invoices.class),
+				"spring.profiles.active=worker");
+		ApplicationContext release = start(Caches.with(Next.class), "spring.profiles.active=worker");
+		ApplicationContext other = start(Caches.with(Next.class), "spring.application.name=reports");
+		ApplicationContext assuming = start(Caches.with(Next.class), "spring.profiles.active=worker",
+				"clusterboot.cache.assume.same-keys=*");
+		ApplicationContext web = start(Caches.with(Orders.class));
+		for (ApplicationContext reader : List.of(release, other, assuming)) {
+			reader.getBean(Next.class).stock(1, "Oslo", 1);
+			reader.getBean(Next.class).title("tea", 1);
+		}
+		web.getBean(Orders.class).find("unchanged", 1);
+		writer.getBean(Orders.class).find("unchanged", 1);
+		cache(web, "orders").evict("changed");
+		cache(writer, "orders").evict(SimpleKey.EMPTY);
+		cache(writer, "orders").evict("changed");
+		cache(writer, "stock").evict(1L);
+		cache(writer, "titles").evict("tea");
+		awaitBound(writer, web);
+		Members.await(() -> release.getBean(Next.class).stock(1, "Oslo", 2) == 2);
+		Members.await(() -> release.getBean(Next.class).title("tea", 2) == 2);
+		Members.await(() -> other.getBean(Next.class).stock(1, "Oslo", 2) == 2);
+		assertThat(assuming.getBean(Next.class).stock(1, "Oslo", 2)).isOne();
+		assertThat(web.getBean(Orders.class).find("unchanged", 2)).isOne();
+		assertThat(writer.getBean(Orders.class).find("unchanged", 2)).isOne();
+	}
+
+	private ApplicationContext start(Consumer<AnnotationConfigApplicationContext> beans, String... more) {
+		return this.members.start(beans,
+				Stream
+					.concat(Stream.of(Caches.ALL, Caches.SHORT_BOUND, "clusterboot.name=acme",
+							"spring.application.name=shop"), Stream.of(more))
+					.toArray(String[]::new));
+	}
+
+	static class Former {
+
+		@Cacheable(cacheNames = "stock", key = "#id")
+		public int stock(long id, int inDatabase) {
+			return inDatabase;
+		}
+
+		@Cacheable(cacheNames = "titles", key = "#item")
+		public int title(String item, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+	static class Next {
+
+		@Cacheable(cacheNames = "stock", key = "{#id, #store}")
+		public int stock(long id, String store, int inDatabase) {
+			return inDatabase;
+		}
+
+		@Cacheable(cacheNames = "titles", key = "'en/' + #item")
+		public int title(String item, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+	static class Orders {
+
+		@Cacheable(cacheNames = "orders", key = "#number")
+		public int find(String number, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+	static class Invoices {
+
+		@Cacheable(cacheNames = "orders", key = "#order.trim()")
+		public int find(String order, int inDatabase) {
+			return inDatabase;
+		}
+
+	}
+
+}
