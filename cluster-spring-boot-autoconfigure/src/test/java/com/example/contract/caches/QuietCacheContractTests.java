@@ -66,7 +66,8 @@ class QuietCacheContractTests {
 					.andThen((beans) -> beans.registerBean(DataSource.class, () -> this.database)),
 				"clusterboot.seed-nodes=", "clusterboot.contact-points.enabled=true",
 				"clusterboot.formation-timeout=100ms", "clusterboot.contact-points.jdbc=true",
-				"clusterboot.bind-host=127.0.0.1", "clusterboot.security.insecure=true", "clusterboot.name=quiet");
+				"clusterboot.bind-host=127.0.0.1", "clusterboot.security.insecure=true", "clusterboot.name=quiet",
+				"clusterboot.quorum.mode=witness");
 	}
 
 	@ImportAutoConfiguration({ JdbcLeaseStoreAutoConfiguration.class, ContactPointAutoConfiguration.class })
