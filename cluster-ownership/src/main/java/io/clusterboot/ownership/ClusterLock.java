@@ -13,9 +13,10 @@ public interface ClusterLock extends AutoCloseable {
 	String name();
 
 	/**
-	 * Returns the fencing token, which is higher each time the lock is acquired. A
-	 * database or another resource that rejects lower tokens is safe from a former holder
-	 * that was paused and does not know yet that it has lost the lock.
+	 * Returns the fencing token, which is higher each time the lock is acquired. Store it
+	 * with your data before you read that data, and reject each write with a lower token.
+	 * The data is then safe from a former holder that was paused and does not know yet
+	 * that it has lost the lock.
 	 */
 	long token();
 

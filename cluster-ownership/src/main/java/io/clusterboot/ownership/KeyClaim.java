@@ -16,9 +16,10 @@ public interface KeyClaim extends AutoCloseable {
 	boolean isOwner();
 
 	/**
-	 * Returns the fencing token, which is higher for each new owner of the key. A
-	 * database or another resource that rejects lower tokens is safe from a former owner
-	 * that was paused and does not know yet that it is no longer the owner.
+	 * Returns the fencing token, which is higher for each new owner of the key. Store it
+	 * with your data before you read that data, and reject each write with a lower token.
+	 * The data is then safe from a former owner that was paused and does not know yet
+	 * that it is no longer the owner.
 	 * @return the token; 0 if this member is not the owner
 	 */
 	long token();

@@ -25,12 +25,13 @@ class Accounts {
 	@Transactional
 	public boolean withdraw(int id, long amount) throws InterruptedException {
 		try (ClusterLock lock = this.locks.acquire("account-" + id, Duration.ofSeconds(5))) {
+			this.jdbc.update("UPDATE account SET token = ? WHERE id = ? AND token < ?", lock.token(), id, lock.token());
 			long balance = this.jdbc.queryForObject("SELECT balance FROM account WHERE id = ?", Long.class, id);
 			if (balance < amount) {
 				return false;
 			}
-			return this.jdbc.update("UPDATE account SET balance = ?, token = ? WHERE id = ? AND token <= ?",
-					balance - amount, lock.token(), id, lock.token()) == 1;
+			return this.jdbc.update("UPDATE account SET balance = ? WHERE id = ? AND token <= ?", balance - amount, id,
+					lock.token()) == 1;
 		}
 	}
 
