@@ -16,6 +16,12 @@ public record Capacity(int maxPayloadBytes) {
 	/** How many locks a process may hold or wait for. */
 	static final int MAX_LOCKS = 25_000;
 
+	/**
+	 * How many further locks its transactions may keep, so that a batch leaves room for
+	 * other work.
+	 */
+	static final int MAX_KEPT = 100_000;
+
 	/** The size of the number of a claim. */
 	static final int NUMBER_BYTES = 10;
 

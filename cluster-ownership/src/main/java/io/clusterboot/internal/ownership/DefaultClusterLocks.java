@@ -27,9 +27,6 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	private static final long THREAD_END_MS = 250;
 
-	/** Leaves most of the locks of a member to its other work. */
-	static final int MAX_KEPT = 10_000;
-
 	private final NodeStart start;
 
 	private final LockAttempts attempts;
@@ -212,19 +209,11 @@ public final class DefaultClusterLocks implements ClusterLocks {
 		if (locks == null || !claim.belongsToCurrentThread() || locks.contains(claim)) {
 			return;
 		}
-		if (locks.size() >= MAX_KEPT) {
-			this.notices.warnOnce("ownership.too-many-kept-locks", "",
-					"A transaction keeps " + MAX_KEPT + " locks, so further ones are free before its commit: '"
-							+ claim.name()
-							+ "'. Commit in smaller steps, or call closeNow if the locks do not guard its rows");
-		}
-		else {
-			locks.add(claim);
-			Holder holder = new Holder(claim.name(), Thread.currentThread());
-			claim.onKeptByTransaction(() -> this.kept.remove(holder, claim));
-			if (!claim.isLost()) {
-				this.kept.put(holder, claim);
-			}
+		locks.add(claim);
+		Holder holder = new Holder(claim.name(), Thread.currentThread());
+		claim.onKeptByTransaction(() -> this.kept.remove(holder, claim));
+		if (!claim.isLost()) {
+			this.kept.put(holder, claim);
 		}
 	}
 

@@ -322,13 +322,16 @@ public final class LockClaim implements ClaimListener {
 	}
 
 	synchronized void onKeptByTransaction(Runnable afterTransactions) {
-		this.transactions++;
+		if (this.transactions++ == 0) {
+			this.runtime.keptLocks.incrementAndGet();
+		}
 		this.afterTransactions = afterTransactions;
 	}
 
 	public void onTransactionEnded() {
 		synchronized (this) {
 			if (--this.transactions == 0) {
+				this.runtime.keptLocks.decrementAndGet();
 				Objects.requireNonNull(this.afterTransactions).run();
 			}
 		}

@@ -46,7 +46,7 @@ enum LockRefusal {
 					+ "listener for the ApplicationReadyEvent"),
 
 	TOO_MANY(Reason.TOO_MANY, Level.WARN, "this member has reached its limit of locks: " + Capacity.MAX_LOCKS
-			+ " that it holds or waits for, and "
+			+ " that it holds or waits for, plus " + Capacity.MAX_KEPT + " that transactions keep, and "
 			+ "fewer with a small clusterboot.messaging.max-payload-size or under a leader of the first release. "
 			+ "A transaction keeps closed locks until it ends: commit more often, or use closeNow()"),
 

@@ -1,5 +1,7 @@
 package io.clusterboot.internal.ownership;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 import io.clusterboot.ClusterState;
 import io.clusterboot.internal.health.KeyDelay;
 import io.clusterboot.internal.logging.Notices;
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * {@link LocalLockSource} without a cluster. The former documents the methods.
  */
 abstract class LockSource {
+
+	/** How many locks transactions keep. */
+	final AtomicInteger keptLocks = new AtomicInteger();
 
 	abstract long claim(ClaimKind kind, String key, ClaimListener listener);
 

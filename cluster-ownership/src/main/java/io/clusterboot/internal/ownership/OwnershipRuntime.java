@@ -221,7 +221,7 @@ public final class OwnershipRuntime extends LockSource implements AutoCloseable 
 				listener.onStopped();
 				return 0L;
 			}
-			if (kind == ClaimKind.LOCK && !this.session.hasRoomFor(key)) {
+			if (kind == ClaimKind.LOCK && !this.session.hasRoomFor(key, this.keptLocks.get())) {
 				listener.onRefused();
 				return 0L;
 			}

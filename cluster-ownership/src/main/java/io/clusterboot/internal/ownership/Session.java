@@ -136,8 +136,14 @@ public final class Session {
 
 	/** Whether this process may claim a further lock. */
 	boolean hasRoomFor(String lock) {
+		return hasRoomFor(lock, 0);
+	}
+
+	/** The same, if transactions keep some of its locks. */
+	boolean hasRoomFor(String lock, int kept) {
 		int bytes = Capacity.entryBytes(lock, Checkpoint.NONE);
-		return this.claims.locks() + this.downed.withheld() < Capacity.MAX_LOCKS && bytes <= this.capacity.batchBytes()
+		return this.claims.locks() + this.downed.withheld() < Capacity.MAX_LOCKS + Math.min(kept, Capacity.MAX_KEPT)
+				&& bytes <= this.capacity.batchBytes()
 				&& this.claims.bytes() + bytes <= this.capacity.lockBytes(this.batches);
 	}
 

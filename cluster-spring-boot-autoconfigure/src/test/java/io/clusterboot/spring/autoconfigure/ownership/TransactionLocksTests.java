@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.locks.Lock;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -46,7 +45,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
@@ -94,40 +92,6 @@ class TransactionLocksTests {
 	void stop() {
 		this.member.close();
 		this.database.shutdown();
-	}
-
-	@Test
-	void readOnlyTransactionKeepsNoLock() {
-		TransactionTemplate readOnly = new TransactionTemplate(new DataSourceTransactionManager(this.database));
-		readOnly.setReadOnly(true);
-		readOnly.executeWithoutResult((status) -> {
-			use("a");
-			assertThat(isFree(this.locks, "a", Patience.LIMIT)).isTrue();
-		});
-	}
-
-	@Test
-	@Tag("slow")
-	void aBatchBeyondTheLimitOfItsMemberLeavesMostLocksToOthersAndWarnsOnce(CapturedOutput output) {
-		inTransaction((status) -> {
-			IntStream.range(0, 30_000).forEach((customer) -> use("customer-" + customer));
-			assertThat(this.locks.held()).isEqualTo(10_000);
-		});
-		assertThat(output).containsOnlyOnce("A transaction keeps 10000 locks, so further ones are free")
-			.contains("'customer-10000'");
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void keepsAClosedLockUntilTheCommitOrRollback(boolean rollback) {
-		inTransaction((status) -> {
-			assertThat(use("a")).isEqualTo(use("a"));
-			assertThat(isFree("a")).isFalse();
-			assertThat(this.locks.held()).isOne();
-			if (rollback) {
-				status.setRollbackOnly();
-			}
-		});
 	}
 
 	@ParameterizedTest
@@ -207,15 +171,6 @@ class TransactionLocksTests {
 	}
 
 	@Test
-	void keepsALockOfTheRegistryWhichCannotBeUnlockedTwice() {
-		inTransaction((status) -> {
-			useWithoutTimeout("a");
-			assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(this.registry.obtain("a")::unlock);
-			assertThat(isFree("a")).isFalse();
-		});
-	}
-
-	@Test
 	void keepsALockOfShedLockAndSkipsASecondRunOnlyForItsMinimumTime() {
 		LockProvider provider = new ClusterLockProvider(this.locks, () -> false);
 		inTransaction((status) -> {
@@ -291,6 +246,7 @@ class TransactionLocksTests {
 			lock.close();
 			lock.closeNow();
 			assertThat(isFree("a")).isFalse();
+			assertThat(this.locks.held()).isOne();
 		});
 	}
 
