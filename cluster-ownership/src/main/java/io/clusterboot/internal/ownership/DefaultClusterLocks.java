@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.clusterboot.internal.feature.Timer;
@@ -44,6 +45,9 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 	private volatile Supplier<@Nullable Set<LockClaim>> transactionLocks = () -> null;
 
+	private volatile Function<LockClaim, Runnable> onOpened = (claim) -> () -> {
+	};
+
 	private volatile long deadlockNanos;
 
 	private final Notices notices;
@@ -72,6 +76,14 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	public void useTransactions(Supplier<@Nullable Set<LockClaim>> transactionLocks, Duration deadlockTimeout) {
 		this.deadlockNanos = TimeUnit.NANOSECONDS.convert(deadlockTimeout);
 		this.transactionLocks = transactionLocks;
+	}
+
+	/**
+	 * Sets what a thread calls when it has acquired a lock. It runs the result when it
+	 * closes the lock.
+	 */
+	public void onOpened(Function<LockClaim, Runnable> listener) {
+		this.onOpened = listener;
 	}
 
 	/** A suspended transaction counts if it keeps locks. */
@@ -228,7 +240,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 	private ClusterLock hold(LockClaim claim) {
 		claim.onAcquired();
 		Holder holder = new Holder(claim.name(), Thread.currentThread());
-		Hold hold = new Hold(holder, claim);
+		Hold hold = new Hold(holder, claim, this.onOpened.apply(claim));
 		hold.outer = this.holds.put(holder, hold);
 		return new Handle(hold);
 	}
@@ -278,6 +290,7 @@ public final class DefaultClusterLocks implements ClusterLocks {
 			}
 		}
 		else if (--hold.count == 0) {
+			hold.onClosed.run();
 			this.holds.computeIfPresent(hold.holder, (holder, innermost) -> innermost.open());
 			// the longest time does not apply to the rest of a transaction
 			hold.claim.onAcquired();
@@ -296,15 +309,18 @@ public final class DefaultClusterLocks implements ClusterLocks {
 
 		private final LockClaim claim;
 
+		private final Runnable onClosed;
+
 		/** Changed by the thread only. */
 		private int count = 1;
 
 		/** The lost hold within which the thread has acquired the lock anew. */
 		private @Nullable Hold outer;
 
-		private Hold(Holder holder, LockClaim claim) {
+		private Hold(Holder holder, LockClaim claim, Runnable onClosed) {
 			this.holder = holder;
 			this.claim = claim;
+			this.onClosed = onClosed;
 		}
 
 		/** Returns the innermost hold that the thread has not released. */

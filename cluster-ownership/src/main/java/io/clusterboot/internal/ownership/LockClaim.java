@@ -67,6 +67,9 @@ public final class LockClaim implements ClaimListener {
 
 	private volatile boolean overdue;
 
+	/** Whether the last answer of {@link #isHeld} was false. */
+	private volatile boolean denied;
+
 	/**
 	 * Prepares a claim.
 	 * @param onChange runs after an answer or a loss, outside of all monitors, and must
@@ -285,7 +288,17 @@ public final class LockClaim implements ClaimListener {
 	/** Returns whether this process certainly holds the lock at this moment. */
 	public boolean isHeld() {
 		hold().onChecked();
-		return this.runtime.isValid() && !mustEnd();
+		boolean held = this.runtime.isValid() && !mustEnd();
+		this.denied = !held;
+		return held;
+	}
+
+	/**
+	 * Returns whether the holder was notified of a loss, or has last found the lock not
+	 * held.
+	 */
+	public boolean isGivenUp() {
+		return this.lost || this.denied;
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.clusterboot.internal.assembly.OwnershipServices;
 import io.clusterboot.internal.ownership.DefaultClusterLocks;
 import io.clusterboot.internal.spring.ownership.ApplicationStartListener;
+import io.clusterboot.internal.spring.ownership.OpenLocks;
 import io.clusterboot.internal.spring.ownership.TransactionLocks;
 import io.clusterboot.internal.stores.jdbc.SnapshotWarning;
 
@@ -42,6 +43,9 @@ public final class ClusterLocksAutoConfiguration {
 					context.getClassLoader()) ? new SnapshotWarning()::check : () -> {
 					};
 			locks.useTransactions(() -> TransactionLocks.current(check), timeout);
+			if (binder.bind("clusterboot.locks.check-open-locks", Boolean.class).orElseGet(() -> true)) {
+				locks.onOpened(OpenLocks.listener(context.getAutowireCapableBeanFactory()));
+			}
 		}
 	}
 

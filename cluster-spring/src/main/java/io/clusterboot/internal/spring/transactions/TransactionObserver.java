@@ -43,6 +43,17 @@ public final class TransactionObserver implements TransactionExecutionListener {
 	}
 
 	static void addListener(@Nullable Object candidate, TransactionExecutionListener listener) {
+		addListener(candidate, listener, true);
+	}
+
+	/**
+	 * Adds a listener that uses the {@link Transaction}, and so must follow the observer.
+	 */
+	public static void appendListener(@Nullable Object candidate, TransactionExecutionListener listener) {
+		addListener(candidate, listener, false);
+	}
+
+	private static void addListener(@Nullable Object candidate, TransactionExecutionListener listener, boolean first) {
 		if (candidate instanceof ConfigurableTransactionManager manager) {
 			synchronized (manager) {
 				// Other threads iterate over the present listeners, which may be
@@ -50,7 +61,7 @@ public final class TransactionObserver implements TransactionExecutionListener {
 				List<TransactionExecutionListener> listeners = new CopyOnWriteArrayList<>(
 						manager.getTransactionExecutionListeners());
 				if (!listeners.contains(listener)) {
-					listeners.add(0, listener);
+					listeners.add(first ? 0 : listeners.size(), listener);
 					manager.setTransactionExecutionListeners(listeners);
 				}
 			}
