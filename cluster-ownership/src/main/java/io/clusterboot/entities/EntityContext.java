@@ -14,7 +14,8 @@ public interface EntityContext {
 	/**
 	 * Returns the fencing token of this instance. It is higher than that of each former
 	 * instance on another member. Instances that follow each other on one member may have
-	 * the same token, so let your database reject only lower ones.
+	 * the same token, so let your database reject only lower ones. Store it with the
+	 * state before you read that state.
 	 */
 	long token();
 

@@ -44,7 +44,8 @@ public interface JobRun {
 
 	/**
 	 * Returns the fencing token, which is higher for each new owner. All runs of one
-	 * owner have the same token.
+	 * owner have the same token. Store it with your data before you read that data, and
+	 * reject each write with a lower token.
 	 * @return the token
 	 */
 	long token();

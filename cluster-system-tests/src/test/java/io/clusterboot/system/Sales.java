@@ -25,7 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The part of a {@link Replica} that counts sales under a lock, which it takes and closes
  * inside the transaction. A holder that reads before the former one has committed loses a
  * sale. A holder may freeze just before its commit, so {@link Bank} sets a timeout for
- * idle transactions.
+ * idle transactions. Unlike the recipe of the manual, it stores no token before it reads,
+ * because that row lock would hide a lock that is free too early.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(Sales.ENABLED)
