@@ -1,4 +1,4 @@
-package com.example.invoices;
+package com.example.contract.locks;
 
 import java.time.Duration;
 import java.util.List;
@@ -6,8 +6,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.clusterboot.spring.OnOneMember;
+import io.clusterboot.spring.autoconfigure.ClusterAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.messaging.ClusterMessagingAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterLocalAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.ownership.ClusterOwnershipAutoConfiguration;
+import io.clusterboot.spring.autoconfigure.shedlock.ClusterShedLockAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.LockProviderToUse;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
@@ -29,17 +38,23 @@ import static org.awaitility.Awaitility.await;
  * Tests jobs with {@link OnOneMember @OnOneMember} while ShedLock proxies the scheduler.
  */
 @Tag("slow")
-class ProxySchedulerTests {
+class ShedLockProxyContractTests {
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+	private ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withPropertyValues("clusterboot.port=0", "clusterboot.shutdown-delay=0")
 		.withBean("taskScheduler", ThreadPoolTaskScheduler.class)
-		.withUserConfiguration(Replicas.Scheduling.class, Release.ProxyScheduler.class, Release.Starter.class);
+		.withUserConfiguration(Application.class);
 
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Reactive.class })
 	void aRunHoldsItsLockAlsoAfterOneWasSkippedAndOneHasFailed(Class<?> job) {
 		assertEvents(job, "refused", "failed", "locked invoices", "ran", "unlocked");
+	}
+
+	@Test
+	void aRunHoldsItsLockWithoutACluster() {
+		this.runner = this.runner.withPropertyValues("clusterboot.enabled=false");
+		assertEvents(Blocking.class, "refused", "failed", "locked invoices", "ran", "unlocked");
 	}
 
 	@Test
@@ -61,6 +76,16 @@ class ProxySchedulerTests {
 			assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks()).singleElement()
 				.hasToString(job.getName() + ".send");
 		});
+	}
+
+	@SuppressWarnings("removal")
+	@EnableScheduling
+	@EnableSchedulerLock(defaultLockAtMostFor = "1h", interceptMode = EnableSchedulerLock.InterceptMode.PROXY_SCHEDULER)
+	@ImportAutoConfiguration({ SslAutoConfiguration.class, ClusterAutoConfiguration.class,
+			ClusterMessagingAutoConfiguration.class, ClusterOwnershipAutoConfiguration.class,
+			ClusterShedLockAutoConfiguration.class, ClusterLocalAutoConfiguration.class })
+	static class Application {
+
 	}
 
 	/** The providers do not exist before the bean with the job does. */
