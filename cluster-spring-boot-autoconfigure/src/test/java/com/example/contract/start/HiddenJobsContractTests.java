@@ -138,11 +138,11 @@ class HiddenJobsContractTests {
 	}
 
 	@Test
-	void aFetchedProcessorSchedulesAPlainObjectWithoutAName() {
+	void aFetchedProcessorSchedulesAPlainObject() {
 		this.application.run((context) -> {
 			Journal journal = GuardedApplication.journal(context);
 			context.getBean(ScheduledAnnotationBeanPostProcessor.class)
-				.postProcessAfterInitialization(new Poller(journal), null);
+				.postProcessAfterInitialization(new Poller(journal), "poller");
 			journal.awaitEntries("poller");
 		});
 	}

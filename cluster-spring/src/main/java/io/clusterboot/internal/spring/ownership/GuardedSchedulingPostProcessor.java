@@ -98,12 +98,8 @@ public final class GuardedSchedulingPostProcessor extends ScheduledAnnotationBea
 		this.resolver = resolver;
 	}
 
-	/**
-	 * An application that hands an object over may omit the name, which Spring only logs.
-	 */
 	@Override
-	public Object postProcessAfterInitialization(Object bean, @Nullable String name) {
-		String beanName = Objects.requireNonNullElse(name, "");
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		Processing found = new Processing(beanName, new LinkedHashMap<>());
 		this.processing.put(bean, found);
 		try {
