@@ -21,8 +21,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds what a bean injects through a provider, an {@link Optional} or
- * {@link Lazy @Lazy}. Spring does not reliably record these as its dependencies.
+ * Finds what a bean injects through a provider or {@link Lazy @Lazy}. Spring does not
+ * reliably record these as its dependencies.
  */
 final class DeferredInjections {
 
@@ -70,8 +70,7 @@ final class DeferredInjections {
 	private static void add(AnnotatedElement place, Type declared, List<Class<?>> types) {
 		ResolvableType type = ResolvableType.forType(declared);
 		Class<?> raw = type.toClass();
-		boolean wrapped = ObjectFactory.class.isAssignableFrom(raw) || raw == Optional.class
-				|| raw.getName().equals("jakarta.inject.Provider");
+		boolean wrapped = ObjectFactory.class.isAssignableFrom(raw) || raw.getName().equals("jakarta.inject.Provider");
 		Class<?> injected = wrapped ? type.getGeneric().toClass() : raw;
 		// Object or AutoCloseable would match the beans of the cluster
 		if ((wrapped || place.isAnnotationPresent(Lazy.class)) && !injected.getName().startsWith("java.")) {
