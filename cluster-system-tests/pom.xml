@@ -62,6 +62,16 @@
 			<version>${japicmp.version}</version>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- For Replica. With the starter for JDBC, each sample in a test would need a database. -->
 		<dependency>
 			<groupId>com.zaxxer</groupId>
@@ -131,6 +141,7 @@
 					<excludes>
 						<!-- They need the released build. .ci/released makes it and names them. -->
 						<exclude>**/Released*IT.java</exclude>
+						<exclude>**/TestsOfReleaseIT.java</exclude>
 					</excludes>
 					<systemPropertyVariables>
 						<cluster.jars>${maven.multiModuleProjectDirectory}</cluster.jars>

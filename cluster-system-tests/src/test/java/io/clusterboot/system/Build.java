@@ -28,6 +28,8 @@ enum Build {
 	/** A line of {@code mvn dependency:list}, unless only tests use the library. */
 	private static final Pattern LIBRARY = Pattern.compile(":(compile|runtime|provided):(.+\\.jar)( \\(optional\\))?");
 
+	private static final Pattern ANY_LIBRARY = Pattern.compile(":(?:compile|runtime|provided|test):(.+\\.jar)");
+
 	private final Path root;
 
 	Build(String directory) {
@@ -106,6 +108,28 @@ enum Build {
 			.toList();
 	}
 
+	/**
+	 * Returns a module's tests and fixtures as in the release, and its classes and
+	 * libraries as in this build.
+	 */
+	static Stream<Path> classPathOfReleasedTests(String module) {
+		return Stream
+			.of(Stream.of(RELEASED.file(module + "/target/test-classes"), PRESENT.file(module + "/target/classes")),
+					RELEASED.testLibraries(module).filter(Build::isTestJar),
+					PRESENT.testLibraries(module).filter((jar) -> !isTestJar(jar)))
+			.flatMap((paths) -> paths);
+	}
+
+	private Stream<Path> testLibraries(String module) {
+		return ANY_LIBRARY.matcher(read(module + "/target/dependencies.txt"))
+			.results()
+			.map((match) -> Path.of(match.group(1)));
+	}
+
+	private static boolean isTestJar(Path jar) {
+		return jar.toString().endsWith("-tests.jar");
+	}
+
 	private Stream<Library> libraries(String module) {
 		return LIBRARY.matcher(read(module + "/target/dependencies.txt"))
 			.results()
@@ -116,7 +140,7 @@ enum Build {
 		return read("cluster-bom/pom.xml");
 	}
 
-	private String read(String name) {
+	String read(String name) {
 		try {
 			return Files.readString(file(name));
 		}

@@ -1,0 +1,150 @@
+package io.clusterboot.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaAnnotation;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+
+import org.springframework.util.function.ThrowingFunction;
+
+/**
+ * A compiled test class of the release, which knows whether this build has the same test.
+ */
+record ReleasedTestClass(JavaClass type) {
+
+	private static final Path RELEASE = Build.RELEASED.file("");
+
+	private static final String TEST = "(org\\.junit|net\\.jqwik)\\..*(Test|TestFactory|TestTemplate|Property|Example)";
+
+	private static final String SCAN = ".*\\.(SpringBootApplication|ComponentScan)";
+
+	/** Returns the classes that test the public API. */
+	static List<ReleasedTestClass> findAll() {
+		List<Path> directories = Stream.concat(Build.RELEASED.artifacts().stream(), Stream.of("clusterctl"))
+			.map((module) -> module + "/target/test-classes")
+			.map(RELEASE::resolve)
+			.toList();
+		ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+		return new ClassFileImporter().importPaths(directories)
+			.stream()
+			.filter((type) -> type.isTopLevelClass() && type.getName().endsWith("Tests"))
+			.filter((type) -> !type.getName().startsWith("io.clusterboot.internal."))
+			.filter((type) -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
+			.map(ReleasedTestClass::new)
+			.filter((test) -> !test.inspectsProject() && test.methods().findAny().isPresent())
+			.sorted(Comparator.comparing(ReleasedTestClass::name))
+			.toList();
+	}
+
+	String name() {
+		return this.type.getName();
+	}
+
+	String module() {
+		return file(this.type).getName(0).toString();
+	}
+
+	/** Returns the names of its test methods, except for the long ones. */
+	Stream<String> methods() {
+		return withNested(this.type).filter((nested) -> !isLong(nested.getAnnotations()))
+			.flatMap((nested) -> nested.getAllMethods().stream())
+			.filter((method) -> hasAnnotation(method.getAnnotations(), TEST) && !isLong(method.getAnnotations()))
+			.map(JavaMethod::getName);
+	}
+
+	private static boolean isLong(Set<? extends JavaAnnotation<?>> annotations) {
+		return annotations.stream().anyMatch((annotation) -> {
+			Object value = annotation.get("value").orElse("");
+			return (value instanceof JavaAnnotation<?>[] repeated) ? isLong(Set.of(repeated))
+					: annotation.getRawType().getSimpleName().equals("Tag") && value.equals("long");
+		});
+	}
+
+	/** Returns whether it checks the structure, the sources or the manual. */
+	private boolean inspectsProject() {
+		return this.type.getClassHierarchy()
+			.stream()
+			.filter(ReleasedTestClass::isTestCode)
+			.map((level) -> file(level).getName(0) + "/src/test/java/" + level.getName().replace('.', '/') + ".java")
+			.map(Build.RELEASED::read)
+			.anyMatch((source) -> source.contains("com.tngtech.archunit") || source.contains("Path.of(\".."));
+	}
+
+	/**
+	 * Returns whether this build differs in the class, in a test class that it reaches,
+	 * or in a test resource of their modules.
+	 */
+	boolean hasChanged() {
+		Set<JavaClass> reached = new HashSet<>();
+		reach(this.type, reached);
+		return reached.stream()
+			.map((used) -> mayScan(used) ? file(used).getParent() : file(used))
+			.flatMap((file) -> Stream.of(file, file.getName(0).resolve("src/test/resources")))
+			.distinct()
+			.anyMatch(ThrowingFunction.of(ReleasedTestClass::differs)::apply);
+	}
+
+	private static void reach(JavaClass type, Set<JavaClass> reached) {
+		if (isTestCode(type) && reached.add(type)) {
+			type.getDirectDependenciesFromSelf().forEach((used) -> reach(used.getTargetClass(), reached));
+			withNested(type).forEach((nested) -> reach(nested, reached));
+			if (mayScan(type)) {
+				type.getPackage().getClasses().forEach((scanned) -> reach(scanned, reached));
+			}
+		}
+	}
+
+	/** An application finds the classes of its package without naming them. */
+	private static boolean mayScan(JavaClass type) {
+		return type.getName().startsWith("com.example.") || hasAnnotation(type.getAnnotations(), SCAN);
+	}
+
+	private static boolean differs(Path path) throws IOException {
+		Path released = RELEASE.resolve(path);
+		Path present = Build.PRESENT.file("").resolve(path);
+		if (Files.isDirectory(released) && Files.isDirectory(present)) {
+			try (Stream<Path> before = Files.list(released); Stream<Path> now = Files.list(present)) {
+				return Stream.concat(before, now)
+					.map((entry) -> path.resolve(entry.getFileName()))
+					// The resources of an example are compared with its package.
+					.filter((entry) -> !entry.endsWith("resources/com/example"))
+					.distinct()
+					.anyMatch(ThrowingFunction.of(ReleasedTestClass::differs)::apply);
+			}
+		}
+		return Files.exists(released) != Files.exists(present)
+				|| (Files.exists(released) && Files.mismatch(released, present) >= 0);
+	}
+
+	private static Stream<JavaClass> withNested(JavaClass type) {
+		return type.getPackage()
+			.getClasses()
+			.stream()
+			.filter((other) -> (other.getName() + "$").startsWith(type.getName() + "$"));
+	}
+
+	private static boolean hasAnnotation(Set<? extends JavaAnnotation<?>> annotations, String pattern) {
+		return annotations.stream().anyMatch((annotation) -> annotation.getRawType().getName().matches(pattern));
+	}
+
+	private static boolean isTestCode(JavaClass type) {
+		return type.getSource().isPresent();
+	}
+
+	/** Returns a path such as {@code cluster-core/target/test-classes/...}. */
+	private static Path file(JavaClass type) {
+		return RELEASE.relativize(Path.of(type.getSource().orElseThrow().getUri()));
+	}
+
+}
