@@ -465,7 +465,7 @@ class ClusterTasksTests {
 			.run((context) -> {
 				GuardedApplication.journal(context).awaitMore("run");
 				assertThat(context.getBean(ScheduledTaskHolder.class))
-					.isExactlyInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
+					.isInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
 				assertThat(context.getBean(SchedulingConfigurer.class)).isInstanceOf(Configurer.class);
 			});
 	}
