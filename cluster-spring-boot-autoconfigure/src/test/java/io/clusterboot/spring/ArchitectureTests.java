@@ -53,8 +53,8 @@ class ArchitectureTests {
 		assertThat(classesThatAccess(".*\\.(setAccessible|trySetAccessible|makeAccessible|accessibleConstructor"
 				+ "|privateLookupIn|forDirectFieldAccess|DirectField\\w+\\.<init>)"))
 			.containsOnly("SpringInternal", "CacheProviders", "DeclaredExceptions", "Differences", "EntityCaching",
-					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "ReactiveCall",
-					"ScheduledMethod", "Snapshot", "ValueHash");
+					"EntityTransactions", "HostedMethod", "Invocation", "KeyCodec", "MessageReceiver", "QuickHash",
+					"ReactiveCall", "ScheduledMethod", "Snapshot", "ValueHash");
 	}
 
 	@Test

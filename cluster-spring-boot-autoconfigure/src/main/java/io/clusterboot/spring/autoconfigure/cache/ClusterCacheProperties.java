@@ -78,9 +78,9 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 	 * @param putIsLoad Names of the caches in which a put after a miss, and putIfAbsent,
 	 * never store a change. The other members then keep their own values, even if these
 	 * differ or cannot be compared.
-	 * @param sameKeys Names of the caches whose keys all members build alike, unless
-	 * replicas differ in 'clusterboot.app-version'. The eviction of an unfamiliar key
-	 * then removes no other entry.
+	 * @param sameKeys Names of the caches whose cache keys all members build alike,
+	 * unless replicas differ in 'clusterboot.app-version'. The eviction of an unfamiliar
+	 * key then removes no other entry.
 	 * @param noDirtyReads Names of the caches in which a value that was loaded with
 	 * READ_UNCOMMITTED also serves later transactions with that level. It may contain a
 	 * change that was rolled back.
