@@ -80,7 +80,7 @@ public record ClusterCacheProperties(@DefaultValue List<String> names, @DefaultV
 	 * differ or cannot be compared.
 	 * @param sameKeys Names of the caches whose cache keys all members build alike,
 	 * unless replicas differ in 'clusterboot.app-version'. The eviction of an unfamiliar
-	 * key then removes no other entry.
+	 * cache key then removes no other entry.
 	 * @param noDirtyReads Names of the caches in which a value that was loaded with
 	 * READ_UNCOMMITTED also serves later transactions with that level. It may contain a
 	 * change that was rolled back.
