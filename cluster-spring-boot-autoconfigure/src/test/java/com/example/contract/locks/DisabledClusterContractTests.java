@@ -2,6 +2,7 @@ package com.example.contract.locks;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,7 +139,8 @@ class DisabledClusterContractTests {
 		assertThat(jobs.runs).containsOnlyKeys("cron", "task", Jobs.class.getName() + ".once");
 		assertThat(jobs.runs.values()).allMatch((run) -> run.isOwner() && run.token() > 0);
 		assertThat(List.of("cron", "task")).map((job) -> jobs.runs.get(job).dueTime())
-			.allMatch((due) -> due.getNano() == 0 && due.isBefore(Instant.now().plusMillis(100)));
+			.allMatch((due) -> due.equals(due.truncatedTo(ChronoUnit.SECONDS))
+					&& due.isBefore(Instant.now().plusMillis(100)));
 		assertThat(jobs.found).as("a run from JobRun.find()").isFalse();
 		assertThatIllegalStateException().isThrownBy(jobs::once);
 	}

@@ -129,6 +129,7 @@ public final class LocalSchedulingPostProcessor extends ScheduledAnnotationBeanP
 	private static final class Registrar extends ScheduledTaskRegistrar {
 
 		/** The job whose annotation is being processed. */
+		@SuppressWarnings("ThreadLocalUsage") // each context has one registrar
 		private final ThreadLocal<@Nullable JobMethod> current = new ThreadLocal<>();
 
 		@Override
